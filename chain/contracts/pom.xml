@@ -12,7 +12,15 @@
   <name>contracts</name>
   <description>the chain's own contracts: their bytecode, and the node's calls to them</description>
 
+  <properties>
+    <test.jvm/>
+  </properties>
+
   <dependencies>
+    <dependency>
+      <groupId>net.statemesh</groupId>
+      <artifactId>vdf</artifactId>
+    </dependency>
     <dependency>
       <groupId>net.statemesh</groupId>
       <artifactId>evm</artifactId>

@@ -1,16 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.contracts;
 
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import net.statemesh.evm.crypto.Keccak256;
 import net.statemesh.evm.type.Address;
 import net.statemesh.evm.type.Bytes;
 import net.statemesh.evm.type.Word;
 
 /**
- * The input of one call, as far as the node's calls need it: arguments of one word each, and one array of structs of such words, which comes last.
+ * The input of one call, as far as our calls need it: arguments of one word each, and either texts and bytes, or one array of structs of words, which comes last.
  * Source: "Contract ABI Specification" of Solidity.
  */
 final class CallData {
@@ -18,6 +22,9 @@ final class CallData {
 
     private final String signature;
     private final List<Word> words = new ArrayList<>();
+
+    /** Texts and bytes, by the place of the word that points to them. */
+    private final Map<Integer, byte[]> tails = new TreeMap<>();
 
     /** @param signature name and types, as in {@code transfer(address,uint256)} */
     CallData(String signature) {
@@ -45,18 +52,33 @@ final class CallData {
         return add(value.toWord());
     }
 
+    CallData add(String text) {
+        return add(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    CallData add(byte[] bytes) {
+        tails.put(words.size(), bytes);
+        return add(Word.ZERO);
+    }
+
     /** Begins the array; the words of its items follow. */
     CallData beginArray(int items) {
         return add((words.size() + 1L) * Word.BYTES).add(items);
     }
 
     Bytes toBytes() {
-        byte[] bytes = new byte[SELECTOR_BYTES + words.size() * Word.BYTES];
-        System.arraycopy(hash(signature).toBytes(), 0, bytes, 0, SELECTOR_BYTES);
-        for (int i = 0; i < words.size(); i++) {
-            words.get(i).write(bytes, SELECTOR_BYTES + i * Word.BYTES);
-        }
-        return Bytes.wrap(bytes);
+        List<Word> all = new ArrayList<>(words);
+        tails.forEach((place, tail) -> {
+            all.set(place, Word.of((long) all.size() * Word.BYTES));
+            all.add(Word.of(tail.length));
+            for (int i = 0; i < tail.length; i += Word.BYTES) {
+                all.add(Word.read(Arrays.copyOfRange(tail, i, i + Word.BYTES), 0));
+            }
+        });
+        ByteBuffer out = ByteBuffer.allocate(SELECTOR_BYTES + all.size() * Word.BYTES);
+        out.put(hash(signature).toBytes(), 0, SELECTOR_BYTES);
+        all.forEach(word -> out.put(word.toBytes()));
+        return Bytes.wrap(out.array());
     }
 
     /** Names a function or an event. */

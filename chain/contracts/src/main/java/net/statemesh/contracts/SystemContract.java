@@ -8,6 +8,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
+import java.util.Optional;
 import net.statemesh.evm.type.Address;
 import net.statemesh.evm.type.Bytes;
 import net.statemesh.evm.type.Word;
@@ -20,6 +21,29 @@ import net.statemesh.evm.type.Word;
  * @param abi a JSON array, as wallets and tools read it
  */
 public record SystemContract(Address address, Bytes runtimeCode, String abi) {
+    /** The name of the contract's error with which the output of a failed call begins. */
+    public Optional<String> errorIn(Bytes output) {
+        try {
+            return JsonMapper.builder()
+                    .build()
+                    .readTree(abi)
+                    .valueStream()
+                    .filter(entry -> entry.path("type").asText().equals("error"))
+                    .filter(error ->
+                            output.toString().startsWith(selector(error).toString()))
+                    .map(error -> error.path("name").asText())
+                    .findFirst();
+        } catch (IOException e) {
+            throw new UncheckedIOException("the ABI is no JSON", e);
+        }
+    }
+
+    private static Bytes selector(JsonNode entry) {
+        return new CallData(entry.path("name").asText() + "("
+                        + String.join(",", entry.path("inputs").findValuesAsText("type")) + ")")
+                .toBytes();
+    }
+
     /** Reads what the compiler has made of it: a resource of this room, and so a constant. */
     static SystemContract named(String name) {
         String resource = name + ".json";

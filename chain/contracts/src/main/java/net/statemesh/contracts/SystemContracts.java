@@ -14,5 +14,8 @@ public final class SystemContracts {
     /** Money for everybody; on networks where it is worth nothing. */
     public static final SystemContract FAUCET = SystemContract.named("Faucet");
 
+    /** Towers of operators, and the node sets of zones. */
+    public static final SystemContract TIME_TOWERS = SystemContract.named("TimeTowers");
+
     private SystemContracts() {}
 }

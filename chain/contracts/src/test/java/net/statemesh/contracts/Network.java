@@ -14,6 +14,7 @@ import net.statemesh.evm.interpreter.Machine;
 import net.statemesh.evm.interpreter.Message;
 import net.statemesh.evm.interpreter.TransactionContext;
 import net.statemesh.evm.precompile.EthereumPrecompiles;
+import net.statemesh.evm.precompile.Precompiles;
 import net.statemesh.evm.state.Account;
 import net.statemesh.evm.state.AccountState;
 import net.statemesh.evm.state.InMemoryWorldState;
@@ -31,6 +32,9 @@ final class Network {
     final InMemoryWorldState world = new InMemoryWorldState();
     private final CodeCache codes = new CodeCache(CODE_CACHE_BYTES);
     long timeSeconds = 1_700_000_000;
+    Word randomness = Word.ONE;
+    Precompiles precompiles = EthereumPrecompiles.cancun();
+    long gasLimit = GAS;
     long gasUsed;
 
     Network(SystemContract... contracts) {
@@ -64,15 +68,15 @@ final class Network {
                 SystemContracts.STAKING.address(),
                 GAS,
                 Word.ZERO,
-                Word.ONE,
+                randomness,
                 Word.ONE,
                 CHAIN_ID,
                 Word::of);
-        Machine machine = new Machine(journal, block, EthereumPrecompiles.cancun(), codes, null);
+        Machine machine = new Machine(journal, block, precompiles, codes, null);
         CallResult result = machine.run(
-                new Message(sender, Optional.of(contract.address()), value, input, GAS, 0),
+                new Message(sender, Optional.of(contract.address()), value, input, gasLimit, 0),
                 new TransactionContext(sender, Word.ZERO, List.of()));
-        gasUsed = GAS - result.gasLeft();
+        gasUsed = gasLimit - result.gasLeft();
         journal.endTransaction();
         journal.commit();
         return result;

@@ -22,7 +22,7 @@ class SolidityTest {
     void bytecodeIsThatOfTheSources(@TempDir Path fresh) throws Exception {
         run(ROOM.resolve("src/main/solidity/compile"), fresh.toString());
 
-        for (String contract : List.of("Staking.json", "Faucet.json")) {
+        for (String contract : List.of("Staking.json", "Faucet.json", "TimeTowers.json")) {
             assertThat(Files.readString(ROOM.resolve("src/main/resources/net/statemesh/contracts")
                             .resolve(contract)))
                     .as("what a network's genesis has. Make it anew with: ./build contracts")

@@ -37,7 +37,7 @@ public final class VdfVerification implements Precompile {
     private final Map<BigInteger, Discriminant> known;
     private final Map<BigInteger, Verifier> verifiers;
 
-    /** Proofs over the chain's own discriminants cost no primality test. */
+    /** Proofs over the chain's own discriminants cost no primality test. With any of them, the object serves one thread at a time. */
     public VdfVerification(List<Discriminant> known) {
         this.known = known.stream().collect(Collectors.toUnmodifiableMap(Discriminant::absolute, each -> each));
         verifiers = known.stream().collect(Collectors.toUnmodifiableMap(Discriminant::absolute, Verifier::new));

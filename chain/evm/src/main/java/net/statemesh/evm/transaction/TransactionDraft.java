@@ -30,8 +30,11 @@ public record TransactionDraft(
 
     /** The bytes that {@link TransactionReader} reads and {@code eth_sendRawTransaction} takes. */
     public Bytes sign(SigningKey key) {
-        SigningKey.Signature signature =
-                key.sign(Keccak256.hash(TransactionType.DYNAMIC_FEE.envelope(fields().toList())));
+        return with(key.sign(Keccak256.hash(TransactionType.DYNAMIC_FEE.envelope(fields().toList()))));
+    }
+
+    /** The same with a signature from elsewhere. */
+    public Bytes with(SigningKey.Signature signature) {
         return Bytes.wrap(TransactionType.DYNAMIC_FEE.envelope(fields().number(signature.yParity())
                 .number(signature.r())
                 .number(signature.s())

@@ -1,0 +1,25 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.contracts;
+
+import net.statemesh.evm.type.Word;
+import net.statemesh.vdf.Discriminant;
+import net.statemesh.vdf.HashedForm;
+import net.statemesh.vdf.Statement;
+
+/**
+ * The one proof that a tower can take next.
+ *
+ * @param height that the tower has with it
+ * @param candidate of {@link HashedForm}, which led from the tip to the statement's input
+ */
+public record TowerTask(long height, Word tip, int candidate, Statement statement) {
+    public static TowerTask after(Tower tower, Discriminant discriminant, long squarings) {
+        HashedForm input = HashedForm.of(discriminant, tower.tip().toBytes());
+        return new TowerTask(
+                tower.height() + 1,
+                tower.tip(),
+                input.candidate(),
+                new Statement(
+                        discriminant, input.form(), squarings, tower.operator().toBytes()));
+    }
+}
