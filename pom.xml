@@ -25,10 +25,12 @@
     <module>chain/evm</module>
     <module>chain/ledger</module>
     <module>chain/contracts</module>
+    <module>chain/client</module>
     <module>tests/anvil</module>
     <module>tests/simulator</module>
     <module>chain/lachesis</module>
     <module>chain/validator</module>
+    <module>chain/tower</module>
     <module>tests/chain-clients</module>
     <module>tests/lachesis-simulator</module>
     <module>tests/chain-simulator</module>
@@ -181,6 +183,16 @@
       <dependency>
         <groupId>net.statemesh</groupId>
         <artifactId>validator</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>net.statemesh</groupId>
+        <artifactId>client</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>net.statemesh</groupId>
+        <artifactId>tower</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -19,6 +19,10 @@
   <dependencies>
     <dependency>
       <groupId>net.statemesh</groupId>
+      <artifactId>client</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>net.statemesh</groupId>
       <artifactId>ledger</artifactId>
     </dependency>
     <dependency>

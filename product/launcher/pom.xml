@@ -15,6 +15,10 @@
   <dependencies>
     <dependency>
       <groupId>net.statemesh</groupId>
+      <artifactId>tower</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>net.statemesh</groupId>
       <artifactId>validator</artifactId>
     </dependency>
     <dependency>

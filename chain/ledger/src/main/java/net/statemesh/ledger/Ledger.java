@@ -15,6 +15,7 @@ import net.statemesh.evm.type.Word;
 import net.statemesh.ledger.block.BlockRoots;
 import net.statemesh.ledger.block.BlockStore;
 import net.statemesh.ledger.block.Header;
+import net.statemesh.ledger.block.SystemCall;
 import net.statemesh.ledger.execution.BlockBuilder;
 import net.statemesh.ledger.execution.BlockExecution;
 import net.statemesh.ledger.execution.BlockPlan;
@@ -163,6 +164,24 @@ public final class Ledger {
         store.write(writes, Durability.PROCESS);
         head = block.header();
         return block;
+    }
+
+    /**
+     * What a contract answers the chain itself after the newest block; nothing is kept of the call.
+     *
+     * @throws IllegalArgumentException when it fails
+     */
+    public Bytes ask(Address contract, Bytes input) {
+        Journal journal = new Journal(new StoredWorld(store, StoredWorld.HEAD));
+        CallOutcome outcome = new BlockExecution(
+                        engine, journal, BlockExecution.context(engine, head, this::hash), null)
+                .begin(head.parentBeaconRoot(), List.of(new SystemCall(contract, Word.ZERO, input)))
+                .getFirst();
+        if (outcome.halt().isPresent()) {
+            throw new IllegalArgumentException(contract + " does not answer " + input + ": "
+                    + outcome.halt().get());
+        }
+        return outcome.output();
     }
 
     private Word hash(long number) {

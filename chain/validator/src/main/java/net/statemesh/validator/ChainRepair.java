@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import net.statemesh.api.error.StateMeshException;
+import net.statemesh.client.KeyFile;
 import net.statemesh.ledger.WrongChainException;
 import net.statemesh.validator.core.ChainRecords;
 import net.statemesh.validator.core.EpochRecord;

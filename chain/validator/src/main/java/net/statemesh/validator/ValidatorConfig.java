@@ -13,9 +13,9 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import net.statemesh.api.error.StateMeshException;
+import net.statemesh.machine.ListenAddress;
 import net.statemesh.validator.gossip.PeerAddress;
 import org.jspecify.annotations.Nullable;
 
@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param gossipListen {@code address:port} for other nodes; absent: all addresses, port 5050
  * @param advertisedHost by which other nodes reach it; absent for a node that only dials
  * @param peers {@code ID@HOST:PORT} of nodes to begin with; the others are learned from them
- * @param rpcListen {@code address:port} of the JSON-RPC; absent: {@code 127.0.0.1:8545}
+ * @param rpcListen {@code address:port} of the JSON-RPC, or several with commas between them; absent: {@code 127.0.0.1:8545}
  * @param rpcMethods modules and methods that it answers; absent: all but those that cost much
  * @param statusListen health and metrics, on loopback; absent: none
  * @param statesKept so many blocks back the state can be read; absent: all
@@ -52,8 +52,6 @@ public record ValidatorConfig(
     /** Tracing runs blocks again, as often as somebody asks. */
     public static final String DEFAULT_METHODS = "eth,net,web3,rpc,txpool,statemesh";
 
-    private static final Pattern ADDRESS = Pattern.compile("\\[?([^\\[\\]/@]+)]?:(\\d{1,5})");
-    private static final int MAX_PORT = 65_535;
     private static final ObjectMapper JSON = JsonMapper.builder()
             .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
             .addModule(new SimpleModule().addSerializer(Path.class, ToStringSerializer.instance))
@@ -75,7 +73,7 @@ public record ValidatorConfig(
             throw wrong("statesKept, epochsKept and snapshotEpochs are positive, or absent");
         }
         address("gossipListen", gossipListen, "127.0.0.1:0");
-        address("rpcListen", rpcListen, "127.0.0.1:0");
+        rpc(rpcListen);
         address("statusListen", statusListen, "127.0.0.1:0");
     }
 
@@ -83,8 +81,15 @@ public record ValidatorConfig(
         return address("gossipListen", gossipListen, "0.0.0.0:5050");
     }
 
-    InetSocketAddress rpc() {
-        return address("rpcListen", rpcListen, "127.0.0.1:8545");
+    List<InetSocketAddress> rpc() {
+        return rpc(rpcListen);
+    }
+
+    private static List<InetSocketAddress> rpc(@Nullable String text) {
+        String usual = "127.0.0.1:8545";
+        return Stream.of((text == null ? usual : text).split(",", -1))
+                .map(each -> address("rpcListen", each.strip(), usual))
+                .toList();
     }
 
     @Nullable
@@ -93,11 +98,9 @@ public record ValidatorConfig(
     }
 
     private static InetSocketAddress address(String field, @Nullable String text, String otherwise) {
-        Matcher parts = ADDRESS.matcher(text == null ? otherwise : text);
-        if (!parts.matches() || Integer.parseInt(parts.group(2)) > MAX_PORT) {
-            throw wrong(field + " is '" + text + "'; accepted is address:port, for example " + otherwise);
-        }
-        return new InetSocketAddress(parts.group(1), Integer.parseInt(parts.group(2)));
+        return ListenAddress.parse(text == null ? otherwise : text)
+                .orElseThrow(
+                        () -> wrong(field + " is '" + text + "'; accepted is address:port, for example " + otherwise));
     }
 
     /** Reads a file; the error names what is wrong in it. */

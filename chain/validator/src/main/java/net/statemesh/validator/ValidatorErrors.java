@@ -3,6 +3,7 @@ package net.statemesh.validator;
 
 import net.statemesh.api.error.ErrorCode;
 import net.statemesh.api.error.ErrorKind;
+import net.statemesh.client.ChainClientErrors;
 
 /** What can go wrong before a node of the chain runs. */
 public final class ValidatorErrors {
@@ -13,7 +14,7 @@ public final class ValidatorErrors {
     /** The folder holds another chain, or is in use, or damaged. */
     public static final ErrorCode BAD_STORE = new ErrorCode("SM-CHAIN-003", ErrorKind.PLATFORM);
     /** A validator's key cannot be used. */
-    public static final ErrorCode BAD_KEY = new ErrorCode("SM-CHAIN-004", ErrorKind.USER);
+    public static final ErrorCode BAD_KEY = ChainClientErrors.BAD_KEY;
 
     /** A node cannot go back to that epoch. */
     public static final ErrorCode NO_WAY_BACK = new ErrorCode("SM-CHAIN-011", ErrorKind.USER);

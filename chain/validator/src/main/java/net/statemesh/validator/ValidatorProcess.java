@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import net.statemesh.api.error.StateMeshException;
+import net.statemesh.client.KeyFile;
 import net.statemesh.daemon.Metrics;
 import net.statemesh.daemon.StatusPages;
 import net.statemesh.ledger.WrongChainException;

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import net.statemesh.client.KeyFile;
 import net.statemesh.daemon.StatusPages;
 import net.statemesh.evm.crypto.SigningKey;
 import net.statemesh.evm.transaction.TransactionDraft;

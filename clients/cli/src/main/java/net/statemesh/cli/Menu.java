@@ -28,6 +28,9 @@ import net.statemesh.cli.apps.Stop;
 import net.statemesh.cli.apps.Terminal;
 import net.statemesh.cli.apps.UsageCommand;
 import net.statemesh.cli.chain.ChainCommands;
+import net.statemesh.cli.chain.ListTowers;
+import net.statemesh.cli.chain.TowerEarnings;
+import net.statemesh.cli.chain.TowerStatus;
 import net.statemesh.cli.completion.Completion;
 import net.statemesh.cli.nodes.Cordon;
 import net.statemesh.cli.nodes.Drain;
@@ -86,6 +89,8 @@ final class Menu {
             leaf("list", "List the nodes of the zone.", ListNodes::new),
             leaf("info", "Show class, capabilities, conditions and what runs there.", NodeInfo::new),
             leaf("history", "Say what happened to a node in the last 30 days, why, and who did it.", NodeHistory::new),
+            leaf("status", "Say whether the chain has elected a node, and why not.", TowerStatus::new),
+            leaf("earnings", "Show what a node's Time Tower has earned.", TowerEarnings::new),
             leaf("cordon", "Let no new replicas onto a node; those that are there stay.", Cordon::new),
             leaf("uncordon", "Let replicas onto a node again.", Uncordon::new),
             leaf("drain", "Move every replica away from a node, replacements first.", Drain::new));
@@ -106,6 +111,7 @@ final class Menu {
                 APPS,
                 PROJECTS,
                 NODES,
+                leaf("towers", "List the Time Towers of the zone, and who is elected.", ListTowers::new),
                 ChainCommands.group(),
                 VdfCommands.group(),
                 leaf("completion", "Print a completion script for bash, zsh or fish.", Completion::new)));

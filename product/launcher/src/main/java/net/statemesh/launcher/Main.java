@@ -17,6 +17,7 @@ import net.statemesh.launcher.command.ComponentLogsCommand;
 import net.statemesh.launcher.command.DevNodeIsolate;
 import net.statemesh.launcher.command.DevNodeKill;
 import net.statemesh.launcher.command.DevNodeStart;
+import net.statemesh.launcher.command.DevNodeStopTower;
 import net.statemesh.launcher.command.DoctorCommand;
 import net.statemesh.launcher.command.DownCommand;
 import net.statemesh.launcher.command.NodePreflightCommand;
@@ -108,6 +109,10 @@ public final class Main {
                                 "Take a virtual node's power or link, and give it back.",
                                 CommandEntry.leaf("kill", "Take the power of a virtual node.", DevNodeKill::new),
                                 CommandEntry.leaf("isolate", "Cut the link of a virtual node.", DevNodeIsolate::new),
+                                CommandEntry.leaf(
+                                        "stop-tower",
+                                        "Stop the Tower Service of a virtual node.",
+                                        DevNodeStopTower::new),
                                 CommandEntry.leaf("start", "Give power and link back.", DevNodeStart::new))),
                 CommandEntry.group(
                         "zone",

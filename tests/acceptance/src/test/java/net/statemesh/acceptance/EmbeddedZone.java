@@ -55,11 +55,15 @@ final class EmbeddedZone implements Zone {
         purge = Companion.script(Path.of("/dev/null"), PURGE, Shell.statemesh(), folder.toString(), home.toString());
     }
 
-    /** Three nodes of two operators, and the example. */
+    /** Three nodes of two operators, and the example. Without elections: a node that one test takes away would be in jail for the next. */
     static EmbeddedZone start() {
+        return startWith("--operators", "alice,bob", "--no-elections");
+    }
+
+    static EmbeddedZone startWith(String... options) {
         EmbeddedZone zone = new EmbeddedZone();
         try {
-            zone.up("--operators", "alice,bob");
+            zone.up(options);
             return zone;
         } catch (AssertionError e) {
             zone.close();

@@ -23,7 +23,9 @@ class LayersTest {
             Map.entry("daemon", List.of()),
             Map.entry("vdf", List.of()),
             Map.entry("evm", List.of("vdf")),
-            Map.entry("contracts", List.of("evm")),
+            Map.entry("contracts", List.of("evm", "vdf")),
+            Map.entry("client", List.of("api.error", "contracts", "evm", "machine")),
+            Map.entry("tower", List.of("api.error", "client", "contracts", "daemon", "evm", "machine", "vdf")),
             Map.entry("anvil", List.of("evm", "machine")),
             Map.entry("load", List.of()),
             Map.entry("lachesis", List.of()),
@@ -32,6 +34,7 @@ class LayersTest {
                     "validator",
                     List.of(
                             "api.error",
+                            "client",
                             "contracts",
                             "daemon",
                             "evm",
@@ -54,7 +57,7 @@ class LayersTest {
                     "node", List.of("api", "api.error", "daemon", "datapath", "dns", "health", "identity", "machine")),
             Map.entry("zone", List.of("api", "api.error", "daemon", "health", "identity", "machine")),
             Map.entry("ingress", List.of("api", "api.error", "daemon", "identity", "machine")),
-            Map.entry("cli", List.of("api", "api.error", "evm", "images", "machine", "vdf")),
+            Map.entry("cli", List.of("api", "api.error", "client", "contracts", "evm", "images", "machine", "vdf")),
             Map.entry(
                     "launcher",
                     List.of(
@@ -69,7 +72,10 @@ class LayersTest {
                             "zone",
                             "ingress",
                             "cli",
+                            "client",
+                            "contracts",
                             "evm",
+                            "tower",
                             "validator",
                             "vdf")));
 

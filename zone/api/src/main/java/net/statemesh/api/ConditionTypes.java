@@ -17,6 +17,9 @@ public final class ConditionTypes {
     public static final String LOST = "Lost";
     /** Node: no replica is left on it, because it is to be drained. */
     public static final String DRAINED = "Drained";
+
+    /** Node: it is in the node set that the chain has elected. For people; the master goes by {@link net.statemesh.api.node.NodeSet}. */
+    public static final String ELECTED = "Elected";
     /** Pod: it will be ended for a reason that is not its own (a Kubernetes condition). */
     public static final String DISRUPTION_TARGET = "DisruptionTarget";
     /** Project: namespace, quota, policy and rights exist. */

@@ -34,6 +34,9 @@ public final class Labels {
     public static final String NODE_CPU_FEATURE_PREFIX = "cpu." + PREFIX;
     /** On nodes: who brought it; nodes of one operator can fail together. */
     public static final String OPERATOR = PREFIX + "operator";
+
+    /** On nodes: the address of the key to which its Time Tower is bound, {@code 0x} and 40 digits. */
+    public static final String NODE_KEY = PREFIX + "node-key";
     /** On nodes: the profile the operator offers ({@code HPC}, {@code GPU}, {@code CLOUD}, {@code EDGE}); absent means CLOUD. */
     public static final String NODE_PROFILE = PREFIX + "profile";
     /** On nodes: the only project that may use this node ({@code MYNODE}). */

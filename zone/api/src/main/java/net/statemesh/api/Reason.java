@@ -74,6 +74,11 @@ public final class Reason {
     public static final String DRAINING = "Draining";
     public static final String DRAINED = "Drained";
     public static final String UNCORDONED = "Uncordoned";
+    public static final String NODE_ELECTED = "NodeElected";
+    public static final String NODE_NOT_ELECTED = "NodeNotElected";
+    public static final String NODE_JAILED = "NodeJailed";
+    public static final String NO_TOWER = "NoTower";
+    public static final String NO_ELECTIONS = "NoElections";
 
     // projects
     public static final String READY = "Ready";

@@ -3,7 +3,9 @@ package net.statemesh.api;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
+import java.net.URL;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Pattern;
@@ -18,13 +20,18 @@ import java.util.regex.Pattern;
  * @param registry host:port of the zone's image registry as nodes and CLI reach it; empty when there is none
  * @param nodes label selector of the nodes that the zone uses, {@code key=value}, {@code key!=value}, {@code key} and {@code !key} with
  *     commas between them; empty: all nodes of the cluster
+ * @param chain URLs of the JSON-RPC of the chain that elects the zone's nodes, with commas between them; empty: no elections
  */
-public record ZoneSettings(String name, String domain, int httpsPort, int httpPort, String registry, String nodes) {
+public record ZoneSettings(
+        String name, String domain, int httpsPort, int httpPort, String registry, String nodes, String chain) {
     private static final int MAX_PORT = 65_535;
     private static final String LABEL_KEY = "[A-Za-z0-9]([-A-Za-z0-9_./]{0,315}[A-Za-z0-9])?";
     private static final String LABEL_VALUE = "([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?";
     private static final String TERM = "(!?" + LABEL_KEY + "|" + LABEL_KEY + "!?=" + LABEL_VALUE + ")";
     private static final Pattern SELECTOR = Pattern.compile("(" + TERM + "(," + TERM + ")*)?");
+
+    private static final String URL = "https?://[^\\s,/]+(/[^\\s,]*)?";
+    private static final Pattern URLS = Pattern.compile("(" + URL + "(," + URL + ")*)?");
 
     public ZoneSettings {
         if (!Hostnames.isDnsLabel(name)) {
@@ -40,6 +47,16 @@ public record ZoneSettings(String name, String domain, int httpsPort, int httpPo
             throw new IllegalArgumentException(
                     "nodes must be labels like 'statemesh.net/zone=prod', with commas between them: " + nodes);
         }
+        chain = Objects.requireNonNullElse(chain, ""); // files of earlier versions have none
+        if (!URLS.matcher(chain).matches()) {
+            throw new IllegalArgumentException(
+                    "chain must be URLs like 'http://10.0.0.1:8545', with commas between them: " + chain);
+        }
+    }
+
+    /** Of a zone without elections. */
+    public ZoneSettings(String name, String domain, int httpsPort, int httpPort, String registry, String nodes) {
+        this(name, domain, httpsPort, httpPort, registry, nodes, "");
     }
 
     /** Of a zone that uses all nodes of its cluster. */
@@ -56,7 +73,8 @@ public record ZoneSettings(String name, String domain, int httpsPort, int httpPo
                 port(data, "httpsPort"),
                 port(data, "httpPort"),
                 data.getOrDefault("registry", ""),
-                data.getOrDefault("nodes", ""));
+                data.getOrDefault("nodes", ""),
+                data.getOrDefault("chain", ""));
     }
 
     public ConfigMap toConfigMap() {
@@ -69,6 +87,9 @@ public record ZoneSettings(String name, String domain, int httpsPort, int httpPo
         if (!nodes.isEmpty()) {
             data.put("nodes", nodes);
         }
+        if (!chain.isEmpty()) {
+            data.put("chain", chain);
+        }
         return new ConfigMapBuilder()
                 .withNewMetadata()
                 .withNamespace(SystemNames.NAMESPACE)
@@ -76,6 +97,11 @@ public record ZoneSettings(String name, String domain, int httpsPort, int httpPo
                 .endMetadata()
                 .withData(data)
                 .build();
+    }
+
+    /** Those of {@link #chain}. */
+    public List<String> chainUrls() {
+        return chain.isEmpty() ? List.of() : List.of(chain.split(",", -1));
     }
 
     /** {@code https://host} with the port where it is not 443. */

@@ -16,6 +16,11 @@ import net.statemesh.zone.binding.SchedulingController;
 import net.statemesh.zone.cache.ZoneCache;
 import net.statemesh.zone.drain.DrainController;
 import net.statemesh.zone.drain.DrainedNodes;
+import net.statemesh.zone.election.ElectionController;
+import net.statemesh.zone.election.Evacuation;
+import net.statemesh.zone.election.NodeSetSource;
+import net.statemesh.zone.election.SeatMarks;
+import net.statemesh.zone.election.Seats;
 import net.statemesh.zone.event.EventRecorder;
 import net.statemesh.zone.health.HealthController;
 import net.statemesh.zone.install.PublicAuthority;
@@ -80,6 +85,13 @@ final class Controllers implements AutoCloseable {
         ProjectTriggers.register(cache, projects);
         parts.keep(new ProjectController(guarded, cache, view.pods(), projects, config.identity(), clock));
         parts.keep(new DrainController(guarded, cache, events, clock));
+        Seats seats = new Seats();
+        NodeSetSource chain = config.chain();
+        if (chain != null) {
+            parts.keep(new ElectionController(guarded, cache, view.settings(), chain, seats));
+            parts.keep(new SeatMarks(guarded, cache, seats, events, clock));
+        }
+        Evacuation evacuation = parts.keep(new Evacuation(cache, seats, view.applications()::add, clock));
         DrainedNodes drained = new DrainedNodes(cache, others, view.triggers()::nodeChanged);
         parts.keep(new ApplicationController(
                 guarded,
@@ -87,7 +99,7 @@ final class Controllers implements AutoCloseable {
                 view.pods(),
                 view.settings(),
                 nodes::life,
-                drained::by,
+                (application, node) -> drained.by(node).or(() -> evacuation.by(application, node)),
                 events,
                 view.applications(),
                 config.identity(),
@@ -102,7 +114,7 @@ final class Controllers implements AutoCloseable {
             return AUTHORITY_LOOKS;
         }));
         parts.keep(
-                new SchedulingController(cache, new Bindings(guarded, events, clock), events, config.onlyScheduler()));
+                new SchedulingController(cache, new Bindings(guarded, events, clock), seats, config.onlyScheduler()));
     }
 
     private Predicate<String> startHealth(

@@ -4,6 +4,7 @@ package net.statemesh.zone;
 import java.net.InetSocketAddress;
 import java.util.Objects;
 import java.util.UUID;
+import net.statemesh.zone.election.NodeSetSource;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,19 +15,31 @@ import org.jspecify.annotations.Nullable;
  * @param health UDP address at which nodes reach this master with heartbeats; without one, only leases tell how nodes are
  * @param members image with which a pod beside each kubelet sends heartbeats; without one, only StateMesh's own agents do
  * @param onlyScheduler whether nobody else in this cluster places pods, so that this master takes those of Kubernetes' default scheduler too
+ * @param chain how it asks the chain that the zone's settings name; without one, it knows no elections
  */
 public record MasterConfig(
         String identity,
         String candidate,
         @Nullable InetSocketAddress health,
         @Nullable String members,
-        boolean onlyScheduler) {
+        boolean onlyScheduler,
+        @Nullable NodeSetSource chain) {
     public MasterConfig {
         Objects.requireNonNull(identity, "identity");
         Objects.requireNonNull(candidate, "candidate");
         if (identity.isBlank() || candidate.isBlank()) {
             throw new IllegalArgumentException("neither identity nor candidate may be blank");
         }
+    }
+
+    /** Without elections. */
+    public MasterConfig(
+            String identity,
+            String candidate,
+            @Nullable InetSocketAddress health,
+            @Nullable String members,
+            boolean onlyScheduler) {
+        this(identity, candidate, health, members, onlyScheduler, null);
     }
 
     /** Beside a scheduler of Kubernetes. */
@@ -42,7 +55,12 @@ public record MasterConfig(
 
     /** The same, where no other scheduler runs. */
     public MasterConfig asOnlyScheduler() {
-        return new MasterConfig(identity, candidate, health, members, true);
+        return new MasterConfig(identity, candidate, health, members, true, chain);
+    }
+
+    /** The same, with a way to the chain. */
+    public MasterConfig following(NodeSetSource source) {
+        return new MasterConfig(identity, candidate, health, members, onlyScheduler, source);
     }
 
     /** For a master beside which others may run, without an address for heartbeats. */

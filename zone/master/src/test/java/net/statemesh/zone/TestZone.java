@@ -14,6 +14,7 @@ import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import net.statemesh.api.Labels;
 import net.statemesh.api.SystemNames;
 import net.statemesh.api.ZoneSettings;
@@ -26,6 +27,7 @@ import net.statemesh.kube.embedded.ApiServer;
 import net.statemesh.kube.embedded.ApiServerConfig;
 import net.statemesh.kube.embedded.authz.NodeLabels;
 import net.statemesh.machine.Ipv4Range;
+import net.statemesh.zone.election.NodeSetSource;
 import net.statemesh.zone.install.ZoneInstaller;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
@@ -42,6 +44,9 @@ public final class TestZone implements PlayedZone, AutoCloseable {
     private Master master;
     private KubernetesClient masterClient;
     private final KubernetesClient admin;
+
+    /** What masters hear when the zone's settings name a chain. */
+    volatile NodeSetSource chain = (settings, keys) -> Optional.empty();
 
     private TestZone(Path folder) {
         this.folder = folder;
@@ -101,7 +106,10 @@ public final class TestZone implements PlayedZone, AutoCloseable {
     void startMaster() {
         masterClient = client("master");
         master = Master.start(
-                masterClient, MasterConfig.oneOfSeveral("statemesh:master").asOnlyScheduler());
+                masterClient,
+                MasterConfig.oneOfSeveral("statemesh:master")
+                        .asOnlyScheduler()
+                        .following((settings, keys) -> chain.read(settings, keys)));
     }
 
     /** From now on nothing happens on this node any more. */

@@ -83,7 +83,7 @@ public final class ChainCore {
         housekeeping = around.housekeeping;
         Rollback.finish(store, around.engine, network);
         ledger = Ledger.open(store, around.engine, network.genesis());
-        EpochRecord epoch = FirstEpoch.of(store, around.engine, ledger.head());
+        EpochRecord epoch = FirstEpoch.of(store, ledger);
         BlockListener both = new BlockListener() {
             @Override
             public void appended(ExecutedBlock block) {
@@ -97,7 +97,12 @@ public final class ChainCore {
                 around.listener.skipped(transactions);
             }
         };
-        FrameExecution execution = new FrameExecution(ledger, network.rules(), ChainRecords.progress(store), both);
+        FrameExecution execution = new FrameExecution(
+                ledger,
+                network.rules(),
+                new TowerDuties(ledger, around.engine, network),
+                ChainRecords.progress(store),
+                both);
         consensus = Consensus.open(store, codec, execution, epoch);
         consensus.unconfirmed().forEach(event -> pool.taken(event.transactions(), nowMillis));
         emission = signer == null ? null : new Emission(signer, consensus, pool, network.rules(), pace, nowMillis);

@@ -5,6 +5,7 @@ import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import net.statemesh.contracts.StakingCalls;
 import net.statemesh.contracts.StakingCalls.ElectedValidator;
@@ -26,9 +27,9 @@ import net.statemesh.ledger.store.Writes;
 import net.statemesh.validator.event.SignedEvent;
 
 /**
- * Turns decisions of the consensus into blocks: as many as the transactions need, one without any when there was none for long, and one more that
- * ends the epoch when that is due. All of it follows from the decision and from what the last block wrote, so that a node that died in between
- * goes on as if it had not.
+ * Turns decisions of the consensus into blocks: one for a judgement of towers that is under way, as many as the transactions need, one without any
+ * when there was none for long, and one more that ends the epoch when that is due. All of it follows from the decision and from what the last block
+ * wrote, so that a node that died in between goes on as if it had not.
  */
 final class FrameExecution {
     private static final Address STAKING = SystemContracts.STAKING.address();
@@ -36,12 +37,14 @@ final class FrameExecution {
 
     private final Ledger ledger;
     private final ChainRules rules;
+    private final TowerDuties towers;
     private final BlockListener listener;
     private Progress progress;
 
-    FrameExecution(Ledger ledger, ChainRules rules, Progress progress, BlockListener listener) {
+    FrameExecution(Ledger ledger, ChainRules rules, TowerDuties towers, Progress progress, BlockListener listener) {
         this.ledger = ledger;
         this.rules = rules;
+        this.towers = towers;
         this.progress = progress;
         this.listener = listener;
     }
@@ -54,11 +57,19 @@ final class FrameExecution {
     Optional<EpochRecord> execute(Block frame, List<SignedEvent> confirmed, EpochRecord epoch, Activity activity) {
         long nowMillis = activity.medianMillis();
         List<SignedTransaction> transactions = TransactionOrder.of(confirmed);
+        if (frame.number() != progress.frame() && towers.isJudging()) {
+            append(frame, nowMillis, towers::judgement, List.of(), 0, (b, w) -> {});
+        }
         int taken = frame.number() == progress.frame() ? progress.taken() : 0;
         boolean hasBlock = taken > 0;
         while (taken < transactions.size()) {
             ExecutedBlock block = append(
-                    frame, nowMillis, List.of(), transactions.subList(taken, transactions.size()), taken, (b, w) -> {});
+                    frame,
+                    nowMillis,
+                    _ -> Content.NONE,
+                    transactions.subList(taken, transactions.size()),
+                    taken,
+                    (b, w) -> {});
             taken += block.taken();
             hasBlock |= !block.transactions().isEmpty();
         }
@@ -66,7 +77,7 @@ final class FrameExecution {
             return Optional.of(seal(frame, nowMillis, epoch, activity, taken));
         }
         if (!hasBlock && nowMillis - progress.blockMillis() >= rules.emptyBlockMillis()) {
-            append(frame, nowMillis, List.of(), List.of(), taken, (b, w) -> {});
+            append(frame, nowMillis, _ -> Content.NONE, List.of(), taken, (b, w) -> {});
         }
         return Optional.empty();
     }
@@ -82,7 +93,7 @@ final class FrameExecution {
         BigInteger millis = BigInteger.valueOf(Math.max(0, nowMillis - epoch.startMillis()));
         Word reward =
                 Word.of(rules.rewardPerSecond().toBigInteger().multiply(millis).divide(MILLIS));
-        List<SystemCall> calls = List.of(
+        Content staking = Content.of(
                 new SystemCall(
                         STAKING,
                         reward,
@@ -90,7 +101,8 @@ final class FrameExecution {
                                 epoch.number(), activity.frames(), activity.performances(frame.cheaters()))),
                 new SystemCall(STAKING, Word.ZERO, StakingCalls.electedValidators()));
         EpochRecord[] next = new EpochRecord[1];
-        append(frame, nowMillis, calls, List.of(), taken, (block, writes) -> {
+        Function<Word, Content> own = baseFee -> staking.then(towers.seal(epoch.number(), baseFee));
+        append(frame, nowMillis, own, List.of(), taken, (block, writes) -> {
             Progress start = new Progress(frame.number(), 0, progress.blockMillis(), progress.excessGas(), 0, false);
             next[0] = new EpochRecord(
                     epoch.number() + 1,
@@ -109,25 +121,29 @@ final class FrameExecution {
         return outcome.halt().isPresent() ? before : StakingCalls.decodeElectedValidators(outcome.output());
     }
 
+    /** {@code own}: what the chain itself puts into a block of that base fee; {@code transactions} are those of the decision. */
     private ExecutedBlock append(
             Block frame,
             long nowMillis,
-            List<SystemCall> calls,
+            Function<Word, Content> own,
             List<SignedTransaction> transactions,
             int takenBefore,
             BiConsumer<ExecutedBlock, Writes> also) {
         long blockMillis = Math.max(nowMillis, progress.blockMillis() + 1);
         long excessGas = BaseFee.excessAfter(rules, progress.excessGas(), blockMillis - progress.blockMillis());
         byte[] atropos = frame.atropos().bytes();
+        Word baseFee = BaseFee.of(rules, excessGas);
+        Content chains = own.apply(baseFee).then(towers.slot(blockMillis / 1000));
+        Content all = chains.then(new Content(List.of(), transactions));
         BlockPlan plan = new BlockPlan(
                 blockMillis / 1000,
                 STAKING,
                 rules.blockGasLimit(),
-                BaseFee.of(rules, excessGas),
+                baseFee,
                 randomness(atropos),
                 Bytes.wrap(atropos),
-                calls,
-                transactions);
+                all.calls(),
+                all.transactions());
         // where nothing of what there was can be part of a block, there is none
         Predicate<ExecutedBlock> isWanted =
                 block -> transactions.isEmpty() || !block.transactions().isEmpty();
@@ -135,7 +151,7 @@ final class FrameExecution {
             long gas = block.header().gasUsed();
             progress = new Progress(
                     frame.number(),
-                    takenBefore + block.taken(),
+                    takenBefore + block.taken() - chains.transactions().size(),
                     blockMillis,
                     excessGas + gas,
                     progress.epochGas() + gas,

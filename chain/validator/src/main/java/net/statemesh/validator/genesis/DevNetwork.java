@@ -2,11 +2,12 @@
 package net.statemesh.validator.genesis;
 
 import java.math.BigInteger;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 import net.statemesh.contracts.StakingCalls;
 import net.statemesh.contracts.StakingCalls.Founder;
+import net.statemesh.contracts.TowerRules;
 import net.statemesh.evm.type.Address;
 import net.statemesh.evm.type.Word;
 import net.statemesh.validator.core.ChainRules;
@@ -20,6 +21,12 @@ public final class DevNetwork {
     private static final ChainRules RULES =
             new ChainRules(60_000, 20_000_000_000L, 100_000_000, 4_000, 100_000_000, GWEI, coins(1));
 
+    /** Slots of 5 s, and proofs that take milliseconds: three towers share a machine with a whole zone. A proof earns 0.01 MESH. */
+    private static final NetworkDescription.Towers TOWERS = new NetworkDescription.Towers(
+            512,
+            coins(1),
+            new TowerRules(5, 2, 6, 5_000, 5_000, 1, 100, 17_280, 5_000, coins(1), Word.of(10_000_000_000_000_000L)));
+
     private DevNetwork() {}
 
     /** So many coins in wei. */
@@ -30,8 +37,15 @@ public final class DevNetwork {
     /** A network of these validators, each the owner of its stake; the accounts get a million coins each, and the first one governs. */
     public static NetworkDescription of(
             String name, long startSeconds, List<Address> validators, List<Address> accounts) {
-        Map<Address, Word> balances =
-                accounts.stream().distinct().collect(Collectors.toMap(each -> each, each -> coins(1_000_000)));
+        return of(name, startSeconds, validators, accounts, List.of());
+    }
+
+    /** The same with operators of Time Towers, who get ten coins each. */
+    public static NetworkDescription of(
+            String name, long startSeconds, List<Address> validators, List<Address> accounts, List<Address> operators) {
+        Map<Address, Word> balances = new HashMap<>();
+        operators.forEach(each -> balances.put(each, coins(10)));
+        accounts.forEach(each -> balances.put(each, coins(1_000_000)));
         return new NetworkDescription(
                 name,
                 CHAIN_ID,
@@ -42,6 +56,7 @@ public final class DevNetwork {
                         .map(signer -> new Founder(signer, signer, coins(1_000)))
                         .toList(),
                 balances,
-                new NetworkDescription.Faucet(coins(1_000_000), coins(10), 3_600));
+                new NetworkDescription.Faucet(coins(1_000_000), coins(10), 3_600),
+                TOWERS);
     }
 }

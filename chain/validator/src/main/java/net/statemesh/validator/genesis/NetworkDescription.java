@@ -10,6 +10,8 @@ import net.statemesh.contracts.FaucetCalls;
 import net.statemesh.contracts.StakingCalls;
 import net.statemesh.contracts.StakingCalls.Founder;
 import net.statemesh.contracts.SystemContracts;
+import net.statemesh.contracts.TowerCalls;
+import net.statemesh.contracts.TowerRules;
 import net.statemesh.evm.crypto.Keccak256;
 import net.statemesh.evm.rlp.RlpWriter;
 import net.statemesh.evm.type.Address;
@@ -19,6 +21,8 @@ import net.statemesh.ledger.Genesis;
 import net.statemesh.ledger.block.SystemCall;
 import net.statemesh.validator.core.ChainRules;
 import net.statemesh.validator.core.Network;
+import net.statemesh.vdf.Discriminant;
+import net.statemesh.vdf.HashedForm;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param balances in wei
  * @param faucet null for networks whose money is worth something
+ * @param towers null for networks without Time Towers
  */
 public record NetworkDescription(
         String name,
@@ -35,7 +40,8 @@ public record NetworkDescription(
         StakingCalls.Settings staking,
         List<Founder> founders,
         Map<Address, Word> balances,
-        @Nullable Faucet faucet) {
+        @Nullable Faucet faucet,
+        @Nullable Towers towers) {
     /** A deployer that gives contracts the same address on every chain; tools expect it there. */
     private static final Address DEPLOYER = Address.ofHex("4e59b44847b379578588920ca78fbf26c0b4956c");
 
@@ -46,6 +52,43 @@ public record NetworkDescription(
     public NetworkDescription {
         founders = List.copyOf(founders);
         balances = Map.copyOf(balances);
+    }
+
+    /** One without Time Towers. */
+    public NetworkDescription(
+            String name,
+            long chainId,
+            long startSeconds,
+            ChainRules rules,
+            StakingCalls.Settings staking,
+            List<Founder> founders,
+            Map<Address, Word> balances,
+            @Nullable Faucet faucet) {
+        this(name, chainId, startSeconds, rules, staking, founders, balances, faucet, null);
+    }
+
+    /**
+     * Time Towers.
+     *
+     * @param discriminantBits the discriminant itself is hashed from the description, so that nobody has chosen it
+     * @param rewardPerSlot wei that are minted for all towers together
+     */
+    public record Towers(int discriminantBits, Word rewardPerSlot, TowerRules rules) {
+        public Towers {
+            if (discriminantBits < HashedForm.MIN_BITS
+                    || discriminantBits > Discriminant.MAX_BITS
+                    || discriminantBits % Short.SIZE != 0) {
+                throw new IllegalArgumentException(
+                        "discriminantBits is " + discriminantBits + "; accepted is a multiple of 16 from "
+                                + HashedForm.MIN_BITS + " to " + Discriminant.MAX_BITS);
+            }
+        }
+    }
+
+    /** The same network with other rules of time. */
+    public NetworkDescription with(ChainRules otherRules, @Nullable Towers otherTowers) {
+        return new NetworkDescription(
+                name, chainId, startSeconds, otherRules, staking, founders, balances, faucet, otherTowers);
     }
 
     /**
@@ -73,9 +116,17 @@ public record NetworkDescription(
             calls.add(new SystemCall(
                     address, Word.ZERO, FaucetCalls.initialize(faucet.amount(), faucet.intervalSeconds())));
         }
+        Network.Towers begun = null;
+        if (towers != null) {
+            Address address = SystemContracts.TIME_TOWERS.address();
+            Discriminant discriminant = Discriminant.fromSeed(seal().toArray(), towers.discriminantBits());
+            accounts.put(address, Genesis.Allocation.contract(Word.ZERO, SystemContracts.TIME_TOWERS.runtimeCode()));
+            calls.add(new SystemCall(address, Word.ZERO, TowerCalls.initialize(towers.rules(), discriminant)));
+            begun = new Network.Towers(towers.rules().slotSeconds(), towers.rewardPerSlot(), discriminant);
+        }
         Genesis genesis = new Genesis(
                 chainId, startSeconds, rules.blockGasLimit(), rules.minBaseFee(), seal(), 0, accounts, calls);
-        return new Network(name, genesis, rules);
+        return new Network(name, genesis, rules, begun);
     }
 
     /**
@@ -88,6 +139,9 @@ public record NetworkDescription(
         out.number(rules.epochMillis()).number(rules.epochGas());
         out.number(rules.blockGasLimit()).number(rules.emptyBlockMillis());
         out.number(rules.targetGasPerSecond()).number(rules.minBaseFee()).number(rules.rewardPerSecond());
+        if (towers != null) {
+            out.number(towers.rewardPerSlot());
+        }
         return Bytes.wrap(Keccak256.hash(out.toList()).toBytes());
     }
 }

@@ -12,6 +12,7 @@ import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.deser.std.StdDeserializer;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.module.SimpleModule;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.ser.std.StdSerializer;
 import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
 import java.io.IOException;
@@ -44,7 +45,11 @@ public final class NetworkFile {
     /** Reads a file; the error names what is wrong in it. */
     public static NetworkDescription read(Path file) {
         try {
-            return JSON.readValue(Files.readAllBytes(file), NetworkDescription.class);
+            if (!(JSON.readTree(Files.readAllBytes(file)) instanceof ObjectNode fields)) {
+                throw wrong(file, "it holds no JSON object");
+            }
+            fields.putIfAbsent("towers", fields.nullNode()); // version 1 had none
+            return JSON.treeToValue(fields, NetworkDescription.class);
         } catch (JacksonException e) {
             throw wrong(file, e.getOriginalMessage());
         } catch (IOException e) {

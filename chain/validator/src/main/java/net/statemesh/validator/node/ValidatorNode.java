@@ -42,8 +42,7 @@ import org.slf4j.LoggerFactory;
 
 /** A node of the chain, running: its store, its core, its connections. */
 public final class ValidatorNode implements AutoCloseable {
-    private static final Precompiles PRECOMPILES =
-            EthereumPrecompiles.cancun().with(VdfVerification.ADDRESS, new VdfVerification(List.of()));
+    private static final Precompiles ETHEREUMS = EthereumPrecompiles.cancun();
     private static final Logger LOG = LoggerFactory.getLogger(ValidatorNode.class);
     /** Where a node keeps the chain, below its folder. */
     public static final String STORE = "store";
@@ -135,7 +134,13 @@ public final class ValidatorNode implements AutoCloseable {
 
     private static Engine engine(Network network, CodeCache codes) {
         long chainId = network.genesis().chainId();
-        return new Engine(chainId, new SenderChecks(chainId, false, SignatureRecovery.fastest()), PRECOMPILES, codes);
+        Network.Towers towers = network.towers();
+        VdfVerification proofs = new VdfVerification(towers == null ? List.of() : List.of(towers.discriminant()));
+        return new Engine(
+                chainId,
+                new SenderChecks(chainId, false, SignatureRecovery.fastest()),
+                ETHEREUMS.with(VdfVerification.ADDRESS, proofs),
+                codes);
     }
 
     /** Most transactions come to a node more than once: their signatures are looked at the first time. */

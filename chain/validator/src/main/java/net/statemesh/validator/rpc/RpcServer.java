@@ -16,6 +16,8 @@ import io.netty.handler.timeout.IdleStateHandler;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -46,10 +48,15 @@ public final class RpcServer implements AutoCloseable {
     private final Budget unread = new Budget(Runtime.getRuntime().maxMemory() / SHARE_OF_MEMORY);
     private final Announcer announcer = new Announcer();
     private final Dispatcher dispatcher;
-    private final Channel listener;
+    private final List<Channel> listeners = new ArrayList<>();
 
     /** Listens from now on; IOException when the address cannot be used. */
     public RpcServer(Dispatcher dispatcher, Backend backend, InetSocketAddress address) throws IOException {
+        this(dispatcher, backend, List.of(address));
+    }
+
+    /** The same at several addresses, which share all limits. */
+    public RpcServer(Dispatcher dispatcher, Backend backend, List<InetSocketAddress> addresses) throws IOException {
         this.dispatcher = dispatcher;
         backend.listen(announcer);
         dispatcher.newTransactions().listen(announcer::pending);
@@ -73,14 +80,20 @@ public final class RpcServer implements AutoCloseable {
                         prepare(channel);
                     }
                 });
+        for (InetSocketAddress address : addresses) {
+            listen(server, address);
+        }
+    }
+
+    private void listen(ServerBootstrap server, InetSocketAddress address) throws IOException {
         try {
-            listener = server.bind(address).sync().channel();
+            listeners.add(server.bind(address).sync().channel());
         } catch (InterruptedException e) {
-            close(null);
+            close();
             Thread.currentThread().interrupt();
             throw new IOException("interrupted while binding " + address, e);
         } catch (Exception e) {
-            close(null); // netty throws what bind has thrown, declared or not
+            close(); // netty throws what bind has thrown, declared or not
             throw new IOException("the RPC cannot listen at " + address + ": " + e.getMessage(), e);
         }
     }
@@ -105,7 +118,7 @@ public final class RpcServer implements AutoCloseable {
     }
 
     public InetSocketAddress address() {
-        return (InetSocketAddress) listener.localAddress();
+        return (InetSocketAddress) listeners.getFirst().localAddress();
     }
 
     /** Open connections. */
@@ -120,13 +133,7 @@ public final class RpcServer implements AutoCloseable {
 
     @Override
     public void close() {
-        close(listener);
-    }
-
-    private void close(@org.jspecify.annotations.Nullable Channel open) {
-        if (open != null) {
-            open.close();
-        }
+        listeners.forEach(Channel::close);
         announcer.close();
         threads.shutdownGracefully(0, 2, TimeUnit.SECONDS);
     }

@@ -4,11 +4,9 @@ package net.statemesh.validator.core;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import net.statemesh.evm.crypto.SignatureRecovery;
 import net.statemesh.evm.crypto.SigningKey;
-import net.statemesh.evm.interpreter.CodeCache;
-import net.statemesh.evm.precompile.EthereumPrecompiles;
-import net.statemesh.evm.precompile.Precompiles;
 import net.statemesh.evm.transaction.SenderChecks;
 import net.statemesh.evm.transaction.TransactionDraft;
 import net.statemesh.evm.type.Address;
@@ -22,6 +20,8 @@ import net.statemesh.ledger.store.KeyValueStore;
 import net.statemesh.validator.event.EventCodec;
 import net.statemesh.validator.event.Signer;
 import net.statemesh.validator.genesis.DevNetwork;
+import net.statemesh.validator.genesis.NetworkDescription;
+import net.statemesh.validator.node.ValidatorNode;
 import net.statemesh.validator.pool.PoolLimits;
 import net.statemesh.validator.pool.TransactionPool;
 
@@ -29,26 +29,32 @@ import net.statemesh.validator.pool.TransactionPool;
 final class TestChain {
     static final long START_MILLIS = 1_800_000_000_000L;
     static final SigningKey CLIENT = SigningKey.of(Word.of(7_000));
-    private static final Precompiles PRECOMPILES = EthereumPrecompiles.cancun();
+
     private static final SignatureRecovery RECOVERY = SignatureRecovery.fastest();
 
     final List<SigningKey> keys = new ArrayList<>();
     final Network network;
     final List<ExecutedBlock> blocks = new ArrayList<>();
+    boolean diesAfterEachBlock;
 
     TestChain(int validators) {
         this(validators, "test");
     }
 
     TestChain(int validators, String name) {
+        this(validators, name, List.of(), UnaryOperator.identity());
+    }
+
+    TestChain(int validators, String name, List<Address> operators, UnaryOperator<NetworkDescription> change) {
         for (int i = 1; i <= validators; i++) {
             keys.add(SigningKey.of(Word.of(i)));
         }
-        network = DevNetwork.of(
+        network = change.apply(DevNetwork.of(
                         name,
                         START_MILLIS / 1000,
                         keys.stream().map(SigningKey::address).toList(),
-                        List.of(CLIENT.address()))
+                        List.of(CLIENT.address()),
+                        operators))
                 .network();
     }
 
@@ -63,6 +69,9 @@ final class TestChain {
             @Override
             public void appended(ExecutedBlock block) {
                 blocks.add(block);
+                if (diesAfterEachBlock) {
+                    throw new IllegalStateException("died");
+                }
             }
 
             @Override
@@ -78,8 +87,7 @@ final class TestChain {
     }
 
     Engine engine() {
-        long chainId = DevNetwork.CHAIN_ID;
-        return new Engine(chainId, new SenderChecks(chainId, false, RECOVERY), PRECOMPILES, new CodeCache(1 << 24));
+        return ValidatorNode.engine(network);
     }
 
     static SignedTransaction payment(long nonce, long wei) throws Exception {

@@ -6,21 +6,25 @@ import java.util.List;
 import net.statemesh.api.error.ErrorCode;
 import net.statemesh.api.error.ErrorKind;
 import net.statemesh.api.error.StateMeshException;
+import net.statemesh.client.ChainClientErrors;
 
 /** What can go wrong between a person and the chain. */
 public final class ChainErrors {
     /** No node of a chain is known, or the one that is does not answer. */
-    public static final ErrorCode NO_CHAIN = new ErrorCode("SM-CHAIN-005", ErrorKind.PLATFORM);
+    public static final ErrorCode NO_CHAIN = ChainClientErrors.NO_CHAIN;
     /** The chain has refused a request. */
-    public static final ErrorCode REFUSED = new ErrorCode("SM-CHAIN-006", ErrorKind.USER);
+    public static final ErrorCode REFUSED = ChainClientErrors.REFUSED;
     /** An address, an amount, a hash or a number of a block is malformed. */
-    public static final ErrorCode BAD_VALUE = new ErrorCode("SM-CHAIN-007", ErrorKind.USER);
+    public static final ErrorCode BAD_VALUE = ChainClientErrors.BAD_VALUE;
     /** There is no such block or transaction. */
     public static final ErrorCode NOT_FOUND = new ErrorCode("SM-CHAIN-008", ErrorKind.USER);
     /** A transaction is in no block after the time given. */
-    public static final ErrorCode NOT_IN_TIME = new ErrorCode("SM-CHAIN-009", ErrorKind.TIMEOUT);
+    public static final ErrorCode NOT_IN_TIME = ChainClientErrors.NOT_IN_TIME;
     /** No key to sign with. */
     public static final ErrorCode NO_KEY = new ErrorCode("SM-CHAIN-010", ErrorKind.USER);
+
+    /** No tower stands for that node. */
+    public static final ErrorCode NO_TOWER = new ErrorCode("SM-TOWER-002", ErrorKind.USER);
 
     private ChainErrors() {}
 

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.Session;
+import net.statemesh.client.ChainClient;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 

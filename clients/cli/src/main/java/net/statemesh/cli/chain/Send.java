@@ -3,15 +3,15 @@ package net.statemesh.cli.chain;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.math.BigInteger;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.concurrent.locks.LockSupport;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.output.OutputOption;
+import net.statemesh.client.Amounts;
+import net.statemesh.client.ChainClient;
 import net.statemesh.evm.crypto.SigningKey;
 import net.statemesh.evm.transaction.TransactionDraft;
 import net.statemesh.evm.type.Address;
@@ -25,8 +25,6 @@ import picocli.CommandLine.Parameters;
 /** {@code chain send}: pays somebody, and waits until that is final. */
 @Command(mixinStandardHelpOptions = true)
 final class Send implements Callable<Integer> {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
-    private static final long POLL_NANOS = 50_000_000;
 
     private final Session session;
 
@@ -87,19 +85,7 @@ final class Send implements Callable<Integer> {
     }
 
     private int finish(ChainClient client, String hash) {
-        long deadline = System.nanoTime() + PATIENCE.toNanos();
-        JsonNode receipt = client.call("eth_getTransactionReceipt", hash);
-        while (receipt.isNull()) {
-            if (System.nanoTime() - deadline > 0) {
-                throw new StateMeshException(
-                        ChainErrors.NOT_IN_TIME,
-                        "The transaction is in no block after " + PATIENCE.toSeconds() + " seconds.",
-                        List.of(hash),
-                        List.of("statemesh chain tx " + hash, "statemesh chain status"));
-            }
-            LockSupport.parkNanos(POLL_NANOS);
-            receipt = client.call("eth_getTransactionReceipt", hash);
-        }
+        JsonNode receipt = client.awaitReceipt(hash);
         JsonNode transaction = client.call("eth_getTransactionByHash", hash);
         ShowTransaction.show(session, output.format(), transaction, receipt);
         return receipt.get("status").asText().equals("0x1") ? 0 : 1;

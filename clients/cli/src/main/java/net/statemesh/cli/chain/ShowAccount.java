@@ -10,6 +10,8 @@ import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.output.Documents;
 import net.statemesh.cli.output.OutputOption;
+import net.statemesh.client.Amounts;
+import net.statemesh.client.ChainClient;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

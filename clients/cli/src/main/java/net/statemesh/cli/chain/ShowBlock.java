@@ -9,6 +9,7 @@ import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.output.Documents;
 import net.statemesh.cli.output.OutputOption;
+import net.statemesh.client.ChainClient;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;

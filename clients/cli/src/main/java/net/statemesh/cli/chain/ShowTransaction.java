@@ -11,6 +11,8 @@ import net.statemesh.cli.Session;
 import net.statemesh.cli.output.Documents;
 import net.statemesh.cli.output.Format;
 import net.statemesh.cli.output.OutputOption;
+import net.statemesh.client.Amounts;
+import net.statemesh.client.ChainClient;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;

@@ -11,6 +11,7 @@ import net.statemesh.cli.Session;
 import net.statemesh.cli.output.Ages;
 import net.statemesh.cli.output.Documents;
 import net.statemesh.cli.output.OutputOption;
+import net.statemesh.client.ChainClient;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 

@@ -44,7 +44,7 @@ public final class ListNodes implements Callable<Integer> {
         return new Listing<>(
                 List.of(
                         Column.of("NAME", NodeView::name),
-                        Column.of("STATUS", NodeView::status),
+                        Column.of("STATUS", NodeView::statusAndSeat),
                         Column.of("CLASS", NodeView::nodeClass),
                         Column.of("CPU", node -> node.allocatable("cpu")),
                         Column.of("MEMORY", node -> Sizes.binary(node.allocatable("memory"))),

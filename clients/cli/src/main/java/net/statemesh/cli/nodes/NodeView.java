@@ -5,9 +5,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import net.statemesh.api.ApiWord;
+import net.statemesh.api.ConditionTypes;
 import net.statemesh.api.Labels;
 import net.statemesh.api.node.NodeLife;
 import net.statemesh.api.node.NodeUse;
+import net.statemesh.api.node.Seat;
 
 /** What people see of a node. */
 record NodeView(String name, JsonNode object, NodeLife life, NodeUse use) {
@@ -23,6 +25,22 @@ record NodeView(String name, JsonNode object, NodeLife life, NodeUse use) {
             case SILENT, LOST, GONE -> "Unknown";
         };
         return use.isOpen() ? status : status + ",cordoned";
+    }
+
+    /** What the master has said on it about the chain's election. */
+    Seat.State seat() {
+        return object.at("/status/conditions")
+                .valueStream()
+                .filter(condition -> condition.path("type").asText().equals(ConditionTypes.ELECTED))
+                .findFirst()
+                .flatMap(condition ->
+                        Seat.State.ofReason(condition.path("reason").asText()))
+                .orElse(Seat.State.NO_ELECTIONS);
+    }
+
+    /** The same with what keeps work away by the chain's word. */
+    String statusAndSeat() {
+        return status() + (seat().takesWork() ? "" : seat() == Seat.State.JAILED ? ",jailed" : ",unelected");
     }
 
     String label(String label) {
@@ -78,7 +96,9 @@ record NodeView(String name, JsonNode object, NodeLife life, NodeUse use) {
         if (!use.drainedBy().isEmpty()) {
             document.put("drainedBy", use.drainedBy());
         }
-        document.put("life", ApiWord.of(life)).put("use", ApiWord.of(use.stage()));
+        document.put("life", ApiWord.of(life))
+                .put("use", ApiWord.of(use.stage()))
+                .put("seat", ApiWord.of(seat()));
         return document.put("created", created());
     }
 }

@@ -48,15 +48,18 @@ public final class Listing<T> {
                     console.progress(nothing);
                     return;
                 }
-                boolean wide = format == Format.WIDE;
-                List<Column<T>> shown = columns.stream()
-                        .filter(column -> wide || !column.wide())
-                        .toList();
-                Table table = new Table(shown.stream().map(Column::heading).toArray(String[]::new));
-                items.forEach(item -> table.row(
-                        shown.stream().map(column -> column.cell().apply(item)).toArray(String[]::new)));
-                table.lines(wide ? Integer.MAX_VALUE : Table.MAX_COLUMNS).forEach(console::result);
+                table(items, format == Format.WIDE).forEach(console::result);
             }
         }
+    }
+
+    /** The lines of the table, its heading first. */
+    public List<String> table(List<T> items, boolean wide) {
+        List<Column<T>> shown =
+                columns.stream().filter(column -> wide || !column.wide()).toList();
+        Table table = new Table(shown.stream().map(Column::heading).toArray(String[]::new));
+        items.forEach(item -> table.row(
+                shown.stream().map(column -> column.cell().apply(item)).toArray(String[]::new)));
+        return table.lines(wide ? Integer.MAX_VALUE : Table.MAX_COLUMNS);
     }
 }

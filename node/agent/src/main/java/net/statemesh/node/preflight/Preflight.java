@@ -7,11 +7,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import net.statemesh.node.preflight.Check.Verdict;
 import org.jspecify.annotations.Nullable;
 
-/** Looks at this machine: what it can, and whether it meets the minimum of a node (2 cores, 2 GB, 25 GB, Ubuntu 22.04, kernel 5.15). */
+/** Looks at this machine: what it can, and whether it meets the minimum of a node (2 cores, 2 GB, 25 GB, Ubuntu 22.04 or Debian 12, kernel 5.15). */
 public final class Preflight {
     private static final long GB = 1_000_000_000L;
     private static final int MIN_CORES = 2;
@@ -44,9 +45,9 @@ public final class Preflight {
         checks.add(check(
                 "operating system",
                 found.osName(),
-                "Ubuntu 22.04",
-                found.osId().equals("ubuntu") && found.osVersion().equals("22.04"),
-                "install Ubuntu 22.04; other systems work for development"));
+                "Ubuntu 22.04 or Debian 12",
+                Set.of("ubuntu 22.04", "debian 12").contains(found.osId() + " " + found.osVersion()),
+                "install one of them; other systems work for development"));
         checks.add(check(
                 "kernel",
                 found.kernel(),

@@ -9,7 +9,7 @@ import picocli.CommandLine.Mixin;
 
 /** {@code statemesh dev node start NODE}. */
 @Command(
-        description = "Undoes kill and isolate: power and link are as statemesh up leaves them.",
+        description = "Undoes kill, isolate and stop-tower: power, link and tower are as statemesh up leaves them.",
         mixinStandardHelpOptions = true)
 public final class DevNodeStart implements Callable<Integer> {
     private final Session session;

@@ -62,6 +62,13 @@ public final class UpCommand implements Callable<Integer> {
             description = "Validators of the zone's own chain; 0 for none (default: 1).")
     private @Nullable Integer validators;
 
+    @Option(
+            names = "--elections",
+            negatable = true,
+            description =
+                    "Whether nodes build Time Towers and get work only when the chain elects them (default: as before; a new chain does).")
+    private @Nullable Boolean elections;
+
     @Option(names = "--detach", description = "Return when the zone is ready; it runs on.")
     private boolean detach;
 
@@ -116,7 +123,8 @@ public final class UpCommand implements Callable<Integer> {
                 optional(httpPort),
                 optional(validators),
                 !noInstall,
-                bare);
+                bare,
+                Optional.ofNullable(elections));
     }
 
     private static OptionalInt optional(@Nullable Integer value) {

@@ -7,6 +7,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import net.statemesh.api.ZoneSettings;
@@ -87,6 +88,14 @@ public final class ZoneInstallCommand implements Callable<Integer> {
             defaultValue = "",
             description = "Labels of the nodes that the zone uses, like statemesh.net/zone=prod (default: all nodes).")
     private String nodes = "";
+
+    @Option(
+            names = "--chain",
+            paramLabel = "URL",
+            split = ",",
+            description =
+                    "JSON-RPC of the chain that elects the zone's nodes, as masters and nodes reach it (default: no elections).")
+    private List<String> chain = new ArrayList<>();
 
     @Option(
             names = "--dry-run",
@@ -197,7 +206,7 @@ public final class ZoneInstallCommand implements Callable<Integer> {
 
     private ZoneSettings settings() {
         try {
-            return new ZoneSettings(name, domain, httpsPort, httpPort, registry, nodes);
+            return new ZoneSettings(name, domain, httpsPort, httpPort, registry, nodes, String.join(",", chain));
         } catch (IllegalArgumentException e) {
             throw new StateMeshException(
                     LauncherErrors.BAD_SETTING,

@@ -2,12 +2,15 @@
 package net.statemesh.launcher.component;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Path;
+import java.util.List;
 import net.statemesh.identity.Identity;
 import net.statemesh.identity.Kubeconfig;
 import net.statemesh.identity.PemFiles;
 import net.statemesh.launcher.cgroup.ZoneCgroups;
+import net.statemesh.launcher.folder.ChainRecord;
 import net.statemesh.launcher.folder.ZoneFolder;
 import net.statemesh.launcher.folder.ZoneRecord;
 import net.statemesh.launcher.network.NetworkPlan;
@@ -35,6 +38,15 @@ public record Site(ZoneFolder folder, ZoneRecord zone) {
     /** The same of the supervisor. */
     public int supervisorStatusPort() {
         return routerStatusPort() + 1;
+    }
+
+    /** The zone's own chain, which may have no validators. */
+    public ChainRecord chain() {
+        try {
+            return ChainRecord.in(folder).orElse(ChainRecord.of(List.of()));
+        } catch (IOException e) {
+            throw new UncheckedIOException(folder.chainJson() + " cannot be read", e);
+        }
     }
 
     public ZoneCgroups cgroups() {

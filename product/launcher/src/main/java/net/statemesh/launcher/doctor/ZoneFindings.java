@@ -19,9 +19,9 @@ import net.statemesh.launcher.folder.ZoneFolders;
 import net.statemesh.launcher.folder.ZoneRecord;
 import net.statemesh.launcher.network.Firewall;
 import net.statemesh.launcher.network.NetworkPlan;
+import net.statemesh.launcher.power.VirtualNode;
 import net.statemesh.launcher.preflight.Ports;
 import net.statemesh.launcher.preflight.Preflight;
-import net.statemesh.launcher.program.Programs;
 import net.statemesh.launcher.status.StatusReport;
 import net.statemesh.launcher.status.ZoneStatus;
 
@@ -67,7 +67,7 @@ final class ZoneFindings {
     }
 
     private boolean hasPower(String node) {
-        return Programs.onNode(node).stream().noneMatch(name -> Files.exists(folder.powerOff(name)));
+        return VirtualNode.hasPower(folder, node);
     }
 
     private static Finding firewall(NetworkPlan plan) throws IOException {

@@ -35,6 +35,11 @@ public record ZoneFolder(Path root) {
         return root.resolve("chain");
     }
 
+    /** What that chain has begun with. */
+    public Path network() {
+        return chain().resolve("network.json");
+    }
+
     public Path kubeconfig() {
         return root.resolve("kubeconfig");
     }

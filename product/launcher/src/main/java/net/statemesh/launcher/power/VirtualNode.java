@@ -12,6 +12,7 @@ import java.util.concurrent.locks.LockSupport;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.launcher.LauncherErrors;
 import net.statemesh.launcher.cgroup.ZoneCgroups;
+import net.statemesh.launcher.component.Site;
 import net.statemesh.launcher.folder.ZoneFolder;
 import net.statemesh.launcher.folder.ZoneRecord;
 import net.statemesh.launcher.folder.ZoneRecord.NodeRecord;
@@ -20,6 +21,8 @@ import net.statemesh.launcher.network.Underlay;
 import net.statemesh.launcher.process.ProcessIdentity;
 import net.statemesh.launcher.process.ProcessTable;
 import net.statemesh.launcher.program.Programs;
+import net.statemesh.launcher.program.TowerProgram;
+import net.statemesh.launcher.supervisor.ComponentRecord;
 
 /**
  * One node of a zone on this machine, as somebody who stands before the rack sees it. While a node has no power, a file per component
@@ -77,7 +80,27 @@ public final class VirtualNode {
         return new NodeState(node.name(), false, NodeState.Link.DOWN, since.toString());
     }
 
-    /** Gives back power and link, whatever of them was taken. */
+    /** Ends its Tower Service until {@link #start}; all else on it goes on. */
+    public NodeState stopTower() throws IOException {
+        if (!new Site(folder, zone).chain().elections()) {
+            throw new StateMeshException(
+                    LauncherErrors.BAD_OPTION,
+                    "zone " + zone.name() + " has no elections, so that " + node.name() + " builds no tower.",
+                    List.of(),
+                    List.of("statemesh up --elections"));
+        }
+        requirePower("its Tower Service is stopped");
+        String tower = TowerProgram.component(node.name());
+        Files.write(folder.powerOff(tower), new byte[0]);
+        ComponentRecord.read(folder, tower)
+                .filter(ComponentRecord::isAlive)
+                .flatMap(running -> ProcessHandle.of(running.pid()))
+                .ifPresent(ProcessHandle::destroy);
+        return new NodeState(
+                node.name(), true, NodeState.Link.UP, clock.instant().toString());
+    }
+
+    /** Gives back power, link and Tower Service, whatever of them was taken. */
     public NodeState start() throws IOException {
         NodeMounts.ensure(folder, List.of(node.name()));
         Underlay.setLink(zone.network(), node, true);
@@ -88,13 +111,7 @@ public final class VirtualNode {
 
     /** Cuts its link, or only what passes between the node and the master; whatever runs on the node goes on. */
     public NodeState isolate(NodeState.Link link) {
-        if (marks(folder, node.name()).stream().anyMatch(Files::exists)) {
-            throw new StateMeshException(
-                    LauncherErrors.NO_POWER,
-                    node.name() + " has no power, so that its link is down already.",
-                    List.of(),
-                    List.of("statemesh dev node start " + node.name()));
-        }
+        requirePower("its link is down");
         Instant since = clock.instant();
         switch (link) {
             case UP -> Underlay.setLink(zone.network(), node, true);
@@ -102,6 +119,22 @@ public final class VirtualNode {
             case CUT_FROM_MASTER -> Underlay.cutFromMaster(zone.network(), node);
         }
         return new NodeState(node.name(), true, link, since.toString());
+    }
+
+    /** A Tower Service may be off by itself. */
+    public static boolean hasPower(ZoneFolder folder, String node) {
+        Path tower = folder.powerOff(TowerProgram.component(node));
+        return marks(folder, node).stream().filter(mark -> !mark.equals(tower)).noneMatch(Files::exists);
+    }
+
+    private void requirePower(String consequence) {
+        if (!hasPower(folder, node.name())) {
+            throw new StateMeshException(
+                    LauncherErrors.NO_POWER,
+                    node.name() + " has no power, so that " + consequence + " already.",
+                    List.of(),
+                    List.of("statemesh dev node start " + node.name()));
+        }
     }
 
     /** Gives every node of a zone that is being started what {@link #kill} and {@link #isolate} took. */

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -169,7 +170,18 @@ public final class AgentProgram implements Program {
                     site.cgroups().podsPath(node.name()),
                     NodeShare.podBytes(NodeShare.memoryBytes(zone.nodes().size())),
                     Runtime.getRuntime().availableProcessors() * MILLIS_PER_CPU,
-                    Map.of(Labels.OPERATOR, zone.operatorOf(node)));
+                    labels());
+        }
+
+        private Map<String, String> labels() {
+            Map<String, String> labels =
+                    new HashMap<>(Map.of(Labels.OPERATOR, site.zone().operatorOf(node)));
+            if (site.chain().elections()) {
+                labels.put(
+                        Labels.NODE_KEY,
+                        TowerProgram.operator(site, node).nodeKey().toString());
+            }
+            return labels;
         }
 
         @Override

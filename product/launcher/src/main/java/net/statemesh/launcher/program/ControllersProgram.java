@@ -72,8 +72,9 @@ public final class ControllersProgram implements Program {
                     List.of());
         }
         InetSocketAddress status = options.address("--status");
-        MasterConfig config =
-                new MasterConfig(MASTER, candidate(), options.address("--heartbeats"), options.text("--members"));
+        MasterConfig config = new MasterConfig(
+                        MASTER, candidate(), options.address("--heartbeats"), options.text("--members"))
+                .following(new ChainNodeSets());
         try (RoleLife life = new RoleLife();
                 KubernetesClient client = new KubernetesClientBuilder()
                         .withConfig(KubeconfigAccess.of(options))

@@ -25,6 +25,7 @@ import net.statemesh.launcher.component.Component;
 import net.statemesh.launcher.component.Launch;
 import net.statemesh.launcher.component.Product;
 import net.statemesh.launcher.component.Site;
+import net.statemesh.launcher.folder.ChainRecord;
 import net.statemesh.launcher.folder.JsonFile;
 import net.statemesh.launcher.folder.ZoneFolder;
 import net.statemesh.launcher.folder.ZoneRecord;
@@ -108,8 +109,11 @@ public final class MasterProgram implements Program {
                 ApiServer server = ApiServer.start(apiServer(file, pki))) {
             install(url, pki, file);
             try (KubernetesClient client = RoleClient.of(url, pki, NAME);
-                    Master master =
-                            Master.start(client, new MasterConfig(MASTER, CANDIDATE, health(file)).asOnlyScheduler());
+                    Master master = Master.start(
+                            client,
+                            new MasterConfig(MASTER, CANDIDATE, health(file))
+                                    .asOnlyScheduler()
+                                    .following(new ChainNodeSets()));
                     RegistryClearing _ = RegistryClearing.start(
                             client, file.zone().registry(), new ZoneFolder(pki.resolve("..")).registryImages())) {
                 server.metrics().add(master.figures());
@@ -180,6 +184,8 @@ public final class MasterProgram implements Program {
         public void writeFiles() throws IOException {
             ZoneFolder folder = site.folder();
             ZoneRecord zone = site.zone();
+            ChainRecord chain = site.chain();
+            String elector = chain.elections() ? String.join(",", chain.rpcAt("127.0.0.1")) : "";
             JsonFile.write(
                     config(folder),
                     new MasterFile(
@@ -187,7 +193,13 @@ public final class MasterProgram implements Program {
                             List.of("127.0.0.1:" + zone.apiPort(), site.rootAddress() + ":" + zone.apiPort()),
                             folder.pki().toString(),
                             new ZoneSettings(
-                                    zone.name(), zone.domain(), zone.httpsPort(), zone.httpPort(), zone.registry())));
+                                    zone.name(),
+                                    zone.domain(),
+                                    zone.httpsPort(),
+                                    zone.httpPort(),
+                                    zone.registry(),
+                                    "",
+                                    elector)));
             site.storeKubeconfig(NAME, zone.apiUrl(), ControllersProgram.kubeconfig(folder));
         }
 

@@ -37,7 +37,8 @@ public final class Programs {
             new ContainerdProgram(),
             new AgentProgram(),
             new IngressProgram(),
-            new ValidatorProgram());
+            new ValidatorProgram(),
+            new TowerProgram());
 
     /** What only pods, units or people start. */
     private static final List<Program> ELSEWHERE = List.of(new ControllersProgram(), new MemberProgram());

@@ -2,11 +2,7 @@
 package net.statemesh.launcher.program;
 
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.net.HttpURLConnection;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -16,11 +12,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import net.statemesh.cli.client.ApiClient;
+import net.statemesh.client.KeyFile;
 import net.statemesh.evm.type.Address;
 import net.statemesh.launcher.component.Component;
 import net.statemesh.launcher.component.Launch;
 import net.statemesh.launcher.component.Site;
-import net.statemesh.launcher.folder.ChainRecord;
 import net.statemesh.launcher.folder.ChainRecord.ValidatorRecord;
 import net.statemesh.launcher.folder.PrivateFile;
 import net.statemesh.launcher.folder.ZoneFolder;
@@ -30,7 +26,6 @@ import net.statemesh.launcher.role.RoleLife;
 import net.statemesh.launcher.role.RoleOptions;
 import net.statemesh.launcher.supervisor.ComponentSpec;
 import net.statemesh.launcher.supervisor.Listening;
-import net.statemesh.validator.KeyFile;
 import net.statemesh.validator.ValidatorConfig;
 import net.statemesh.validator.ValidatorProcess;
 import net.statemesh.validator.genesis.DevNetwork;
@@ -41,10 +36,8 @@ import net.statemesh.validator.gossip.NodeKey;
 public final class ValidatorProgram implements Program {
     public static final String NAME = "validator";
 
-    /** Traces are for whoever has the machine: on loopback nobody else asks. */
+    /** Traces are for whoever has the machine: on loopback and on the link to its nodes nobody else asks. */
     private static final String METHODS = "all";
-
-    private static final int PATIENCE_MILLIS = 2_000;
 
     @Override
     public String name() {
@@ -57,11 +50,7 @@ public final class ValidatorProgram implements Program {
     }
 
     private static List<ValidatorRecord> validators(Site site) {
-        try {
-            return ChainRecord.in(site.folder()).map(ChainRecord::validators).orElse(List.of());
-        } catch (IOException e) {
-            throw new UncheckedIOException(site.folder().chainJson() + " cannot be read", e);
-        }
+        return site.chain().validators();
     }
 
     @Override
@@ -100,27 +89,8 @@ public final class ValidatorProgram implements Program {
     }
 
     private static Optional<String> trouble(ValidatorRecord validator) {
-        try {
-            HttpURLConnection page =
-                    (HttpURLConnection) URI.create("http://127.0.0.1:" + validator.statusPort() + "/readyz")
-                            .toURL()
-                            .openConnection();
-            page.setConnectTimeout(PATIENCE_MILLIS);
-            page.setReadTimeout(PATIENCE_MILLIS);
-            if (page.getResponseCode() != HttpURLConnection.HTTP_UNAVAILABLE) {
-                return Optional.empty();
-            }
-            try (InputStream in = page.getErrorStream()) {
-                String reason = new String(in == null ? new byte[0] : in.readAllBytes(), StandardCharsets.UTF_8)
-                        .lines()
-                        .findFirst()
-                        .orElse("");
-                return Optional.of(reason)
-                        .filter(text -> !text.isEmpty() && !text.equals(ValidatorProcess.CATCHING_UP));
-            }
-        } catch (IOException e) {
-            return Optional.empty(); // one that does not run is a problem by itself
-        }
+        return ReadyPage.complaint("127.0.0.1:" + validator.statusPort())
+                .filter(text -> !text.equals(ValidatorProcess.CATCHING_UP));
     }
 
     @Override
@@ -174,12 +144,12 @@ public final class ValidatorProgram implements Program {
                     config(),
                     new ValidatorConfig(
                                     home(),
-                                    network(folder),
+                                    folder.network(),
                                     key(home()),
                                     "127.0.0.1:" + validator.gossipPort(),
                                     "127.0.0.1",
                                     peers,
-                                    "127.0.0.1:" + validator.rpcPort(),
+                                    rpcListen(),
                                     METHODS,
                                     "127.0.0.1:" + validator.statusPort(),
                                     0,
@@ -188,13 +158,15 @@ public final class ValidatorProgram implements Program {
                             .toJson());
         }
 
-        private static Path network(ZoneFolder folder) {
-            return folder.chain().resolve("network.json");
+        /** Towers reach it from their nodes. */
+        private String rpcListen() {
+            String port = ":" + validator.rpcPort();
+            return "127.0.0.1" + port + (site.chain().elections() ? "," + site.rootAddress() + port : "");
         }
 
         /** Once: a chain keeps its beginning. */
         private void ensureNetwork(ZoneFolder folder, List<ValidatorRecord> all) {
-            if (Files.exists(network(folder))) {
+            if (Files.exists(folder.network())) {
                 return;
             }
             List<Address> signers = all.stream()
@@ -203,12 +175,16 @@ public final class ValidatorProgram implements Program {
                     .toList();
             Address account = KeyFile.readOrMake(folder.accountKey()).address();
             PrivateFile.write(
-                    network(folder),
+                    folder.network(),
                     NetworkFile.toJson(DevNetwork.of(
                             site.zone().name(),
                             Clock.systemUTC().instant().getEpochSecond(),
                             signers,
-                            List.of(account))));
+                            List.of(account),
+                            site.zone().nodes().stream()
+                                    .map(node ->
+                                            TowerProgram.operator(site, node).address())
+                                    .toList())));
         }
 
         @Override

@@ -26,6 +26,7 @@ import net.statemesh.launcher.process.ProcessTable;
 import net.statemesh.launcher.program.AgentProgram;
 import net.statemesh.launcher.program.MasterProgram;
 import net.statemesh.launcher.program.Programs;
+import net.statemesh.launcher.program.TowerProgram;
 import net.statemesh.launcher.program.ValidatorProgram;
 import net.statemesh.launcher.status.ZoneStatus.ComponentStatus;
 import net.statemesh.launcher.status.ZoneStatus.NodeStatus;
@@ -55,6 +56,9 @@ public final class StatusReport {
             problems.addAll(ValidatorProgram.troubles(new Site(folder, zone)));
         }
         List<NodeStatus> nodes = runs ? nodes(zone, problems) : List.of();
+        problems.addAll(TowerProgram.troubles(
+                new Site(folder, zone),
+                nodes.stream().filter(NodeStatus::ready).map(NodeStatus::name).toList()));
         return new ZoneStatus(
                 zone.name(),
                 problems.isEmpty(),

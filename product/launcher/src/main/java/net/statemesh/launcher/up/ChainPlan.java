@@ -2,6 +2,7 @@
 package net.statemesh.launcher.up;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -9,9 +10,13 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Stream;
+import net.statemesh.api.error.StateMeshException;
+import net.statemesh.launcher.LauncherErrors;
 import net.statemesh.launcher.folder.ChainRecord;
 import net.statemesh.launcher.folder.ChainRecord.ValidatorRecord;
+import net.statemesh.launcher.folder.ZoneFolder;
 import net.statemesh.launcher.preflight.Ports;
+import net.statemesh.validator.genesis.NetworkFile;
 
 /** Chooses the ports of the zone's own chain. Wallets remember that of the RPC, so ports stay where that is possible. */
 final class ChainPlan {
@@ -37,13 +42,39 @@ final class ChainPlan {
      */
     static ChainRecord of(Optional<ChainRecord> existing, OptionalInt wanted, List<Long> own) throws IOException {
         List<ValidatorRecord> known = existing.map(ChainRecord::validators).orElse(List.of());
-        int count = known.isEmpty() ? wanted.orElse(existing.isPresent() ? 0 : DEFAULT_VALIDATORS) : known.size();
+        int count = count(existing, wanted);
         ChainPlan plan = new ChainPlan(known, own);
         List<ValidatorRecord> validators = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             validators.add(i < known.size() ? plan.kept(known.get(i)) : plan.fresh("validator-" + (i + 1)));
         }
         return ChainRecord.of(validators);
+    }
+
+    private static int count(Optional<ChainRecord> existing, OptionalInt wanted) {
+        int known = existing.map(chain -> chain.validators().size()).orElse(0);
+        return known > 0 ? known : wanted.orElse(existing.isPresent() ? 0 : DEFAULT_VALIDATORS);
+    }
+
+    /** As asked for, else as before; a new chain has them. {@link LauncherErrors#BAD_OPTION} where they are wanted and cannot be. */
+    static boolean hasElections(ZoneFolder folder, UpOptions options) throws IOException {
+        Optional<ChainRecord> existing = ChainRecord.in(folder);
+        boolean hasChain = count(existing, options.validators()) > 0;
+        boolean hasBegun = Files.exists(folder.network());
+        if (options.elections().isEmpty()) {
+            return hasChain
+                    && (!hasBegun || existing.filter(ChainRecord::elections).isPresent());
+        }
+        boolean wanted = options.elections().get();
+        if (wanted
+                && (!hasChain || (hasBegun && NetworkFile.read(folder.network()).towers() == null))) {
+            throw new StateMeshException(
+                    LauncherErrors.BAD_OPTION,
+                    "--elections needs a chain with Time Towers.",
+                    List.of(hasChain ? "this zone's chain began without them" : "this zone has no validators"),
+                    List.of(hasChain ? "a new zone has one: statemesh up --zone NAME" : "statemesh up --validators 1"));
+        }
+        return wanted;
     }
 
     private ValidatorRecord kept(ValidatorRecord before) throws IOException {

@@ -88,6 +88,7 @@ public final class Up {
         if (existing.isPresent()) {
             ZonePlan.refuseChanges(existing.get(), ChainRecord.in(folder), options);
         }
+        boolean elections = ChainPlan.hasElections(folder, options);
         boolean running = new SupervisorProcess(folder).running().isPresent();
         title(existing, running);
         packages();
@@ -96,13 +97,13 @@ public final class Up {
         if (!running) {
             requirePorts(existing);
         }
-        return start(existing, running);
+        return start(existing, running, elections);
     }
 
     /** A zone that did not run before and does not become ready is stopped again; its logs stay. */
-    private UpResult start(Optional<ZoneRecord> existing, boolean ranBefore) throws IOException {
+    private UpResult start(Optional<ZoneRecord> existing, boolean ranBefore, boolean elections) throws IOException {
         try {
-            ZoneRecord zone = ground(existing);
+            ZoneRecord zone = ground(existing, elections);
             Site site = new Site(folder, zone);
             Launch launch = new Launch(site, Product.running(), searchPath());
             return new Start(site, launch, environment.home(), progress, clock).run(options.bare());
@@ -164,7 +165,7 @@ public final class Up {
     }
 
     /** What the processes stand on: network, mounts, control groups, certificates. */
-    private ZoneRecord ground(Optional<ZoneRecord> existing) throws IOException {
+    private ZoneRecord ground(Optional<ZoneRecord> existing, boolean elections) throws IOException {
         ZoneRecord zone;
         if (existing.isPresent()) {
             Underlay.requireOwn(folder, existing.get().network());
@@ -176,7 +177,9 @@ public final class Up {
         }
         JsonFile.write(folder.zoneJson(), zone);
         List<Long> own = new ZoneCgroups(zone.network()).members();
-        JsonFile.write(folder.chainJson(), ChainPlan.of(ChainRecord.in(folder), options.validators(), own));
+        JsonFile.write(
+                folder.chainJson(),
+                ChainPlan.of(ChainRecord.in(folder), options.validators(), own).withElections(elections));
         Underlay.ensure(folder, new NetworkPlan(zone.network(), zone.nodes().size()));
         NodeMounts.ensure(folder, zone.nodeNames());
         VirtualNode.restoreAll(folder, zone);

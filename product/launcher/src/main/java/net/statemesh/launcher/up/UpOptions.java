@@ -2,6 +2,7 @@
 package net.statemesh.launcher.up;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 
 /**
@@ -11,6 +12,7 @@ import java.util.OptionalInt;
  * @param validators of the zone's own chain
  * @param install whether missing packages may be installed
  * @param bare without the example
+ * @param elections whether the chain elects the zone's nodes; empty was not given
  */
 public record UpOptions(
         String zone,
@@ -20,8 +22,22 @@ public record UpOptions(
         OptionalInt httpPort,
         OptionalInt validators,
         boolean install,
-        boolean bare) {
+        boolean bare,
+        Optional<Boolean> elections) {
     public UpOptions {
         operators = List.copyOf(operators);
+    }
+
+    /** Without a word about elections. */
+    public UpOptions(
+            String zone,
+            OptionalInt nodes,
+            List<String> operators,
+            OptionalInt httpsPort,
+            OptionalInt httpPort,
+            OptionalInt validators,
+            boolean install,
+            boolean bare) {
+        this(zone, nodes, operators, httpsPort, httpPort, validators, install, bare, Optional.empty());
     }
 }

@@ -18,6 +18,7 @@ final class PackagedZone implements LossyZone {
     PackagedZone() throws IOException {
         started = product.statemesh(
                 "up",
+                "--no-elections", // a node that loses its power again and again would be jailed
                 "--detach",
                 "--https-port",
                 Integer.toString(FreePorts.one()),

@@ -6,7 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
-import net.statemesh.validator.KeyFile;
+import net.statemesh.client.KeyFile;
 import net.statemesh.validator.ValidatorConfig;
 import net.statemesh.validator.ValidatorProcess;
 import net.statemesh.validator.genesis.DevNetwork;

@@ -16,14 +16,19 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import net.statemesh.api.SystemNames;
 import net.statemesh.api.ZoneSettings;
 import net.statemesh.api.health.HealthDocument;
+import net.statemesh.api.node.NodeSet;
+import net.statemesh.api.node.Seat;
 import net.statemesh.contract.StateMeshCommand;
 import net.statemesh.contract.engine.Engine;
 import net.statemesh.ingress.Limits;
@@ -42,7 +47,7 @@ final class PlayedCloud implements PlayedZone, AutoCloseable {
     static final String MASTER = "statemesh:master";
     static final String ROUTER = "statemesh:ingress";
     private static final ZoneSettings SETTINGS =
-            new ZoneSettings("played", "statemesh.localhost", 8443, 8080, "127.0.0.1:5000");
+            new ZoneSettings("played", "statemesh.localhost", 8443, 8080, "127.0.0.1:5000", "", "http://127.0.0.1:1");
 
     private final Engine engine;
     private final Path folder;
@@ -82,8 +87,16 @@ final class PlayedCloud implements PlayedZone, AutoCloseable {
     void startMaster() {
         InetSocketAddress heartbeats = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
         master = Master.start(
-                masterClient, new MasterConfig(MASTER, "master-" + System.nanoTime(), heartbeats, "member:1"));
+                masterClient,
+                new MasterConfig(MASTER, "master-" + System.nanoTime(), heartbeats, "member:1")
+                        .following(PlayedCloud::electAll));
         master.ready().join();
+    }
+
+    private static Optional<NodeSet> electAll(ZoneSettings zone, Map<String, String> nodeKeys) {
+        Seat seat = new Seat(Seat.State.ELECTED, 1, "played");
+        return Optional.of(new NodeSet(
+                1, Instant.EPOCH, nodeKeys.keySet().stream().collect(Collectors.toMap(node -> node, node -> seat))));
     }
 
     void stopMaster() {

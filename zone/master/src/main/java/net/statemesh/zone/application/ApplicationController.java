@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import net.statemesh.api.ZoneSettings;
@@ -46,7 +47,7 @@ public final class ApplicationController implements AutoCloseable {
     private final PodView pods;
     private final Supplier<ZoneSettings> zone;
     private final Function<String, NodeLife> nodes;
-    private final Function<String, Optional<String>> drainedBy;
+    private final BiFunction<ObjectKey, String, Optional<String>> drainedBy;
     private final WrittenReleases releases;
     private final ReleaseActions releaseActions;
     private final Instant watchingSince;
@@ -68,6 +69,31 @@ public final class ApplicationController implements AutoCloseable {
             Supplier<ZoneSettings> zone,
             Function<String, NodeLife> nodes,
             Function<String, Optional<String>> drainedBy,
+            EventRecorder events,
+            WorkQueue<ObjectKey> queue,
+            String actor,
+            Clock clock) {
+        this(
+                client,
+                cache,
+                pods,
+                zone,
+                nodes,
+                (application, node) -> drainedBy.apply(node),
+                events,
+                queue,
+                actor,
+                clock);
+    }
+
+    /** @param drainedBy who wants an application to leave a node now; empty: nobody */
+    public ApplicationController(
+            KubernetesClient client,
+            ZoneCache cache,
+            PodView pods,
+            Supplier<ZoneSettings> zone,
+            Function<String, NodeLife> nodes,
+            BiFunction<ObjectKey, String, Optional<String>> drainedBy,
             EventRecorder events,
             WorkQueue<ObjectKey> queue,
             String actor,
@@ -168,7 +194,7 @@ public final class ApplicationController implements AutoCloseable {
                 violations(application, project),
                 quota == null ? Allowance.UNLIMITED : Allowance.left(quota, pods.ofProject(key.namespace())),
                 nodes,
-                drainedBy,
+                node -> drainedBy.apply(key, node),
                 refusal,
                 actor,
                 watchingSince,

@@ -19,6 +19,7 @@ import net.statemesh.api.project.Project;
 import net.statemesh.zone.cache.ChangeHandler;
 import net.statemesh.zone.cache.ObjectKey;
 import net.statemesh.zone.cache.ZoneCache;
+import net.statemesh.zone.election.Seats;
 import net.statemesh.zone.event.EventRecorder;
 import net.statemesh.zone.scheduler.PodRequest;
 import net.statemesh.zone.scheduler.SchedulingCore;
@@ -38,6 +39,7 @@ public final class SchedulingController implements AutoCloseable {
     private static final String DEFAULT_SCHEDULER = "default-scheduler";
 
     private final ZoneCache cache;
+    private final Seats seats;
     private final Set<String> names;
     private final StepWriters writers;
     private final ReentrantLock lock = new ReentrantLock();
@@ -51,13 +53,19 @@ public final class SchedulingController implements AutoCloseable {
         this(cache, bindings, events, false);
     }
 
+    /** Starts in a zone without elections. */
+    public SchedulingController(ZoneCache cache, Bindings bindings, EventRecorder events, boolean alone) {
+        this(cache, bindings, new Seats(), alone);
+    }
+
     /**
      * Starts at once; the cache must have seen the whole zone.
      *
      * @param alone whether pods that name no scheduler would wait for ever without this one
      */
-    public SchedulingController(ZoneCache cache, Bindings bindings, EventRecorder events, boolean alone) {
+    public SchedulingController(ZoneCache cache, Bindings bindings, Seats seats, boolean alone) {
         this.cache = cache;
+        this.seats = seats;
         this.names = alone ? Set.of(SystemNames.SCHEDULER, DEFAULT_SCHEDULER) : Set.of(SystemNames.SCHEDULER);
         this.writers = new StepWriters(cache, bindings, this::failed, this::notEvicted);
         cache.applications().addEventHandler(ChangeHandler.of(this::applicationChanged, this::applicationGone));
@@ -65,7 +73,8 @@ public final class SchedulingController implements AutoCloseable {
         cache.pods().addEventHandler(ChangeHandler.of(this::podChanged, this::podGone));
         cache.projects().addEventHandler(ChangeHandler.of(this::projectChanged, this::projectChanged));
         cache.applications().getIndexer().list().forEach(this::applicationChanged);
-        cache.nodes().getIndexer().list().forEach(this::nodeChanged);
+        seats.listen(this::putAllNodes);
+        putAllNodes();
         cache.pods().getIndexer().list().forEach(this::podChanged);
         this.loop = Thread.ofVirtual().name("scheduler").start(this::run);
     }
@@ -123,8 +132,13 @@ public final class SchedulingController implements AutoCloseable {
         locked(() -> core.evictionFailed(uid));
     }
 
+    /** Under one lock: no pod is placed by half of an election, and no newer word of a node is written over. */
+    private void putAllNodes() {
+        locked(() -> cache.nodes().getIndexer().list().forEach(this::nodeChanged));
+    }
+
     private void nodeChanged(Node node) {
-        locked(() -> core.putNode(node, nowMillis()));
+        locked(() -> core.putNode(node, seats.of(node), nowMillis()));
     }
 
     private void nodeGone(Node node) {

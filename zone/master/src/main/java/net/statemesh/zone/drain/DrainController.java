@@ -2,19 +2,14 @@
 package net.statemesh.zone.drain;
 
 import io.fabric8.kubernetes.api.model.Node;
-import io.fabric8.kubernetes.api.model.NodeCondition;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Clock;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import net.statemesh.api.ConditionTypes;
 import net.statemesh.zone.cache.ChangeHandler;
 import net.statemesh.zone.cache.ZoneCache;
 import net.statemesh.zone.event.EventRecorder;
-import net.statemesh.zone.exact.ExactPatch;
-import net.statemesh.zone.plan.Conditions;
+import net.statemesh.zone.node.NodeMark;
 import net.statemesh.zone.queue.WorkQueue;
 import net.statemesh.zone.queue.Workers;
 import org.slf4j.Logger;
@@ -66,27 +61,13 @@ public final class DrainController implements AutoCloseable {
         if (node == null) {
             return;
         }
-        DrainProgress.of(node, cache.pods().getIndexer().list())
-                .filter(progress -> !progress.isSaidBy(node))
-                .ifPresent(progress -> say(node, progress));
+        DrainProgress.of(node, cache.pods().getIndexer().list()).ifPresent(progress -> say(node, progress));
     }
 
     /** A conflict brings the node back here. */
     private void say(Node node, DrainProgress progress) {
-        Optional<NodeCondition> before = DrainProgress.condition(node);
-        boolean news = before.filter(said -> progress.reason().equals(said.getReason()))
-                .isEmpty();
-        String since = news || before.isEmpty()
-                ? Conditions.timestamp(clock.instant())
-                : before.get().getLastTransitionTime();
-        Map<String, Object> condition = Map.of(
-                "type", ConditionTypes.DRAINED,
-                "status", progress.status(),
-                "reason", progress.reason(),
-                "message", progress.message(),
-                "lastTransitionTime", since);
-        ExactPatch.status(client, node, Map.of("conditions", List.of(condition)));
-        if (news) {
+        NodeMark mark = new NodeMark(ConditionTypes.DRAINED, progress.status(), progress.reason(), progress.message());
+        if (mark.bringUpToDate(client, node, clock.instant())) {
             LOG.info("node={} drain={} {}", node.getMetadata().getName(), progress.reason(), progress.message());
             events.record(node, EventRecorder.NORMAL, progress.reason(), progress.message());
         }

@@ -50,12 +50,4 @@ record DrainProgress(String status, String reason, String message) {
     static Optional<NodeCondition> condition(Node node) {
         return StatusConditions.of(node, ConditionTypes.DRAINED);
     }
-
-    boolean isSaidBy(Node node) {
-        return condition(node)
-                .filter(said -> status.equals(said.getStatus())
-                        && reason.equals(said.getReason())
-                        && message.equals(said.getMessage()))
-                .isPresent();
-    }
 }

@@ -106,7 +106,7 @@ public final class Roles {
 
     /**
      * In the zone's own namespace: the master hands each node its key, and lets nobody else read it; members beside kubelets get it
-     * through accounts of their own.
+     * through accounts of their own. It keeps the node set there, too.
      */
     static Role masterSecrets() {
         return role(
@@ -115,6 +115,7 @@ public final class Roles {
                 // get and watch are for the nodes: nobody lets others do what he may not do himself
                 rule("", "secrets", "get", "list", "watch", "create", "patch", "delete"),
                 named(rule("", "secrets", "update"), SystemNames.HEALTH_SECRET),
+                named(rule("", "configmaps", "get", "create", "patch"), SystemNames.NODE_SET_CONFIG_MAP),
                 rule("", "serviceaccounts", "create", "patch", "delete"),
                 rule(RBAC, List.of("roles", "rolebindings"), List.of("create", "patch", "delete")));
     }

@@ -17,6 +17,7 @@ import net.statemesh.api.Quantities;
 import net.statemesh.api.application.Domain;
 import net.statemesh.api.node.NodeLife;
 import net.statemesh.api.node.NodeUse;
+import net.statemesh.api.node.Seat;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,10 +35,25 @@ public record NodeFacts(
         String cordonedBy,
         List<Taint> taints,
         Resources allocatable,
-        Set<String> images) {
+        Set<String> images,
+        Seat seat) {
     /** Conditions of a node that ask for no more pods, and what they mean. */
     private static final Map<String, String> PRESSURES =
             Map.of("MemoryPressure", "memory", "DiskPressure", "disk", "PIDPressure", "process ids");
+
+    /** In a zone without elections. */
+    public NodeFacts(
+            String name,
+            Map<String, String> labels,
+            boolean ready,
+            Set<String> pressures,
+            boolean cordoned,
+            String cordonedBy,
+            List<Taint> taints,
+            Resources allocatable,
+            Set<String> images) {
+        this(name, labels, ready, pressures, cordoned, cordonedBy, taints, allocatable, images, Seat.WITHOUT_ELECTIONS);
+    }
 
     /** Of a node that was not seen, or no more. */
     static NodeFacts unknown(String name) {
@@ -45,6 +61,10 @@ public record NodeFacts(
     }
 
     static NodeFacts of(Node node) {
+        return of(node, Seat.WITHOUT_ELECTIONS);
+    }
+
+    static NodeFacts of(Node node, Seat seat) {
         NodeStatus status = Objects.requireNonNullElseGet(node.getStatus(), NodeStatus::new);
         NodeSpec spec = Objects.requireNonNullElseGet(node.getSpec(), NodeSpec::new);
         NodeUse use = NodeUse.of(node);
@@ -58,7 +78,8 @@ public record NodeFacts(
                 use.cordonedBy(),
                 List.copyOf(spec.getTaints()),
                 allocatable(status, labels),
-                images(status));
+                images(status),
+                seat);
     }
 
     /** The node's domain of this kind; null when the node does not say. */

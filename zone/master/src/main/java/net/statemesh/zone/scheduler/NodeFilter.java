@@ -20,6 +20,7 @@ record NodeFilter(String name, Check check) {
     /** Every such filter of the zone. */
     static final List<NodeFilter> ALL = List.of(
             new NodeFilter("NodeReady", NodeFilters::ready),
+            new NodeFilter("Elected", NodeFilters::elected),
             new NodeFilter("Pressure", NodeFilters::withoutPressure),
             new NodeFilter("Cordon", NodeFilters::notCordoned),
             new NodeFilter("Taints", NodeFilters::tolerated),

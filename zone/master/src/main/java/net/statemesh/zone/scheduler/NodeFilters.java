@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.Toleration;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
+import net.statemesh.api.node.Seat;
 import org.jspecify.annotations.Nullable;
 
 /** Is the node there, and does it take pods at all? */
@@ -16,6 +17,11 @@ final class NodeFilters {
 
     static @Nullable String ready(Demands pod, NodeFacts node) {
         return node.ready() ? null : "not ready";
+    }
+
+    static @Nullable String elected(Demands pod, NodeFacts node) {
+        Seat.State state = node.seat().state();
+        return state.takesWork() ? null : state.words();
     }
 
     static @Nullable String withoutPressure(Demands pod, NodeFacts node) {

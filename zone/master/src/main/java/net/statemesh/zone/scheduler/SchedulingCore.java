@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Predicate;
 import net.statemesh.api.Reason;
+import net.statemesh.api.node.Seat;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,6 +26,11 @@ public final class SchedulingCore {
 
     public void putNode(Node node, long nowMillis) {
         put(NodeFacts.of(node), nowMillis);
+    }
+
+    /** The same in a zone with elections. */
+    public void putNode(Node node, Seat seat, long nowMillis) {
+        put(NodeFacts.of(node, seat), nowMillis);
     }
 
     void put(NodeFacts node, long nowMillis) {

@@ -4,39 +4,54 @@ package net.statemesh.zone.scheduler;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Predicate;
+import java.util.function.BiPredicate;
+import net.statemesh.api.node.Seat;
 
 /**
  * One wish: how good would this node be for the pod, from 0 to 1?
  *
  * @param weight how much it counts beside the others
- * @param applies whether it has anything to say about the pod
+ * @param applies whether it has anything to say about the pod on that node
  */
-record Score(String name, double weight, Predicate<PodRequest> applies, Rate rate) {
+record Score(String name, double weight, BiPredicate<PodRequest, NodeState> applies, Rate rate) {
     /** From 0 to 1. */
     interface Rate {
         double of(PodRequest pod, NodeState node, Surroundings around);
     }
 
+    /** A year of proofs in slots of ten minutes. Concave and capped, so that the oldest machines do not get all the work for ever. */
+    private static final double FULL_HEIGHT_LOG = Math.log1p(52_560);
+
+    private static final Score TOWER_HEIGHT = new Score(
+            "TowerHeight",
+            2,
+            (pod, node) -> node.facts().seat().state() == Seat.State.ELECTED,
+            (pod, node, around) ->
+                    Math.min(1, Math.log1p((double) node.facts().seat().height()) / FULL_HEIGHT_LOG));
     private static final Score IMAGE_LOCALITY =
             new Score("ImageLocality", 1, Score::always, (pod, node, around) -> images(pod, node));
     private static final Score SPREAD_RULES = new Score(
-            "SpreadRules", 4, pod -> !pod.spread().isEmpty(), (pod, node, around) -> around.spreadRate(node.facts()));
+            "SpreadRules",
+            4,
+            (pod, node) -> !pod.spread().isEmpty(),
+            (pod, node, around) -> around.spreadRate(node.facts()));
     private static final Score NEIGHBOURS = new Score(
             "Neighbours",
             4,
-            pod -> !(pod.near().isEmpty() && pod.apart().isEmpty()),
+            (pod, node) -> !(pod.near().isEmpty() && pod.apart().isEmpty()),
             (pod, node, around) -> around.neighbourRate(node.facts()));
 
     private static final List<Score> SPREADING = List.of(
             new Score(
                     "Spread", 3, Score::always, (pod, node, around) -> 1.0 / (1 + node.replicasOf(pod.application()))),
             new Score("LeastLoaded", 2, Score::always, (pod, node, around) -> free(pod, node)),
+            TOWER_HEIGHT,
             IMAGE_LOCALITY,
             SPREAD_RULES,
             NEIGHBOURS);
     private static final List<Score> PACKING = List.of(
             new Score("MostLoaded", 4, Score::always, (pod, node, around) -> 1 - free(pod, node)),
+            TOWER_HEIGHT,
             IMAGE_LOCALITY,
             SPREAD_RULES,
             NEIGHBOURS);
@@ -46,7 +61,7 @@ record Score(String name, double weight, Predicate<PodRequest> applies, Rate rat
         double total = 0;
         double weights = 0;
         for (Score score : of(pod.policy())) {
-            if (score.applies.test(pod)) {
+            if (score.applies.test(pod, node)) {
                 total += score.rate.of(pod, node, around) * score.weight;
                 weights += score.weight;
             }
@@ -58,7 +73,7 @@ record Score(String name, double weight, Predicate<PodRequest> applies, Rate rat
     static Map<String, Double> rates(PodRequest pod, NodeState node, Surroundings around) {
         Map<String, Double> rates = new LinkedHashMap<>();
         for (Score score : of(pod.policy())) {
-            if (score.applies.test(pod)) {
+            if (score.applies.test(pod, node)) {
                 rates.put(score.name, score.rate.of(pod, node, around));
             }
         }
@@ -72,7 +87,7 @@ record Score(String name, double weight, Predicate<PodRequest> applies, Rate rat
         };
     }
 
-    private static boolean always(PodRequest pod) {
+    private static boolean always(PodRequest pod, NodeState node) {
         return true;
     }
 

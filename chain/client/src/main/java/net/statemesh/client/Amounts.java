@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package net.statemesh.cli.chain;
+package net.statemesh.client;
 
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 import net.statemesh.api.error.StateMeshException;
 
 /** Money as people write it: {@code 1.5}, {@code 20gwei}, {@code 7wei}. */
-final class Amounts {
+public final class Amounts {
     private static final int COIN_DIGITS = 18;
     private static final int GWEI_DIGITS = 9;
     private static final Pattern FORM =
@@ -18,7 +18,7 @@ final class Amounts {
     private Amounts() {}
 
     /** In wei. */
-    static BigInteger parse(String text) {
+    public static BigInteger parse(String text) {
         Matcher parts = FORM.matcher(text.strip());
         if (parts.matches()) {
             String unit = parts.group(2) == null ? "mesh" : parts.group(2).toLowerCase(java.util.Locale.ROOT);
@@ -30,14 +30,14 @@ final class Amounts {
             }
         }
         throw new StateMeshException(
-                ChainErrors.BAD_VALUE,
+                ChainClientErrors.BAD_VALUE,
                 "'" + text + "' is no amount.",
                 List.of("accepted: a number of MESH with a point, such as 1.5; or of gwei or wei, such as 20gwei"),
                 List.of());
     }
 
     /** In MESH, without zeros at its end. */
-    static String text(BigInteger wei) {
+    public static String text(BigInteger wei) {
         String text = new BigDecimal(wei, COIN_DIGITS).stripTrailingZeros().toPlainString();
         return text + " MESH";
     }

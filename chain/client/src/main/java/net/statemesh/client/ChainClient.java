@@ -1,0 +1,116 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.client;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.math.BigInteger;
+import java.net.HttpURLConnection;
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
+import net.statemesh.api.error.StateMeshException;
+import net.statemesh.contracts.SystemContracts;
+import net.statemesh.evm.type.Bytes;
+
+/** Asks a node of the chain by JSON-RPC. */
+public final class ChainClient {
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final int CONNECT_MILLIS = 5_000;
+    private static final int ANSWER_MILLIS = 30_000;
+    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final long POLL_NANOS = 50_000_000;
+
+    /** Twice a block that is full of data. */
+    private static final int MAX_ANSWER_BYTES = 100 << 20;
+
+    private final String url;
+
+    public ChainClient(String url) {
+        this.url = url;
+    }
+
+    public String url() {
+        return url;
+    }
+
+    /** The result, which may be null's node; {@link ChainClientErrors#REFUSED} with the node's own words. */
+    public JsonNode call(String method, Object... params) {
+        ObjectNode request =
+                JSON.createObjectNode().put("jsonrpc", "2.0").put("id", 1).put("method", method);
+        request.set("params", JSON.valueToTree(params));
+        JsonNode answer = post(request);
+        if (answer.hasNonNull("error")) {
+            throw new StateMeshException(
+                    ChainClientErrors.REFUSED,
+                    "The chain refuses: " + words(answer.get("error")) + ".",
+                    List.of(method + " at " + url),
+                    List.of());
+        }
+        return answer.path("result");
+    }
+
+    private static String words(JsonNode error) {
+        String data = error.path("data").asText();
+        Optional<String> name = data.matches("0x[0-9a-f]{8,}")
+                ? SystemContracts.TIME_TOWERS.errorIn(Bytes.ofHex(data.substring(0, 10)))
+                : Optional.empty();
+        return error.path("message").asText() + name.map(known -> ": " + known).orElse("");
+    }
+
+    /** Waits until a transaction is final; {@link ChainClientErrors#NOT_IN_TIME} after a minute. */
+    public JsonNode awaitReceipt(String hash) {
+        long deadline = System.nanoTime() + PATIENCE.toNanos();
+        JsonNode receipt = call("eth_getTransactionReceipt", hash);
+        while (receipt.isNull()) {
+            if (System.nanoTime() - deadline > 0) {
+                throw new StateMeshException(
+                        ChainClientErrors.NOT_IN_TIME,
+                        "The transaction is in no block after " + PATIENCE.toSeconds() + " seconds.",
+                        List.of(hash),
+                        List.of("statemesh chain tx " + hash, "statemesh chain status"));
+            }
+            LockSupport.parkNanos(POLL_NANOS);
+            receipt = call("eth_getTransactionReceipt", hash);
+        }
+        return receipt;
+    }
+
+    private JsonNode post(ObjectNode request) {
+        try {
+            HttpURLConnection connection =
+                    (HttpURLConnection) URI.create(url).toURL().openConnection();
+            connection.setConnectTimeout(CONNECT_MILLIS);
+            connection.setReadTimeout(ANSWER_MILLIS);
+            connection.setDoOutput(true);
+            connection.setRequestProperty("Content-Type", "application/json");
+            try (OutputStream out = connection.getOutputStream()) {
+                out.write(JSON.writeValueAsBytes(request));
+            }
+            try (InputStream in = connection.getInputStream()) {
+                return JSON.readTree(in.readNBytes(MAX_ANSWER_BYTES));
+            }
+        } catch (IOException | IllegalArgumentException | ClassCastException e) {
+            throw new StateMeshException(
+                    ChainClientErrors.NO_CHAIN,
+                    "No node of a chain answers at '" + url + "'.",
+                    List.of("" + e.getMessage()),
+                    List.of("statemesh status", "--rpc URL"),
+                    e);
+        }
+    }
+
+    public BigInteger number(String method, Object... params) {
+        return number(call(method, params));
+    }
+
+    public static BigInteger number(JsonNode hex) {
+        String text = hex.asText("0x0");
+        return new BigInteger(text.startsWith("0x") ? "0" + text.substring(2) : text, 16);
+    }
+}

@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.client;
+
+import net.statemesh.api.error.ErrorCode;
+import net.statemesh.api.error.ErrorKind;
+
+/** What can go wrong between a program and the chain. */
+public final class ChainClientErrors {
+    /** The key of a validator, an operator or a node cannot be used. */
+    public static final ErrorCode BAD_KEY = new ErrorCode("SM-CHAIN-004", ErrorKind.USER);
+
+    /** No node of a chain is known, or the one that is does not answer. */
+    public static final ErrorCode NO_CHAIN = new ErrorCode("SM-CHAIN-005", ErrorKind.PLATFORM);
+
+    /** The chain has refused a request. */
+    public static final ErrorCode REFUSED = new ErrorCode("SM-CHAIN-006", ErrorKind.USER);
+
+    /** An address, an amount, a hash or a number of a block is malformed. */
+    public static final ErrorCode BAD_VALUE = new ErrorCode("SM-CHAIN-007", ErrorKind.USER);
+
+    /** A transaction is in no block after the time given. */
+    public static final ErrorCode NOT_IN_TIME = new ErrorCode("SM-CHAIN-009", ErrorKind.TIMEOUT);
+
+    /** The chain began without Time Towers. */
+    public static final ErrorCode NO_TOWERS = new ErrorCode("SM-TOWER-001", ErrorKind.USER);
+
+    private ChainClientErrors() {}
+}

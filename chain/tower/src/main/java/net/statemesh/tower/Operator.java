@@ -1,0 +1,167 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.tower;
+
+import java.math.BigInteger;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import net.statemesh.api.error.StateMeshException;
+import net.statemesh.client.Amounts;
+import net.statemesh.client.ChainClientErrors;
+import net.statemesh.client.ChainState;
+import net.statemesh.client.KeyFile;
+import net.statemesh.contracts.SystemContracts;
+import net.statemesh.contracts.Tower;
+import net.statemesh.contracts.TowerCalls;
+import net.statemesh.evm.crypto.SigningKey;
+import net.statemesh.evm.transaction.TransactionDraft;
+import net.statemesh.evm.type.Address;
+import net.statemesh.evm.type.Bytes;
+import net.statemesh.evm.type.Word;
+
+/**
+ * The keys of one machine's tower, and what is done with them on the chain.
+ *
+ * <p>A transaction takes the nonce of the state that it answers. So all that ever answer one state exclude each other, be they sent after a crash,
+ * by a copy of the machine, or by way of a node that is behind: one is executed, and the others cost nothing.
+ */
+public final class Operator {
+    /** In the tower's folder: the key of the account that pays and earns. */
+    public static final String OPERATOR_KEY = "operator.key";
+
+    /** In the tower's folder: the key by which the zone knows the machine. */
+    public static final String NODE_KEY = "node.key";
+
+    /** Enough for a proof over the longest discriminant; only what is used is paid. */
+    private static final long GAS_LIMIT = 1_500_000;
+
+    /** The tip rises with the price, since nodes take a transaction in place of another only when both are higher. */
+    private static final BigInteger PRICE_PER_TIP = BigInteger.valueOf(100);
+
+    private final TowerConfig config;
+    private final SigningKey key;
+    private final SigningKey nodeKey;
+
+    /** Keys that are missing are made. */
+    public Operator(TowerConfig config) {
+        this.config = config;
+        key = KeyFile.readOrMake(config.folder().resolve(OPERATOR_KEY));
+        nodeKey = KeyFile.readOrMake(config.folder().resolve(NODE_KEY));
+    }
+
+    /** The account that pays and earns. */
+    public Address address() {
+        return key.address();
+    }
+
+    public Address nodeKey() {
+        return nodeKey.address();
+    }
+
+    /** The latest tower of the key, also when it has left; {@link TowerErrors#OTHER_TOWER} when it stands for another machine. */
+    public Optional<Tower> tower(ChainState chain) {
+        Optional<Tower> found = chain.towers().towerOf(address());
+        found.filter(Tower::stands).ifPresent(this::requireOwn);
+        return found;
+    }
+
+    private void requireOwn(Tower tower) {
+        if (!tower.nodeKey().equals(nodeKey())
+                || !tower.zone().equals(config.zone())
+                || !tower.node().equals(config.node())) {
+            throw new StateMeshException(
+                    TowerErrors.OTHER_TOWER,
+                    "The account " + address() + " has a tower for another machine; a key has one tower.",
+                    List.of(
+                            "on the chain: " + tower.node() + " in " + tower.zone() + ", node key " + tower.nodeKey(),
+                            "here: " + config.node() + " in " + config.zone() + ", node key " + nodeKey()),
+                    List.of(
+                            "give this machine an operator's key of its own",
+                            "or move the tower here: both keys, with its names"));
+        }
+    }
+
+    /** Begins a tower unless one stands, also after one has left, and waits until that is final. */
+    public void register(ChainState chain) {
+        if (tower(chain).filter(Tower::stands).isEmpty()) {
+            transact(chain, registration(chain));
+        }
+    }
+
+    /** Ends the tower if one stands, and waits until that is final. Its service has to be stopped before. */
+    public void leave(ChainState chain) {
+        if (tower(chain).filter(Tower::stands).isPresent()) {
+            transact(chain, TowerCalls.deregister());
+        }
+    }
+
+    /** What the account has to own for {@link #register}: the minimum balance, and the gas that is taken from it meanwhile. */
+    public static BigInteger neededWei(ChainState chain) {
+        BigInteger gas = maxFee(chain).multiply(BigInteger.valueOf(GAS_LIMIT));
+        return chain.towers().rules().minBalanceWei().toBigInteger().add(gas);
+    }
+
+    Bytes registration(ChainState chain) {
+        BigInteger needed = neededWei(chain);
+        BigInteger balance = chain.balanceWei(address());
+        if (balance.compareTo(needed) < 0) {
+            throw new StateMeshException(
+                    TowerErrors.BALANCE_TOO_LOW,
+                    "The account " + address() + " has " + Amounts.text(balance) + "; a tower begins with "
+                            + Amounts.text(needed) + ".",
+                    List.of(),
+                    List.of("send it " + Amounts.text(needed.subtract(balance)) + " or more"));
+        }
+        return TowerCalls.register(chain.chainId(), address(), config.zone(), config.node(), nodeKey);
+    }
+
+    /** Hands in what the contract takes in this state; it may be called again and again. */
+    void offer(ChainState chain, Bytes input) {
+        try {
+            send(chain, input, chain.nonce(address()));
+        } catch (StateMeshException e) {
+            // the words that all of Ethereum's nodes have for "one with this nonce is ahead of it"
+            if (Stream.of("already known", "replacement transaction underpriced", "nonce too low")
+                    .noneMatch(e.sentence()::contains)) {
+                throw e;
+            }
+        }
+    }
+
+    /** Behind whatever the service has sent last. */
+    private void transact(ChainState chain, Bytes input) {
+        String hash = send(
+                chain,
+                input,
+                chain.node()
+                        .number("eth_getTransactionCount", address().toString(), "pending")
+                        .longValue());
+        if (!chain.node().awaitReceipt(hash).path("status").asText().equals("0x1")) {
+            throw new StateMeshException(
+                    ChainClientErrors.REFUSED,
+                    "The chain has changed meanwhile, and refused the transaction.",
+                    List.of(hash),
+                    List.of("try it again"));
+        }
+    }
+
+    private String send(ChainState chain, Bytes input, long nonce) {
+        chain.tryOut(address(), input); // what would fail in a block costs gas
+        BigInteger maxFee = maxFee(chain);
+        Bytes signed = new TransactionDraft(
+                        chain.chainId(),
+                        nonce,
+                        Word.of(maxFee.divide(PRICE_PER_TIP)),
+                        Word.of(maxFee),
+                        GAS_LIMIT,
+                        Optional.of(SystemContracts.TIME_TOWERS.address()),
+                        Word.ZERO,
+                        input)
+                .sign(key);
+        return chain.node().call("eth_sendRawTransaction", signed.toString()).asText();
+    }
+
+    private static BigInteger maxFee(ChainState chain) {
+        return chain.node().number("eth_gasPrice").shiftLeft(1);
+    }
+}

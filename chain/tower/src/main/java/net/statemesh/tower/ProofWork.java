@@ -1,0 +1,118 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.tower;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import java.util.function.BooleanSupplier;
+import net.statemesh.contracts.TowerTask;
+import net.statemesh.vdf.Backend;
+import net.statemesh.vdf.CheckpointException;
+import net.statemesh.vdf.Evaluation;
+import net.statemesh.vdf.ProofGeneration;
+import net.statemesh.vdf.Verifier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Makes the proof of a task, from where the folder says that it was. A disk that fails does not stop it: a tower that stands still is jailed. */
+final class ProofWork {
+    private static final Logger LOG = LoggerFactory.getLogger(ProofWork.class);
+
+    /** Squarings between two looks up from the work: some milliseconds. */
+    private static final int STEP = 1_000;
+
+    /** A checkpoint has up to 56 MiB: more often would wear disks out. */
+    private static final Duration BETWEEN_CHECKPOINTS = Duration.ofMinutes(2);
+
+    private final TowerFolder folder;
+    private final TowerTask task;
+    private final BooleanSupplier isWanted;
+
+    /** @param isWanted asked between steps; when it is not, the work ends with a checkpoint and a CancellationException */
+    ProofWork(TowerFolder folder, TowerTask task, BooleanSupplier isWanted) {
+        this.folder = folder;
+        this.task = task;
+        this.isWanted = isWanted;
+    }
+
+    /** A proof that verifies. */
+    byte[] proof() {
+        Verifier verifier = new Verifier(task.statement().discriminant());
+        Optional<byte[]> kept =
+                read(() -> folder.proof(task)).filter(proof -> verifier.verify(task.statement(), proof));
+        if (kept.isPresent()) {
+            return kept.get();
+        }
+        byte[] proof = compute(evaluation());
+        if (!verifier.verify(task.statement(), proof)) {
+            write(folder::dropCheckpoint);
+            throw new IllegalStateException(
+                    "this machine has computed a wrong proof: check its memory and its processor");
+        }
+        write(() -> folder.keep(task, proof));
+        return proof;
+    }
+
+    private Evaluation evaluation() {
+        Optional<byte[]> checkpoint = read(folder::checkpoint);
+        if (checkpoint.isPresent()) {
+            try {
+                return Evaluation.resume(task.statement(), Backend.fastest(), checkpoint.get());
+            } catch (CheckpointException e) {
+                LOG.info("event=checkpoint-unused cause=\"{}\"", e.getMessage());
+            }
+        }
+        return Evaluation.start(task.statement(), Backend.fastest());
+    }
+
+    private byte[] compute(Evaluation evaluation) {
+        long keptNanos = System.nanoTime();
+        while (!evaluation.isDone()) {
+            endUnlessWanted(evaluation);
+            if (System.nanoTime() - keptNanos > BETWEEN_CHECKPOINTS.toNanos()) {
+                write(() -> folder.keepCheckpoint(evaluation.checkpoint()));
+                keptNanos = System.nanoTime();
+            }
+            evaluation.advance(STEP);
+        }
+        ProofGeneration generation = evaluation.prove();
+        while (!generation.isDone()) {
+            endUnlessWanted(evaluation);
+            generation.advance(STEP);
+        }
+        return generation.proof();
+    }
+
+    private void endUnlessWanted(Evaluation evaluation) {
+        if (!isWanted.getAsBoolean()) {
+            write(() -> folder.keepCheckpoint(evaluation.checkpoint()));
+            throw new CancellationException();
+        }
+    }
+
+    private interface Reading {
+        Optional<byte[]> get() throws IOException;
+    }
+
+    private interface Writing {
+        void run() throws IOException;
+    }
+
+    private static Optional<byte[]> read(Reading reading) {
+        try {
+            return reading.get();
+        } catch (IOException e) {
+            LOG.warn("event=tower-not-read cause=\"{}\"", e.toString());
+            return Optional.empty();
+        }
+    }
+
+    private static void write(Writing writing) {
+        try {
+            writing.run();
+        } catch (IOException e) {
+            LOG.warn("event=tower-not-kept cause=\"{}\"", e.toString());
+        }
+    }
+}

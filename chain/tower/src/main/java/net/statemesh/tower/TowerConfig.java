@@ -1,0 +1,97 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.tower;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.core.JacksonException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.module.SimpleModule;
+import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
+import java.io.IOException;
+import java.net.URL;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import net.statemesh.api.error.StateMeshException;
+import net.statemesh.machine.DnsNames;
+import net.statemesh.machine.ListenAddress;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the Tower Service is started with; JSON with the same names.
+ *
+ * @param folder for its keys and its proofs
+ * @param rpc URLs of nodes of the chain; the next one is asked when one fails or stands still
+ * @param node the machine's name in the zone
+ * @param statusListen {@code address:port} of {@code /readyz} and {@code /metrics}; absent: none
+ */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record TowerConfig(
+        Path folder,
+        List<String> rpc,
+        String zone,
+        String node,
+        @Nullable String statusListen) {
+    private static final Pattern URL = Pattern.compile("https?://[^\\s/]+(/\\S*)?");
+    private static final ObjectMapper JSON = JsonMapper.builder()
+            .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+            .enable(DeserializationFeature.ACCEPT_SINGLE_VALUE_AS_ARRAY)
+            .addModule(new SimpleModule().addSerializer(Path.class, ToStringSerializer.instance))
+            .build();
+
+    public TowerConfig {
+        check("folder", folder, path -> !path.toString().isEmpty(), "a path");
+        check(
+                "rpc",
+                rpc,
+                urls -> !urls.isEmpty() && urls.stream().map(String::valueOf).allMatch(URL.asMatchPredicate()),
+                "a list of URLs, for example [\"http://127.0.0.1:8545\"]");
+        check("zone", zone, DnsNames::isLabel, "a name of a-z, 0-9 and -");
+        check("node", node, DnsNames::isName, "a name of a-z, 0-9, - and dots");
+        if (statusListen != null) {
+            check(
+                    "statusListen",
+                    statusListen,
+                    text -> ListenAddress.parse(text).isPresent(),
+                    "address:port, for example 127.0.0.1:9650");
+        }
+        rpc = List.copyOf(rpc);
+    }
+
+    /** Reads a file; the error names what is wrong in it. */
+    public static TowerConfig read(Path file) {
+        try {
+            TowerConfig config = JSON.readValue(Files.readAllBytes(file), TowerConfig.class);
+            check("the content of '" + file + "'", config, _ -> true, "a JSON object");
+            return config;
+        } catch (JacksonException e) {
+            throw e.getCause() instanceof StateMeshException wrong
+                    ? wrong
+                    : wrong("'" + file + "': " + e.getOriginalMessage());
+        } catch (IOException e) {
+            throw wrong("'" + file + "': " + e);
+        }
+    }
+
+    /** The configuration as {@link #read} takes it. */
+    public String toJson() {
+        return JSON.valueToTree(this).toPrettyString();
+    }
+
+    private static <T> void check(String field, @Nullable T value, Predicate<T> isGood, String accepted) {
+        if (value == null || !isGood.test(value)) {
+            throw wrong(field + " is " + (value == null ? "missing" : "'" + value + "'") + "; accepted is " + accepted);
+        }
+    }
+
+    private static StateMeshException wrong(String sentence) {
+        return new StateMeshException(
+                TowerErrors.BAD_CONFIG,
+                "The configuration of the Tower Service cannot be used: " + sentence,
+                List.of(),
+                List.of("correct it: docs/towers.md lists all fields"));
+    }
+}

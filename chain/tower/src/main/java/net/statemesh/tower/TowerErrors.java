@@ -1,0 +1,25 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.tower;
+
+import net.statemesh.api.error.ErrorCode;
+import net.statemesh.api.error.ErrorKind;
+
+/** What keeps a tower from growing. */
+public final class TowerErrors {
+    /** The configuration of the Tower Service cannot be used. */
+    public static final ErrorCode BAD_CONFIG = new ErrorCode("SM-TOWER-003", ErrorKind.USER);
+
+    /** The tower's folder is in use, or cannot be written, or is of a later version. */
+    public static final ErrorCode BAD_FOLDER = new ErrorCode("SM-TOWER-004", ErrorKind.PLATFORM);
+
+    /** The operator's account has less than the minimum balance. */
+    public static final ErrorCode BALANCE_TOO_LOW = new ErrorCode("SM-TOWER-005", ErrorKind.USER);
+
+    /** The operator's key has a tower for another node or zone. */
+    public static final ErrorCode OTHER_TOWER = new ErrorCode("SM-TOWER-006", ErrorKind.USER);
+
+    /** The operator has ended the tower. */
+    public static final ErrorCode HAS_LEFT = new ErrorCode("SM-TOWER-007", ErrorKind.USER);
+
+    private TowerErrors() {}
+}

@@ -1,0 +1,85 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.tower;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import net.statemesh.api.error.StateMeshException;
+import net.statemesh.client.TowerRegistry;
+import net.statemesh.daemon.Daemon;
+import net.statemesh.daemon.Metrics;
+import net.statemesh.daemon.StatusPages;
+import net.statemesh.machine.ListenAddress;
+import net.statemesh.machine.Parts;
+
+/** The Tower Service, running: registers the tower when the account can afford it, and adds a proof in every slot. */
+public final class TowerService implements AutoCloseable {
+    /** How {@code /readyz} begins while the service lacks nothing but the chain's word. */
+    public static final String WAITS = "waiting for the chain";
+
+    /** No back-off: slots count from the moment at which the chain is back, however long it was away. */
+    private static final Duration AFTER_TROUBLE = Duration.ofSeconds(1);
+
+    private final Parts parts = new Parts();
+    private final TowerHealth health = new TowerHealth();
+
+    private TowerService(TowerConfig config) throws IOException {
+        try {
+            Prover prover = parts.keep(new Prover(parts.keep(TowerFolder.open(config.folder()))));
+            TowerBuilder builder = new TowerBuilder(new Operator(config), prover::begin, health);
+            TowerRegistry registry = new TowerRegistry(config.rpc());
+            parts.keep(Daemon.start("tower", Set.of(), () -> turn(builder, registry)));
+            Optional<InetSocketAddress> status =
+                    Optional.ofNullable(config.statusListen()).flatMap(ListenAddress::parse);
+            if (status.isPresent()) {
+                Metrics metrics = parts.keep(new Metrics(health));
+                parts.keep(StatusPages.start(
+                        status.get(), Map.of(Metrics.PATH, metrics::page, "/readyz", health::readiness)));
+            }
+        } catch (IOException | RuntimeException e) {
+            parts.close();
+            throw e;
+        }
+    }
+
+    /** Runs from now on, whether the chain answers or not. */
+    public static TowerService start(TowerConfig config) {
+        try {
+            return new TowerService(config);
+        } catch (IOException e) {
+            throw new StateMeshException(
+                    TowerErrors.BAD_CONFIG,
+                    "The Tower Service cannot listen at statusListen '" + config.statusListen() + "'.",
+                    List.of(e.toString()),
+                    List.of("name a free port at an address of this machine"),
+                    e);
+        }
+    }
+
+    private Duration turn(TowerBuilder builder, TowerRegistry registry)
+            throws InterruptedException, ExecutionException {
+        try {
+            Duration pause = builder.turn(registry.now());
+            health.works();
+            return pause;
+        } catch (StateMeshException e) {
+            health.failed(e);
+            return AFTER_TROUBLE;
+        }
+    }
+
+    /** What {@code /readyz} says. */
+    StatusPages.Page readiness() {
+        return health.readiness();
+    }
+
+    @Override
+    public void close() {
+        parts.close();
+    }
+}

@@ -1,0 +1,6 @@
+// SPDX-License-Identifier: Apache-2.0
+/** The Tower Service: builds one operator's Time Tower. {@code docs/towers.md} has the rules. */
+@NullMarked
+package net.statemesh.tower;
+
+import org.jspecify.annotations.NullMarked;

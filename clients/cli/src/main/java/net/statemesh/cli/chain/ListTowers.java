@@ -1,0 +1,120 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.cli.chain;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import net.statemesh.api.error.StateMeshException;
+import net.statemesh.cli.Session;
+import net.statemesh.cli.output.Console;
+import net.statemesh.cli.output.Format;
+import net.statemesh.cli.output.Listing;
+import net.statemesh.cli.output.Listing.Column;
+import net.statemesh.cli.output.OutputOption;
+import net.statemesh.client.Amounts;
+import net.statemesh.client.TowerRegistry;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code towers}. */
+@Command(mixinStandardHelpOptions = true)
+public final class ListTowers implements Callable<Integer> {
+    private static final Duration LOOKS = Duration.ofSeconds(1);
+
+    private static final Listing<TowerView> LISTING = new Listing<>(
+            List.of(
+                    Column.of("NODE", TowerView::node),
+                    Column.of("HEIGHT", view -> Long.toString(view.tower().height())),
+                    Column.of("PROOFS", TowerView::growth),
+                    Column.of("STATE", TowerView::state),
+                    Column.wide("OPERATOR", view -> view.tower().operator().toString()),
+                    Column.wide(
+                            "EARNED",
+                            view -> Amounts.text(view.tower().earnedWei().toBigInteger())),
+                    Column.of("WHY", view -> view.standing().why())),
+            TowerView::node,
+            TowerView::document);
+
+    private final Session session;
+
+    @Option(
+            names = {"-w", "--watch"},
+            description = "Show them again whenever they change, until Ctrl-C.")
+    private boolean watch;
+
+    @Mixin
+    private final TowerOptions options = new TowerOptions();
+
+    @Mixin
+    private final OutputOption output = new OutputOption();
+
+    private int drawnLines;
+
+    public ListTowers(Session session) {
+        this.session = session;
+    }
+
+    @Override
+    public Integer call() throws InterruptedException {
+        TowerOptions.Place place = options.place(session);
+        TowerRegistry registry = new TowerRegistry(place.rpc());
+        List<TowerView> towers = TowerView.in(place.zone(), registry.now());
+        show(place.zone(), towers);
+        if (watch) {
+            follow(place.zone(), registry, towers);
+        }
+        return 0;
+    }
+
+    /** A chain that is away ends nothing: that is one of the things that people watch for. */
+    private void follow(String zone, TowerRegistry registry, List<TowerView> first) throws InterruptedException {
+        Optional<List<ObjectNode>> shown = Optional.of(documents(first));
+        while (true) {
+            Thread.sleep(LOOKS);
+            try {
+                List<TowerView> towers = TowerView.in(zone, registry.now());
+                Optional<List<ObjectNode>> now = Optional.of(documents(towers));
+                if (!now.equals(shown)) {
+                    show(zone, towers);
+                }
+                shown = now;
+            } catch (StateMeshException e) {
+                if (shown.isPresent()) {
+                    session.console().progress(e.sentence() + " Still watching.");
+                }
+                shown = Optional.empty();
+                drawnLines = 0;
+            }
+        }
+    }
+
+    private static List<ObjectNode> documents(List<TowerView> towers) {
+        return towers.stream().map(TowerView::document).toList();
+    }
+
+    private void show(String zone, List<TowerView> towers) {
+        Console console = session.console();
+        boolean isTable = !towers.isEmpty() && (output.format() == Format.TABLE || output.format() == Format.WIDE);
+        if (isTable && watch && console.isLive()) {
+            List<String> lines = new ArrayList<>(List.of(heading(towers.getFirst())));
+            lines.addAll(LISTING.table(towers, output.format() == Format.WIDE));
+            console.redraw(drawnLines, lines);
+            drawnLines = lines.size();
+            return;
+        }
+        if (isTable) {
+            console.progress(heading(towers.getFirst()));
+        }
+        LISTING.print(towers, output.format(), console, "No tower stands in the zone " + zone + ".");
+    }
+
+    private static String heading(TowerView any) {
+        return "Zone " + any.tower().zone() + " · epoch " + any.chain().epoch() + " ends in "
+                + any.until(any.chain().epochEnd()) + " · "
+                + any.zone().election().elected() + " of " + any.zone().rules().maxNodes() + " seats taken";
+    }
+}

@@ -1,0 +1,99 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.cli.chain;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import net.statemesh.api.error.StateMeshException;
+import net.statemesh.cli.Session;
+import net.statemesh.cli.client.ApiClient;
+import net.statemesh.cli.client.ApiPaths;
+import net.statemesh.evm.type.Address;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** Mixin: whose towers are meant. On an operator's machine without a zone folder, those of the zone that it has joined. */
+final class TowerOptions {
+    /** {@code node join} writes it. */
+    private static final Path MEMBERSHIP = Path.of("/etc/statemesh/node.json");
+
+    @Option(
+            names = "--zone",
+            paramLabel = "NAME",
+            description = "Name of the zone (default: the current one, or the one that this machine has joined).")
+    private @Nullable String zone;
+
+    @Option(
+            names = "--rpc",
+            paramLabel = "URL",
+            description = "JSON-RPC of a node of the chain (default: that zone's).")
+    private @Nullable String rpc;
+
+    /** @param operator of this machine's own tower */
+    record Place(String zone, List<String> rpc, Optional<Address> operator) {}
+
+    Place place(Session session) {
+        if (zone != null && rpc != null) {
+            return new Place(zone, List.of(rpc), Optional.empty());
+        }
+        Place usual = session.context().data().isEmpty() && Files.exists(MEMBERSHIP) ? joined() : current(session);
+        if (rpc == null && usual.rpc.isEmpty()) {
+            throw new StateMeshException(
+                    ChainErrors.NO_CHAIN,
+                    "The zone " + usual.zone + " follows no chain, and uses all its nodes.",
+                    List.of(),
+                    List.of(
+                            "on this machine: statemesh up --validators 1",
+                            "on a Kubernetes: statemesh zone install --chain URL"));
+        }
+        return new Place(
+                zone == null ? usual.zone : zone,
+                rpc == null ? usual.rpc : List.of(rpc),
+                usual.operator.filter(_ -> zone == null));
+    }
+
+    private static Place joined() {
+        JsonNode file = read(MEMBERSHIP);
+        return new Place(
+                file.path("zone").asText(),
+                file.path("rpc").valueStream().map(JsonNode::asText).toList(),
+                Optional.of(
+                        Address.ofHex(ShowAccount.checked(file.path("operator").asText()))));
+    }
+
+    /** A zone on this machine is not asked: its chain answers while its master is away. */
+    private static Place current(Session session) {
+        Path folder = session.context().zoneFolder();
+        if (Files.exists(folder.resolve("chain.json"))) {
+            return new Place(
+                    read(folder.resolve("zone.json")).path("name").asText(),
+                    urls(read(folder.resolve("chain.json")).path("rpc")),
+                    Optional.empty());
+        }
+        try (ApiClient api = session.api()) {
+            JsonNode settings = api.get(ApiPaths.zoneSettings()).path("data");
+            return new Place(settings.path("name").asText(), urls(settings.path("chain")), Optional.empty());
+        }
+    }
+
+    private static List<String> urls(JsonNode text) {
+        return text.asText().isEmpty() ? List.of() : List.of(text.asText().split(",", -1));
+    }
+
+    private static JsonNode read(Path file) {
+        try {
+            return new ObjectMapper().readTree(Files.readAllBytes(file));
+        } catch (IOException e) {
+            throw new StateMeshException(
+                    ChainErrors.NO_CHAIN,
+                    "'" + file + "' cannot be read.",
+                    List.of("" + e),
+                    List.of("--zone NAME --rpc URL"),
+                    e);
+        }
+    }
+}

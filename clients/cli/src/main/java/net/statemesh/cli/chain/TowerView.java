@@ -1,0 +1,102 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.cli.chain;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import net.statemesh.cli.output.Ages;
+import net.statemesh.client.ChainState;
+import net.statemesh.client.Standing;
+import net.statemesh.client.ZoneElection;
+import net.statemesh.contracts.Tower;
+import net.statemesh.evm.type.Address;
+
+/** What people see of a tower. */
+record TowerView(Tower tower, ZoneElection zone, ChainState chain) {
+    /** Those of a zone, by their nodes' names. */
+    static List<TowerView> in(String zone, ChainState chain) {
+        ZoneElection election = ZoneElection.of(chain.towers(), zone);
+        return chain.towers().towersIn(zone).stream()
+                .sorted(Comparator.comparing(Tower::node))
+                .map(tower -> new TowerView(tower, election, chain))
+                .toList();
+    }
+
+    /** That of an operator, also when it rests. */
+    static Optional<TowerView> of(Address operator, ChainState chain) {
+        return chain.towers()
+                .towerOf(operator)
+                .filter(Tower::stands)
+                .map(tower -> new TowerView(tower, ZoneElection.of(chain.towers(), tower.zone()), chain));
+    }
+
+    String node() {
+        return tower.node();
+    }
+
+    Standing standing() {
+        return zone.standing(tower);
+    }
+
+    boolean isElected() {
+        return zone.election().hasElected(tower);
+    }
+
+    String state() {
+        return switch (standing().state()) {
+            case ELECTED -> "Elected";
+            case NEW -> "New";
+            case OUTRANKED -> "Outranked";
+            case TOO_FEW_PROOFS -> "TooFewProofs";
+            case BALANCE_TOO_LOW -> "BalanceTooLow";
+            case JAILED -> "Jailed";
+        };
+    }
+
+    /** Whether it grows, or for how long it has not. */
+    String growth() {
+        return zone.missesSlots(tower)
+                ? "none for "
+                        + Ages.of(Duration.ofSeconds(
+                                zone.slotsSinceProof(tower) * zone.rules().slotSeconds()))
+                : "on time";
+    }
+
+    /** From the chain's own time, which may differ from this machine's. */
+    String until(Instant time) {
+        return Ages.of(Duration.between(chain.time(), time));
+    }
+
+    ObjectNode document() {
+        Tower.Judgement found = tower.judgement();
+        ObjectNode document = JsonNodeFactory.instance
+                .objectNode()
+                .put("node", node())
+                .put("height", tower.height())
+                .put("elected", isElected())
+                .put("jailed", found.sentenceEpochs() > 0)
+                .put("state", state())
+                .put("why", standing().why())
+                .put("sentenceEpochs", found.sentenceEpochs())
+                .put("zone", tower.zone())
+                .put("operator", tower.operator().toString())
+                .put("nodeKey", tower.nodeKey().toString())
+                .put("slotsSinceProof", zone.slotsSinceProof(tower))
+                .put("earnedWei", tower.earnedWei().toBigInteger().toString())
+                .put("epoch", chain.epoch())
+                .put("epochEnd", chain.epochEnd().toString());
+        if (found.verdict() != Tower.Verdict.NONE) {
+            document.putObject("judged")
+                    .put("epoch", zone.clock().epoch())
+                    .put("slots", zone.clock().judgedSlots())
+                    .put("proofs", found.proofs())
+                    .put("run", found.run())
+                    .put("height", found.height());
+        }
+        return document;
+    }
+}

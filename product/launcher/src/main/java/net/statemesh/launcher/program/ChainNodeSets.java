@@ -1,0 +1,83 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.launcher.program;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import net.statemesh.api.Labels;
+import net.statemesh.api.ZoneSettings;
+import net.statemesh.api.node.NodeSet;
+import net.statemesh.api.node.Seat;
+import net.statemesh.client.ChainState;
+import net.statemesh.client.Standing;
+import net.statemesh.client.TowerRegistry;
+import net.statemesh.client.ZoneElection;
+import net.statemesh.contracts.Tower;
+import net.statemesh.evm.type.Address;
+import net.statemesh.zone.election.NodeSetSource;
+import org.jspecify.annotations.Nullable;
+
+/** Tells a master what the chain's registry of towers says about its nodes: the one place where both rooms meet. */
+final class ChainNodeSets implements NodeSetSource {
+    private static final Predicate<String> IS_KEY =
+            Pattern.compile("0x[0-9a-fA-F]{40}").asMatchPredicate();
+
+    private String urls = "";
+    private @Nullable TowerRegistry registry;
+
+    /** Synchronized: the question of one term as leader may still wait for its answer in the next. */
+    @Override
+    public synchronized Optional<NodeSet> read(ZoneSettings zone, Map<String, String> nodeKeys) {
+        if (registry == null || !urls.equals(zone.chain())) {
+            urls = zone.chain();
+            registry = new TowerRegistry(zone.chainUrls());
+        }
+        ChainState chain = registry.now();
+        ZoneElection election = ZoneElection.of(chain.towers(), zone.name());
+        if (election.election().epoch() == 0 || election.isUnderWay()) {
+            return Optional.empty();
+        }
+        List<Tower> towers = chain.towers()
+                .towersOfNodes(nodeKeys.values().stream()
+                        .filter(IS_KEY)
+                        .map(Address::ofHex)
+                        .distinct()
+                        .toList());
+        return Optional.of(
+                new NodeSet(election.election().epoch(), chain.time(), seats(zone.name(), nodeKeys, towers, election)));
+    }
+
+    /** A node names a key, and that key has signed for a node of that name: neither side can claim the other alone. */
+    static Map<String, Seat> seats(
+            String zone, Map<String, String> nodeKeys, List<Tower> towers, ZoneElection election) {
+        Map<String, Seat> seats = new HashMap<>();
+        nodeKeys.forEach((node, key) -> seats.put(
+                node,
+                new Seat(
+                        Seat.State.NO_TOWER,
+                        0,
+                        IS_KEY.test(key)
+                                ? "its key has no tower for this node and zone"
+                                : "it has no key in the label " + Labels.NODE_KEY)));
+        for (Tower tower : towers) {
+            if (tower.zone().equals(zone) && tower.nodeKey().toString().equalsIgnoreCase(nodeKeys.get(tower.node()))) {
+                Standing standing = election.standing(tower);
+                seats.put(
+                        tower.node(),
+                        new Seat(state(standing), tower.judgement().height(), standing.why()));
+            }
+        }
+        return seats;
+    }
+
+    private static Seat.State state(Standing standing) {
+        return switch (standing.state()) {
+            case ELECTED -> Seat.State.ELECTED;
+            case JAILED -> Seat.State.JAILED;
+            case NEW, OUTRANKED, TOO_FEW_PROOFS, BALANCE_TOO_LOW -> Seat.State.NOT_ELECTED;
+        };
+    }
+}

@@ -1,0 +1,144 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.launcher.program;
+
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import net.statemesh.cli.client.ApiClient;
+import net.statemesh.daemon.Metrics;
+import net.statemesh.launcher.component.Component;
+import net.statemesh.launcher.component.Launch;
+import net.statemesh.launcher.component.Site;
+import net.statemesh.launcher.folder.PrivateFile;
+import net.statemesh.launcher.folder.ZoneRecord.NodeRecord;
+import net.statemesh.launcher.pki.ZoneIdentity;
+import net.statemesh.launcher.role.Role;
+import net.statemesh.launcher.role.RoleLife;
+import net.statemesh.launcher.role.RoleOptions;
+import net.statemesh.launcher.supervisor.ComponentSpec;
+import net.statemesh.launcher.supervisor.Listening;
+import net.statemesh.launcher.up.Progress;
+import net.statemesh.tower.Operator;
+import net.statemesh.tower.TowerConfig;
+import net.statemesh.tower.TowerService;
+
+/** The Tower Service of a node. It runs on the node, and so loses power and link with it. */
+public final class TowerProgram implements Program {
+    private static final String NAME = "tower";
+    private static final int STATUS_PORT = 10_260;
+
+    /** The process of that node. */
+    public static String component(String node) {
+        return Programs.onNode(new TowerProgram(), node);
+    }
+
+    /** The keys of a node's tower. Every node has them, so that a chain can give them money before elections are wanted. */
+    static Operator operator(Site site, NodeRecord node) {
+        return new Operator(config(site, node));
+    }
+
+    private static TowerConfig config(Site site, NodeRecord node) {
+        return new TowerConfig(
+                site.folder().node(node.name()).resolve(NAME),
+                site.chain().rpcAt(site.rootAddress()),
+                site.zone().name(),
+                node.name(),
+                status(node));
+    }
+
+    private static String status(NodeRecord node) {
+        return node.address() + ":" + STATUS_PORT;
+    }
+
+    private static List<NodeRecord> nodes(Site site) {
+        return site.chain().elections() ? site.zone().nodes() : List.of();
+    }
+
+    /** What keeps the running Tower Services of these nodes from their work, in their own words. */
+    public static List<String> troubles(Site site, List<String> reachable) {
+        return nodes(site).stream()
+                .filter(node -> reachable.contains(node.name()))
+                .flatMap(node -> ReadyPage.complaint(status(node))
+                        .filter(text -> !text.startsWith(TowerService.WAITS))
+                        .map(text -> component(node.name()) + ": " + text)
+                        .stream())
+                .toList();
+    }
+
+    @Override
+    public String name() {
+        return NAME;
+    }
+
+    @Override
+    public boolean isOnNodes() {
+        return true;
+    }
+
+    @Override
+    public List<Component> components(Site site) {
+        return nodes(site).stream()
+                .<Component>map(node -> new OnNode(component(node.name()), site, node))
+                .toList();
+    }
+
+    @Override
+    public Optional<Progress> progress(Site site, UnaryOperator<String> shortened) {
+        return nodes(site).isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Progress("towers", "one on each node · the chain elects every minute"));
+    }
+
+    @Override
+    public Map<String, URI> metrics(Site site) {
+        Map<String, URI> all = new LinkedHashMap<>();
+        nodes(site)
+                .forEach(node -> all.put(component(node.name()), URI.create("http://" + status(node) + Metrics.PATH)));
+        return all;
+    }
+
+    @Override
+    public Optional<Role> role() {
+        return Optional.of(Role.ofFile(TowerProgram::run));
+    }
+
+    private static void run(RoleOptions options) throws InterruptedException {
+        try (RoleLife life = new RoleLife();
+                TowerService _ = TowerService.start(TowerConfig.read(options.file("--config")))) {
+            life.untilSignalled();
+        }
+    }
+
+    private record OnNode(String name, Site site, NodeRecord node) implements Component {
+        private Path file() {
+            return site.folder().node(node.name()).resolve("tower.json");
+        }
+
+        @Override
+        public List<ZoneIdentity> identities() {
+            return List.of();
+        }
+
+        @Override
+        public void writeFiles() {
+            PrivateFile.write(file(), config(site, node).toJson());
+        }
+
+        @Override
+        public ComponentSpec spec(Launch launch) throws IOException {
+            return launch.on(node).ofProduct(name, NAME, file(), List.of());
+        }
+
+        @Override
+        public Optional<String> missing(ApiClient api) {
+            return Listening.at(status(node))
+                    ? ReadyPage.complaint(status(node)).filter(text -> text.startsWith(TowerService.WAITS))
+                    : Optional.of("nothing listens at " + status(node));
+        }
+    }
+}

@@ -1,0 +1,127 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.zone.election;
+
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import net.statemesh.api.FieldManagers;
+import net.statemesh.api.Labels;
+import net.statemesh.api.SystemNames;
+import net.statemesh.api.ZoneSettings;
+import net.statemesh.api.error.StateMeshException;
+import net.statemesh.api.node.NodeSet;
+import net.statemesh.daemon.Daemon;
+import net.statemesh.zone.cache.ZoneCache;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Asks the chain who is elected, and keeps the answer in the zone. It has no age: while the chain is away, the last one holds. */
+public final class ElectionController implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(ElectionController.class);
+    private static final Duration PAUSE = Duration.ofSeconds(1);
+
+    /** The chain's node reads a tower for each. */
+    private static final Duration PAUSE_PER_NODE = Duration.ofMillis(10);
+
+    private final KubernetesClient client;
+    private final ZoneCache cache;
+    private final Supplier<ZoneSettings> settings;
+    private final NodeSetSource source;
+    private final Seats seats;
+    private final Daemon daemon;
+    private long emptyEpoch;
+
+    /** When it returns, {@code seats} are as the leader before has left them. */
+    public ElectionController(
+            KubernetesClient client,
+            ZoneCache cache,
+            Supplier<ZoneSettings> settings,
+            NodeSetSource source,
+            Seats seats) {
+        this.client = client;
+        this.cache = cache;
+        this.settings = settings;
+        this.source = source;
+        this.seats = seats;
+        if (!settings.get().chain().isEmpty()) {
+            seats.replace(kept());
+        }
+        daemon = Daemon.start(
+                "elections", Set.of(StateMeshException.class, KubernetesClientException.class), this::follow);
+    }
+
+    private NodeSet kept() {
+        ConfigMap kept = client.configMaps()
+                .inNamespace(SystemNames.NAMESPACE)
+                .withName(SystemNames.NODE_SET_CONFIG_MAP)
+                .get();
+        try {
+            return kept == null ? NodeSet.NONE : NodeSet.from(kept);
+        } catch (IllegalArgumentException e) {
+            LOG.warn(
+                    "the kept node set is malformed, so all nodes are used until the chain answers: {}",
+                    e.getMessage());
+            return NodeSet.NONE;
+        }
+    }
+
+    private Duration follow() {
+        ZoneSettings zone = settings.get();
+        if (zone.chain().isEmpty()) {
+            if (!seats.current().equals(NodeSet.NONE)) {
+                adopt(NodeSet.NONE);
+            }
+            return PAUSE;
+        }
+        Map<String, String> keys = cache.nodes().getIndexer().list().stream()
+                .map(Node::getMetadata)
+                .collect(Collectors.toMap(
+                        ObjectMeta::getName, node -> node.getLabels().getOrDefault(Labels.NODE_KEY, "")));
+        source.read(zone, keys).ifPresent(this::consider);
+        return PAUSE.plus(PAUSE_PER_NODE.multipliedBy(keys.size()));
+    }
+
+    private void consider(NodeSet read) {
+        if (seats.current().yieldsTo(read)) {
+            adopt(read);
+        } else if (read.elected() == 0 && read.epoch() != emptyEpoch) {
+            emptyEpoch = read.epoch();
+            LOG.warn("epoch={} has elected none of the zone's nodes, which are used as before", read.epoch());
+        }
+    }
+
+    /** Written before anybody acts on it, so that the next leader does not take it back. */
+    private void adopt(NodeSet next) {
+        ConfigMap written = next.toConfigMap();
+        client.configMaps()
+                .inNamespace(SystemNames.NAMESPACE)
+                .withName(SystemNames.NODE_SET_CONFIG_MAP)
+                .patch(
+                        new PatchContext.Builder()
+                                .withPatchType(PatchType.SERVER_SIDE_APPLY)
+                                .withFieldManager(FieldManagers.MASTER)
+                                .withForce(true)
+                                .build(),
+                        written);
+        seats.replace(next);
+        LOG.info(
+                "epoch={} elected={} of nodes={}",
+                next.epoch(),
+                next.elected(),
+                next.seats().size());
+    }
+
+    @Override
+    public void close() {
+        daemon.close();
+    }
+}

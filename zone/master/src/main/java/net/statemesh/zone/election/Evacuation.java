@@ -1,0 +1,92 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.zone.election;
+
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.Pod;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.Optional;
+import java.util.SequencedSet;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import net.statemesh.api.Labels;
+import net.statemesh.api.application.Priority;
+import net.statemesh.api.node.NodeSet;
+import net.statemesh.api.node.Seat;
+import net.statemesh.daemon.Daemon;
+import net.statemesh.zone.cache.ObjectKey;
+import net.statemesh.zone.cache.ZoneCache;
+import net.statemesh.zone.plan.replacement.Moves;
+
+/** Lets applications leave the nodes that the chain has expelled, a few at a time. Who moves the replicas is each application's own controller. */
+public final class Evacuation implements AutoCloseable {
+    private static final Duration LOOKS = Duration.ofMillis(500);
+
+    private final ZoneCache cache;
+    private final Seats seats;
+    private final Consumer<ObjectKey> changed;
+    private final Clock clock;
+    private final Moves<ObjectKey> moves = new Moves<>();
+    private final Daemon daemon;
+    private volatile Set<ObjectKey> moving = Set.of();
+
+    /** @param changed told an application whose turn begins or ends */
+    public Evacuation(ZoneCache cache, Seats seats, Consumer<ObjectKey> changed, Clock clock) {
+        this.cache = cache;
+        this.seats = seats;
+        this.changed = changed;
+        this.clock = clock;
+        look(); // before controllers take back the moves of the leader before
+        seats.listen(() -> moving.forEach(changed));
+        daemon = Daemon.start("evacuation", Set.of(), this::look);
+    }
+
+    /** Who wants this application to leave this node now; empty: nobody. */
+    public Optional<String> by(ObjectKey application, String node) {
+        Seat seat = seats.current().seatOf(node);
+        return seat.state().isExpelled() && moving.contains(application)
+                ? Optional.of("the chain: it is " + seat.state().words() + " (" + seat.why() + ")")
+                : Optional.empty();
+    }
+
+    private Duration look() {
+        NodeSet set = seats.current();
+        Set<ObjectKey> before = moving;
+        Set<ObjectKey> now = moves.next(stranded(set), set.elected(), clock.instant());
+        moving = now;
+        Stream.concat(before.stream(), now.stream())
+                .filter(key -> before.contains(key) != now.contains(key))
+                .forEach(changed);
+        return LOOKS;
+    }
+
+    private SequencedSet<ObjectKey> stranded(NodeSet set) {
+        if (set.seats().values().stream().noneMatch(seat -> seat.state().isExpelled())) {
+            return new LinkedHashSet<>();
+        }
+        return cache.pods().getIndexer().list().stream()
+                .filter(pod -> pod.getSpec().getNodeName() != null
+                        && set.seatOf(pod.getSpec().getNodeName()).state().isExpelled())
+                .map(Pod::getMetadata)
+                .filter(pod ->
+                        pod.getDeletionTimestamp() == null && pod.getLabels().containsKey(Labels.APPLICATION))
+                .sorted(Comparator.comparingInt(Evacuation::priority).reversed().thenComparing(ObjectMeta::getName))
+                .map(pod -> new ObjectKey(pod.getNamespace(), pod.getLabels().getOrDefault(Labels.APPLICATION, "")))
+                .collect(Collectors.toCollection(LinkedHashSet::new));
+    }
+
+    private static int priority(ObjectMeta pod) {
+        return Priority.ofLabel(pod.getLabels().getOrDefault(Labels.PRIORITY, ""))
+                .orElse(Priority.NORMAL)
+                .value();
+    }
+
+    @Override
+    public void close() {
+        daemon.close();
+    }
+}
