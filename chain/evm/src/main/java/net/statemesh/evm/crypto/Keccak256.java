@@ -27,7 +27,7 @@ public final class Keccak256 {
 
     public static Word hash(byte[] input, int offset, int length) {
         long[] state = new long[KeccakPermutation.LANES];
-        absorb(input, offset, length, state);
+        absorb(input, offset, length, state, new long[KeccakPermutation.LANES]);
         return new Word(
                 Long.reverseBytes(state[0]),
                 Long.reverseBytes(state[1]),
@@ -36,19 +36,19 @@ public final class Keccak256 {
     }
 
     /** Leaves the hash in the first four lanes of a state of zeros, the first eight bytes in the first, which is little-endian. */
-    static void absorb(byte[] input, int offset, int length, long[] state) {
+    static void absorb(byte[] input, int offset, int length, long[] state, long[] scratch) {
         int position = offset;
         int left = length;
         while (left >= RATE_BYTES) {
             for (int lane = 0; lane < RATE_LANES; lane++) {
                 state[lane] ^= (long) LITTLE_ENDIAN.get(input, position + lane * Long.BYTES);
             }
-            KeccakPermutation.permute(state);
+            KeccakPermutation.permute(state, scratch);
             position += RATE_BYTES;
             left -= RATE_BYTES;
         }
         absorbLast(state, input, position, left);
-        KeccakPermutation.permute(state);
+        KeccakPermutation.permute(state, scratch);
     }
 
     private static void absorbLast(long[] state, byte[] input, int offset, int length) {

@@ -30,6 +30,7 @@ public final class RecentHashes {
     private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
     private final long[] state = new long[KeccakPermutation.LANES];
+    private final long[] scratch = new long[KeccakPermutation.LANES];
     /** Input, then hash; made when it is needed first. */
     private long[] entries = {};
 
@@ -84,7 +85,7 @@ public final class RecentHashes {
 
     private void hashAnew(byte[] input, int offset, int length, long[] out, int at) {
         Arrays.fill(state, 0);
-        Keccak256.absorb(input, offset, length, state);
+        Keccak256.absorb(input, offset, length, state, scratch);
         for (int i = 0; i < HASH_LONGS; i++) {
             out[at + i] = Long.reverseBytes(state[HASH_LONGS - 1 - i]);
         }
