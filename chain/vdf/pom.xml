@@ -23,4 +23,13 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <build>
+    <resources>
+      <resource>
+        <!-- what ./build has made of src/main/c -->
+        <directory>target/native</directory>
+      </resource>
+    </resources>
+  </build>
 </project>

@@ -2,6 +2,7 @@
 package net.statemesh.vdf;
 
 import java.math.BigInteger;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The group of classes of forms of one discriminant, each class given by its reduced form. Owns the registers that the operations
@@ -20,6 +21,7 @@ public final class ClassGroup {
     private final LimbArithmetic arithmetic;
     private final Nudupl nudupl;
     private final Nucomp nucomp;
+    private final @Nullable NativeForms nativeForms;
     private final Register absolute;
     private final Register numerator;
     private final Register denominator;
@@ -41,6 +43,7 @@ public final class ClassGroup {
         int floorBits = Math.max(0, discriminant.bits() / 4 - FLOOR_MARGIN_BITS);
         nudupl = new Nudupl(arithmetic, euclid, reduction, floorBits, capacityLimbs);
         nucomp = new Nucomp(arithmetic, euclid, reduction, floorBits, capacityLimbs);
+        nativeForms = backend == Backend.NATIVE ? new NativeForms(floorBits) : null;
         absolute = new Register(capacityLimbs);
         absolute.set(discriminant.absolute());
         numerator = new Register(capacityLimbs);
@@ -89,19 +92,32 @@ public final class ClassGroup {
     }
 
     void square(MutableForm f, long times) {
-        for (long i = 0; i < times; i++) {
-            nudupl.square(f);
+        long left = times;
+        while (left > 0) {
+            if (nativeForms != null) {
+                left -= nativeForms.square(f, left);
+            }
+            if (left > 0) {
+                nudupl.square(f);
+                left--;
+            }
         }
     }
 
     /** r = f h. The c of h is not read. */
     void multiply(MutableForm r, MutableForm f, MutableForm h) {
-        nucomp.multiply(r, f, h, false);
+        compose(r, f, h, false);
     }
 
     /** r = f / h. The c of h is not read. */
     void divide(MutableForm r, MutableForm f, MutableForm h) {
-        nucomp.multiply(r, f, h, true);
+        compose(r, f, h, true);
+    }
+
+    private void compose(MutableForm r, MutableForm f, MutableForm h, boolean inverse) {
+        if (nativeForms == null || !nativeForms.multiply(r, f, h, inverse)) {
+            nucomp.multiply(r, f, h, inverse);
+        }
     }
 
     void setIdentity(MutableForm f) {
@@ -129,7 +145,11 @@ public final class ClassGroup {
         return remainder.isZero();
     }
 
-    /** r = f^m h^n for m, n &gt;= 0 by interleaved signed windows. Source: Möller, "Algorithms for multi-exponentiation" (2001). */
+    /**
+     * r = f^m h^n for m, n &gt;= 0 by interleaved signed windows. Never in {@link NativeForms}: a verifier brings the forms of strangers here.
+     *
+     * <p>Source: Möller, "Algorithms for multi-exponentiation" (2001).
+     */
     void powerProduct(MutableForm r, MutableForm f, BigInteger m, MutableForm h, BigInteger n) {
         byte[] mDigits = SignedWindows.digits(m, WINDOW);
         byte[] nDigits = SignedWindows.digits(n, WINDOW);

@@ -11,8 +11,8 @@ package net.statemesh.vdf;
 final class FareyTable {
     static final int INDEX_BITS = 11;
 
-    /** Denominators are at most 2^INDEX_BITS - 1, numerators less. */
-    private static final int FIELD_BITS = 12;
+    /** Denominators are at most 2^INDEX_BITS - 1, numerators less; C reads the fields as uint16_t. */
+    private static final int FIELD_BITS = 16;
 
     private static final long FIELD_MASK = (1L << FIELD_BITS) - 1;
 
@@ -45,7 +45,7 @@ final class FareyTable {
         return entry >>> (3 * FIELD_BITS);
     }
 
-    private static long[] entries() {
+    static long[] entries() {
         long[] entries = new long[1 << INDEX_BITS];
         for (int i = 1; i < entries.length - 1; i++) {
             entries[i] = neighbours((long) i * SLACK, (i + 1L) * SLACK + 1, (long) entries.length * SLACK);

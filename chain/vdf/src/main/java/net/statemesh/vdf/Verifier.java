@@ -23,7 +23,7 @@ public final class Verifier {
 
     /** Verifies with the fastest back end of this machine. */
     public Verifier(Discriminant discriminant) {
-        this(new ClassGroup(discriminant, Backend.fastest()));
+        this(new ClassGroup(discriminant, Backend.fastestForVerifying()));
     }
 
     /** Verifies with the back end of {@code group}, which this object uses alone from now on. */
