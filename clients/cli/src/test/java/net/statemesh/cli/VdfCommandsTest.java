@@ -32,7 +32,7 @@ class VdfCommandsTest {
         JsonNode document = new ObjectMapper().readTree(proved.out());
         assertThat(document.get("squarings").asLong()).isEqualTo(2000);
         assertThat(document.get("bytes").asLong()).isEqualTo(Files.size(proof));
-        assertThat(document.get("backend").asText()).isIn("HYBRID", "JAVA");
+        assertThat(document.get("backend").asText()).isIn("NATIVE", "HYBRID", "JAVA");
         assertThat(home.resolve("tower.vdf.checkpoint")).doesNotExist();
         CommandRun verified = run("verify", "2000", proof.toString());
         assertThat(verified.exitCode()).as(verified.err()).isZero();
@@ -72,7 +72,7 @@ class VdfCommandsTest {
         assertThat(run.exitCode()).as(run.err()).isZero();
         JsonNode document = new ObjectMapper().readTree(run.out());
         assertThat(document.get("backends").findValuesAsText("backend")).contains("JAVA");
-        assertThat(document.get("fastest").asText()).isIn("HYBRID", "JAVA");
+        assertThat(document.get("fastest").asText()).isIn("NATIVE", "HYBRID", "JAVA");
     }
 
     private CommandRun run(String verb, String squarings, String... more) {

@@ -22,7 +22,7 @@ final class BackendOption {
         if (!chosen.isAvailable()) {
             throw new StateMeshException(
                     VdfErrors.BACKEND,
-                    "--backend " + chosen + " needs libgmp.so.10, which this machine does not have.",
+                    "--backend " + chosen + " needs " + chosen.needs() + ", which this machine does not have.",
                     List.of(),
                     List.of("--backend java", "install libgmp10"));
         }
