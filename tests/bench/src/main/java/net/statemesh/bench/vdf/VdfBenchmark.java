@@ -10,7 +10,6 @@ import net.statemesh.vdf.Backend;
 import net.statemesh.vdf.ClassGroup;
 import net.statemesh.vdf.Discriminant;
 import net.statemesh.vdf.Evaluation;
-import net.statemesh.vdf.Form;
 import net.statemesh.vdf.ProofGeneration;
 import net.statemesh.vdf.Statement;
 import net.statemesh.vdf.Verifier;
@@ -22,12 +21,10 @@ import net.statemesh.vdf.Verifier;
 public final class VdfBenchmark implements Benchmark {
     private static final byte[] SEED = "StateMesh bench".getBytes(StandardCharsets.US_ASCII);
     private static final int[] SIZES_BITS = {1024, 2048};
-    private static final int WARM_UP_ROUNDS = 4;
-    private static final int ROUNDS = 15;
-    private static final int SQUARINGS_PER_ROUND = 10_000;
     private static final int EVALUATION_BITS = 2048;
     private static final long EVALUATION_SQUARINGS = 1L << 20;
     private static final long WARM_UP_SQUARINGS = 1 << 15;
+    private static final int WARM_UP_PROOFS = 20;
     private static final int WARM_UP_VERIFICATIONS = 200;
     private static final int PROOF_STEP = 1000;
     private static final int RIVAL_STEP = 13_000;
@@ -35,12 +32,6 @@ public final class VdfBenchmark implements Benchmark {
     private static final long SQUARINGS_PER_PROOF = 1000;
     private static final int SQUARINGS_PER_VERIFICATION = 500;
     private static final byte[] KEY = {1};
-
-    private interface Contestant {
-        void square(int times) throws Exception;
-
-        Form form();
-    }
 
     @Override
     public String name() {
@@ -50,40 +41,11 @@ public final class VdfBenchmark implements Benchmark {
     @Override
     public void run(Figures out) throws Exception {
         for (int bits : SIZES_BITS) {
-            squaring(out, Discriminant.fromSeed(SEED, bits));
+            SquaringRace.run(out, Discriminant.fromSeed(SEED, bits));
         }
         Discriminant d = Discriminant.fromSeed(SEED, EVALUATION_BITS);
         proof(out, d);
         verification(out, d);
-    }
-
-    private static void squaring(Figures out, Discriminant d) throws Exception {
-        Contestant plain = plain(d);
-        Contestant hybrid = group(d, Backend.HYBRID);
-        Contestant java = group(d, Backend.JAVA);
-        Contestant[] contestants = {plain, hybrid, java};
-        double[][] seconds = new double[contestants.length][ROUNDS];
-        for (int round = -WARM_UP_ROUNDS; round < ROUNDS; round++) {
-            for (int i = 0; i < contestants.length; i++) {
-                long start = ThreadCost.cpuNanos();
-                contestants[i].square(SQUARINGS_PER_ROUND);
-                long end = ThreadCost.cpuNanos();
-                if (round >= 0) {
-                    seconds[i][round] = (end - start) / 1e9;
-                }
-            }
-        }
-        if (!plain.form().equals(hybrid.form()) || !plain.form().equals(java.form())) {
-            throw new IllegalStateException("the back ends disagree at " + d.bits() + " bits");
-        }
-        String size = "vdf-" + d.bits() + "-";
-        out.figure(size + "plain-gmp", SQUARINGS_PER_ROUND / Figures.median(seconds[0]), "squarings/s");
-        out.figure(size + "hybrid", SQUARINGS_PER_ROUND / Figures.median(seconds[1]), "squarings/s");
-        out.figure(size + "java", SQUARINGS_PER_ROUND / Figures.median(seconds[2]), "squarings/s");
-        out.ratio(size + "hybrid-to-plain-gmp", medianRatio(seconds[0], seconds[1]));
-        out.ratio(size + "java-to-plain-gmp", medianRatio(seconds[0], seconds[2]));
-        out.figure(size + "hybrid-allocation", allocation(hybrid), "bytes/squaring");
-        out.figure(size + "java-allocation", allocation(java), "bytes/squaring");
     }
 
     /**
@@ -124,6 +86,10 @@ public final class VdfBenchmark implements Benchmark {
         Statement statement = new Statement(d, d.generator(), WARM_UP_SQUARINGS, KEY);
         Evaluation evaluation = Evaluation.start(statement, Backend.fastest());
         evaluation.advance(WARM_UP_SQUARINGS);
+        // verifications do not warm a prover's way into C, and one short proof is too few calls for the compiler
+        for (int i = 0; i < WARM_UP_PROOFS; i++) {
+            evaluation.prove().finish();
+        }
         byte[] proof = evaluation.prove().finish();
         Verifier verifier = new Verifier(d);
         for (int i = 0; i < WARM_UP_VERIFICATIONS; i++) {
@@ -167,7 +133,7 @@ public final class VdfBenchmark implements Benchmark {
         out.ratio("vdf-2048-refusal-to-verification", refused / verified);
     }
 
-    private static Statement endless(Discriminant d) {
+    static Statement endless(Discriminant d) {
         return new Statement(d, d.generator(), Statement.MAX_SQUARINGS, KEY);
     }
 
@@ -182,50 +148,5 @@ public final class VdfBenchmark implements Benchmark {
     private static long heapBytes() {
         System.gc();
         return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
-    }
-
-    private static double allocation(Contestant contestant) throws Exception {
-        long before = ThreadCost.allocatedBytes();
-        contestant.square(SQUARINGS_PER_ROUND);
-        return (ThreadCost.allocatedBytes() - before) / (double) SQUARINGS_PER_ROUND;
-    }
-
-    private static Contestant group(Discriminant d, Backend backend) {
-        Evaluation evaluation = Evaluation.start(endless(d), backend);
-        return new Contestant() {
-            @Override
-            public void square(int times) {
-                evaluation.advance(times);
-            }
-
-            @Override
-            public Form form() {
-                return evaluation.value();
-            }
-        };
-    }
-
-    private static Contestant plain(Discriminant d) {
-        PlainGmpSquaring squaring = new PlainGmpSquaring(d.generator());
-        return new Contestant() {
-            @Override
-            public void square(int times) {
-                squaring.square(times);
-            }
-
-            @Override
-            public Form form() {
-                return squaring.form();
-            }
-        };
-    }
-
-    /** Median over the rounds of a / b, so that what slows one round down slows both. */
-    private static double medianRatio(double[] a, double[] b) {
-        double[] ratios = new double[a.length];
-        for (int i = 0; i < a.length; i++) {
-            ratios[i] = a[i] / b[i];
-        }
-        return Figures.median(ratios);
     }
 }
