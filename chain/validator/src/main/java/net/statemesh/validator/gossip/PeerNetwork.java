@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
@@ -105,20 +106,25 @@ public final class PeerNetwork implements Outbox, AutoCloseable {
                     socket.close();
                     continue;
                 }
-                Thread.ofVirtual().name("chain-peer").start(() -> {
-                    try {
-                        live(socket, true, null);
-                    } catch (OtherChainException e) {
-                        LOG.trace("event=other-chain", e);
-                    } finally {
-                        handshakes.release();
-                    }
-                });
+                Thread.ofVirtual()
+                        .name("chain-peer")
+                        .start(() -> welcome(socket).ifPresent(this::live));
             } catch (IOException e) {
                 if (!isClosed) {
                     LOG.warn("event=accept-failed", e);
                 }
             }
+        }
+    }
+
+    private Optional<Peer> welcome(SSLSocket socket) {
+        try {
+            return greet(socket, true, null);
+        } catch (OtherChainException e) {
+            LOG.trace("event=other-chain", e);
+            return Optional.empty();
+        } finally {
+            handshakes.release();
         }
     }
 
@@ -138,7 +144,7 @@ public final class PeerNetwork implements Outbox, AutoCloseable {
             plain.connect(address.socket(), CONNECT_MILLIS);
             SSLSocket socket =
                     (SSLSocket) tls.getSocketFactory().createSocket(plain, address.host(), address.port(), true);
-            live(socket, false, address);
+            greet(socket, false, address).ifPresent(this::live);
         } catch (OtherChainException e) {
             LockSupport.parkNanos(OTHER_CHAIN.toNanos());
         } catch (IOException e) {
@@ -148,15 +154,16 @@ public final class PeerNetwork implements Outbox, AutoCloseable {
         }
     }
 
-    /** The whole life of a connection. */
-    private void live(SSLSocket socket, boolean isIncoming, @Nullable PeerAddress expected) throws OtherChainException {
-        Peer peer;
+    /** Empty when it is refused. */
+    private Optional<Peer> greet(SSLSocket socket, boolean isIncoming, @Nullable PeerAddress expected)
+            throws OtherChainException {
         try {
-            peer = new Peer(numbers.incrementAndGet(), socket, isIncoming);
+            Peer peer = new Peer(numbers.incrementAndGet(), socket, isIncoming);
             if (expected != null && !peer.id.equals(expected.id())) {
                 throw new IOException(expected + " answers with the key " + peer.id);
             }
             learn(peer.greet(genesis, told()));
+            return Optional.of(peer);
         } catch (OtherChainException e) {
             LOG.warn("event=peer-refused peer={} reason=\"{}\"", socket.getRemoteSocketAddress(), e.getMessage());
             close(socket);
@@ -164,8 +171,12 @@ public final class PeerNetwork implements Outbox, AutoCloseable {
         } catch (IOException e) {
             LOG.info("event=peer-refused peer={} reason=\"{}\"", socket.getRemoteSocketAddress(), e.getMessage());
             close(socket);
-            return;
+            return Optional.empty();
         }
+    }
+
+    /** The life of a connection after its greeting. */
+    private void live(Peer peer) {
         if (!register(peer)) {
             peer.close();
             return;
@@ -202,7 +213,7 @@ public final class PeerNetwork implements Outbox, AutoCloseable {
     /** Of two connections between the same nodes, both keep the one that the node with the lower id has made. */
     private synchronized boolean register(Peer peer) {
         Peer before = byId.get(peer.id);
-        if (peer.id.equals(key.id()) || isClosed) {
+        if (peer.id.equals(key.id()) || isClosed || (before == null && byNumber.size() >= MAX_PEERS)) {
             return false;
         }
         if (before != null) {
