@@ -18,6 +18,8 @@ import net.statemesh.validator.core.Network;
 import net.statemesh.validator.node.ValidatorNode;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class NetworkDescriptionTest {
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -46,8 +48,22 @@ class NetworkDescriptionTest {
             chains.add(firstBlock(changed.toString()));
         }
         chains.add(firstBlock(usual.replace("\"test\"", "\"other\"")));
+        chains.add(firstBlock(usual.replace("\"rewardPerSlot\" : \"1", "\"rewardPerSlot\" : \"2")));
+        chains.add(firstBlock(usual.replace("\"slotSeconds\" : 5", "\"slotSeconds\" : 6")));
         assertThat(chains).doesNotHaveDuplicates();
         assertThat(firstBlock(usual)).isEqualTo(chains.getFirst());
+    }
+
+    /** Files and hashes were written by those versions. Other bytes in a contract of genesis would lock every node out of its own store. */
+    @ParameterizedTest
+    @CsvSource({
+        "network-1.json, 0x571074b55403b28e3072b41b4b74b97362234ec7488de3145e62a9ad5a39f5eb",
+        "network-2.json, 0x06f825cc8ed124a8edbdc4e4b27c71d5e7bae719475fcdad7593c132e6e43b89"
+    })
+    void fileOfEveryVersionBeginsTheChainThatItAlwaysHas(String file, String hash) throws Exception {
+        assertThat(firstBlock(Files.readString(
+                        Path.of(NetworkDescriptionTest.class.getResource(file).toURI()))))
+                .hasToString(hash);
     }
 
     private Word firstBlock(String description) throws Exception {
