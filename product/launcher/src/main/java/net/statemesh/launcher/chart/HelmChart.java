@@ -26,26 +26,41 @@ public final class HelmChart {
     private static final String IMAGE = "value-of-image";
     private static final int HTTPS_PORT = 64_443;
     private static final int HTTP_PORT = 64_080;
-    private static final ZoneSettings SETTINGS =
-            new ZoneSettings("value-of-name", "value-of-domain", HTTPS_PORT, HTTP_PORT, "value-of-registry");
+    private static final ZoneSettings SETTINGS = new ZoneSettings(
+            "value-of-name",
+            "value-of-domain",
+            HTTPS_PORT,
+            HTTP_PORT,
+            "value-of-registry",
+            "",
+            "http://value-of-chain");
     private static final String AUTHORITY = PublicAuthority.secretName(SETTINGS);
     /** What stands in the objects, as YAML writes it, and what stands in the templates. */
     private static final Map<String, String> REFERENCES = Map.of(
-            "\"" + SETTINGS.name() + "\"", "{{ required \"name: of the zone, a DNS label\" .Values.name | quote }}",
+            "\"" + SETTINGS.name() + "\"",
+            "{{ required \"name: of the zone, a DNS label\" .Values.name | quote }}",
             "\"" + SETTINGS.domain() + "\"",
-                    "{{ required \"domain: generated names are below it\" .Values.domain | quote }}",
-            "\"" + SETTINGS.registry() + "\"", "{{ .Values.registry | quote }}",
+            "{{ required \"domain: generated names are below it\" .Values.domain | quote }}",
+            "\"" + SETTINGS.registry() + "\"",
+            "{{ .Values.registry | quote }}",
             "\"" + AUTHORITY + "\"",
-                    "\""
-                            + AUTHORITY
-                                    .replace(SETTINGS.name(), "{{ .Values.name }}")
-                                    .replace(SETTINGS.domain(), "{{ .Values.domain }}")
-                            + "\"",
-            "\"" + IMAGE + "\"", "{{ required \"image: of masters and routers\" .Values.image | quote }}",
-            "\"" + HTTPS_PORT + "\"", "{{ .Values.httpsPort | quote }}",
-            "\"" + HTTP_PORT + "\"", "{{ .Values.httpPort | quote }}",
-            ": " + HTTPS_PORT, ": {{ .Values.httpsPort }}",
-            ": " + HTTP_PORT, ": {{ .Values.httpPort }}");
+            "\""
+                    + AUTHORITY
+                            .replace(SETTINGS.name(), "{{ .Values.name }}")
+                            .replace(SETTINGS.domain(), "{{ .Values.domain }}")
+                    + "\"",
+            "  chain: \"" + SETTINGS.chain() + "\"",
+            "{{- with .Values.chain }}\n  chain: {{ . | quote }}\n{{- end }}",
+            "\"" + IMAGE + "\"",
+            "{{ required \"image: of masters and routers\" .Values.image | quote }}",
+            "\"" + HTTPS_PORT + "\"",
+            "{{ .Values.httpsPort | quote }}",
+            "\"" + HTTP_PORT + "\"",
+            "{{ .Values.httpPort | quote }}",
+            ": " + HTTPS_PORT,
+            ": {{ .Values.httpsPort }}",
+            ": " + HTTP_PORT,
+            ": {{ .Values.httpPort }}");
 
     private static final String VALUES = """
             # Name of the zone, a DNS label.
@@ -57,6 +72,8 @@ public final class HelmChart {
             httpPort: 80
             # Image registry of the zone, HOST:PORT as its nodes reach it; empty: none.
             registry: ""
+            # JSON-RPC of the chain that elects the zone's nodes, URLs with commas between them; empty: no elections.
+            chain: ""
             # Image of masters and routers; `statemesh zone image` writes it.
             image: ""
             """;

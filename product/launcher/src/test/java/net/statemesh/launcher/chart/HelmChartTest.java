@@ -73,6 +73,18 @@ class HelmChartTest {
     }
 
     @Test
+    void chainIsASettingWhereItIsGiven() {
+        String rendered = template()
+                .set("name", "x")
+                .set("domain", "x")
+                .set("image", IMAGE)
+                .set("chain", "https://rpc.example.net")
+                .call();
+
+        assertThat(rendered).contains("\n  chain: \"https://rpc.example.net\"");
+    }
+
+    @Test
     void helmAsksForWhatAZoneCannotDoWithout() {
         for (String left : List.of("name", "domain", "image")) {
             TemplateCommand command = template();
