@@ -24,7 +24,7 @@ record Score(String name, double weight, BiPredicate<PodRequest, NodeState> appl
 
     private static final Score TOWER_HEIGHT = new Score(
             "TowerHeight",
-            2,
+            1, // less than a second replica on one node costs
             (pod, node) -> node.facts().seat().state() == Seat.State.ELECTED,
             (pod, node, around) ->
                     Math.min(1, Math.log1p((double) node.facts().seat().height()) / FULL_HEIGHT_LOG));
