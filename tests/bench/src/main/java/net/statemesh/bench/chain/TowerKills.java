@@ -35,7 +35,7 @@ import net.statemesh.validator.genesis.NetworkDescription;
 public final class TowerKills implements Benchmark {
     private static final int KILLS = Integer.getInteger("statemesh.bench.tower.kills", 200);
     private static final Duration PATIENCE = Duration.ofMinutes(1);
-    private static final Duration LOOKS = Duration.ofMillis(100);
+    private static final Duration LOOKS = Duration.ofMillis(250);
     private static final int SLOT_MILLIS = 1_000;
 
     @Override
@@ -55,9 +55,19 @@ public final class TowerKills implements Benchmark {
             Path config = Files.writeString(
                     folder.resolve("tower.json"), new TowerConfig(folder, rpc, "bench", "node", null).toJson());
             TowerRegistry registry = new TowerRegistry(rpc);
+            LongSupplier height = () -> height(registry.now(), key.address());
+            NodeJvm jvm = NodeJvm.writing(folder.resolve("aot"), TowerMain.class);
+            Process rehearsal = start(jvm, config);
+            try {
+                awaitProof(rehearsal, config, height);
+            } finally {
+                rehearsal.destroy();
+                rehearsal.waitFor();
+            }
             Random random = new Random(1);
             for (int kill = 1; kill <= KILLS; kill++) {
-                liveAndDie(config, () -> height(registry.now(), key.address()), random);
+                liveAndDie(start(jvm.reading(), config), config, height, random);
+                System.err.println("kill " + kill + " at height " + height.getAsLong());
             }
             out.figure("tower-kills", KILLS, "kills");
             verify(registry.now(), key.address(), out);
@@ -84,29 +94,35 @@ public final class TowerKills implements Benchmark {
     }
 
     /** One life in four ends whether it has done anything or not. */
-    private static void liveAndDie(Path config, LongSupplier height, Random random)
+    private static void liveAndDie(Process service, Path config, LongSupplier height, Random random)
             throws IOException, InterruptedException {
-        long before = height.getAsLong();
-        Path log = config.resolveSibling("log");
-        Process service = new ProcessBuilder(
-                        new NodeJvm("-XX:TieredStopAtLevel=1", System.getProperty("java.class.path"))
-                                .command(TowerMain.class, config.toString()))
-                .redirectErrorStream(true)
-                .redirectOutput(log.toFile())
-                .start();
         try {
-            long deadline = System.nanoTime() + PATIENCE.toNanos();
-            boolean isToWork = random.nextInt(4) > 0;
-            while (isToWork && height.getAsLong() == before) {
-                if (!service.isAlive() || System.nanoTime() - deadline > 0) {
-                    throw new IllegalStateException(
-                            "the tower stays at height " + before + ":\n" + Files.readString(log));
-                }
-                Thread.sleep(LOOKS);
+            if (random.nextInt(4) > 0) {
+                awaitProof(service, config, height);
             }
             Thread.sleep(random.nextInt(SLOT_MILLIS));
         } finally {
             service.destroyForcibly().waitFor();
+        }
+    }
+
+    private static Process start(NodeJvm jvm, Path config) throws IOException {
+        return new ProcessBuilder(jvm.command(TowerMain.class, config.toString()))
+                .redirectErrorStream(true)
+                .redirectOutput(config.resolveSibling("log").toFile())
+                .start();
+    }
+
+    private static void awaitProof(Process service, Path config, LongSupplier height)
+            throws IOException, InterruptedException {
+        long before = height.getAsLong();
+        long deadline = System.nanoTime() + PATIENCE.toNanos();
+        while (height.getAsLong() == before) {
+            if (!service.isAlive() || System.nanoTime() - deadline > 0) {
+                throw new IllegalStateException(
+                        "the tower stays at height " + before + ":\n" + Files.readString(config.resolveSibling("log")));
+            }
+            Thread.sleep(LOOKS);
         }
     }
 
