@@ -73,7 +73,7 @@ public final class ListTowers implements Callable<Integer> {
     /** A chain that is away ends nothing: that is one of the things that people watch for. */
     private void follow(String zone, TowerRegistry registry, List<TowerView> first) throws InterruptedException {
         Optional<List<ObjectNode>> shown = Optional.of(documents(first));
-        while (true) {
+        while (!session.environment().out().checkError()) {
             Thread.sleep(LOOKS);
             try {
                 List<TowerView> towers = TowerView.in(zone, registry.now());
@@ -99,7 +99,7 @@ public final class ListTowers implements Callable<Integer> {
     private void show(String zone, List<TowerView> towers) {
         Console console = session.console();
         boolean isTable = !towers.isEmpty() && (output.format() == Format.TABLE || output.format() == Format.WIDE);
-        if (isTable && watch && console.isLive()) {
+        if (isTable && watch && console.isLive() && session.environment().outIsTerminal()) {
             List<String> lines = new ArrayList<>(List.of(heading(towers.getFirst())));
             lines.addAll(LISTING.table(towers, output.format() == Format.WIDE));
             console.redraw(drawnLines, lines);
@@ -109,7 +109,7 @@ public final class ListTowers implements Callable<Integer> {
         if (isTable) {
             console.progress(heading(towers.getFirst()));
         }
-        LISTING.print(towers, output.format(), console, "No tower stands in the zone " + zone + ".");
+        LISTING.print(towers, output.format(), console, TowerView.noneIn(zone));
     }
 
     private static String heading(TowerView any) {

@@ -61,7 +61,7 @@ abstract class TowerVerb implements Callable<Integer> {
                                     : JsonNodeFactory.instance.arrayNode().addAll(documents),
                             output.format()));
         } else if (towers.isEmpty()) {
-            session.console().progress("No tower stands in the zone " + place.zone() + ".");
+            session.console().progress(TowerView.noneIn(place.zone()));
         } else {
             for (int i = 0; i < towers.size(); i++) {
                 if (i > 0) {

@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import net.statemesh.api.ApiWord;
 import net.statemesh.cli.output.Ages;
 import net.statemesh.client.ChainState;
 import net.statemesh.client.Standing;
@@ -34,6 +35,10 @@ record TowerView(Tower tower, ZoneElection zone, ChainState chain) {
                 .map(tower -> new TowerView(tower, ZoneElection.of(chain.towers(), tower.zone()), chain));
     }
 
+    static String noneIn(String zone) {
+        return "No tower stands in the zone " + zone + ". Nodes build them after 'up --elections' or 'node join'.";
+    }
+
     String node() {
         return tower.node();
     }
@@ -47,14 +52,7 @@ record TowerView(Tower tower, ZoneElection zone, ChainState chain) {
     }
 
     String state() {
-        return switch (standing().state()) {
-            case ELECTED -> "Elected";
-            case NEW -> "New";
-            case OUTRANKED -> "Outranked";
-            case TOO_FEW_PROOFS -> "TooFewProofs";
-            case BALANCE_TOO_LOW -> "BalanceTooLow";
-            case JAILED -> "Jailed";
-        };
+        return ApiWord.of(standing().state());
     }
 
     /** Whether it grows, or for how long it has not. */

@@ -56,7 +56,7 @@ final class ZoneFindings {
                             : Finding.bad("zone", String.join("; ", status.problems()), "statemesh up"));
             if (!status.ready()
                     && Preflight.isRoot()
-                    && hasPower(zone.nodeNames().getFirst())) {
+                    && VirtualNode.hasPower(folder, zone.nodeNames().getFirst())) {
                 findings.add(
                         firewall(new NetworkPlan(zone.network(), zone.nodes().size())));
             }
@@ -64,10 +64,6 @@ final class ZoneFindings {
         findings.addAll(certificates());
         findings.add(secrets());
         return findings;
-    }
-
-    private boolean hasPower(String node) {
-        return VirtualNode.hasPower(folder, node);
     }
 
     private static Finding firewall(NetworkPlan plan) throws IOException {
