@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The packaged product: {@code lib/} (jars), {@code jvm/} (options per role), {@code aot/} (caches per role).
@@ -38,12 +39,23 @@ public record Product(Path root, Path javaHome, String classPath) {
         command.add(javaHome.resolve("bin/java").toString());
         command.add("@" + root.resolve("jvm").resolve(role + ".args"));
         Path cache = root.resolve("aot").resolve(role + ".aot");
-        if (Files.exists(cache)) {
+        if (Files.exists(cache) && cachesFit()) {
             command.add("-XX:AOTCache=" + cache);
         }
         // careful machines let nothing run that lies in /tmp, where Netty unpacks its libraries otherwise
         command.add("-Dio.netty.native.workdir=" + config.toAbsolutePath().getParent());
         command.addAll(List.of("-D" + ROOT_PROPERTY + "=" + root, MAIN, "run", role, "--config", config.toString()));
         return command;
+    }
+
+    /** Whether the caches were made on a processor like this one, as {@code bin/caches.sh} tells it: on another one they end Java. */
+    private boolean cachesFit() {
+        try (Stream<String> processor = Files.lines(Path.of("/proc/cpuinfo"))) {
+            List<String> flags =
+                    processor.filter(line -> line.startsWith("flags")).limit(1).toList();
+            return flags.equals(Files.readAllLines(root.resolve("aot/processor")));
+        } catch (IOException e) {
+            return false; // they are being made
+        }
     }
 }
