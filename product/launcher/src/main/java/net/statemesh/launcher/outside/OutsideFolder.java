@@ -53,7 +53,8 @@ public final class OutsideFolder {
         PrivateFile.publish(folder.caCertificate(), authority.certificate());
     }
 
-    private static ZoneSettings settings(KubernetesClient administrator) {
+    /** Of the zone on a cluster; {@link LauncherErrors#NOT_INSTALLED} where there is none. */
+    public static ZoneSettings settings(KubernetesClient administrator) {
         ConfigMap found = administrator
                 .configMaps()
                 .inNamespace(SystemNames.NAMESPACE)

@@ -1,0 +1,19 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.launcher.invitation;
+
+import net.statemesh.api.error.ErrorCode;
+import net.statemesh.api.error.ErrorKind;
+
+/** Every way in which an invitation cannot be written or read. */
+public final class InvitationErrors {
+    /** There is no invitation where it was looked for. */
+    public static final ErrorCode NOT_FOUND = new ErrorCode("SM-INVITE-001", ErrorKind.USER);
+    /** The invitation is damaged, or of a later version of StateMesh. */
+    public static final ErrorCode MALFORMED = new ErrorCode("SM-INVITE-002", ErrorKind.USER);
+    /** The zone runs on StateMesh's own engine, which no other machine can join. */
+    public static final ErrorCode OWN_ENGINE = new ErrorCode("SM-INVITE-003", ErrorKind.USER);
+    /** It is not known how another machine reaches the zone's Kubernetes or its chain. */
+    public static final ErrorCode NO_WAY_IN = new ErrorCode("SM-INVITE-004", ErrorKind.USER);
+
+    private InvitationErrors() {}
+}
