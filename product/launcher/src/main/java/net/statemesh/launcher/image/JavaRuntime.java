@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.launcher.LauncherErrors;
+import net.statemesh.launcher.component.Product;
 import net.statemesh.launcher.process.Command;
 
 /** The part of a JDK that a zone's processes use, linked anew (JEP 220; JEP 493 where the JDK brings no jmods). */
@@ -25,12 +26,26 @@ final class JavaRuntime {
             "java.xml",
             "jdk.httpserver",
             "jdk.jfr",
+            "jdk.management",
             "jdk.unsupported");
 
     private JavaRuntime() {}
 
-    /** Links it into {@code folder}, which does not exist yet. */
-    static void link(Path javaHome, Path folder) {
+    /** {@code JavaRuntime FOLDER}: links the runtime of the Debian package. */
+    public static void main(String[] arguments) {
+        link(Product.running().javaHome(), Path.of(arguments[0]));
+    }
+
+    /** The one that the product has brought along, else one that is linked into {@code folder}, which does not exist yet. */
+    static Path of(Product product, Path folder) {
+        if (product.javaHome().equals(product.root().resolve("java"))) {
+            return product.javaHome();
+        }
+        link(product.javaHome(), folder);
+        return folder;
+    }
+
+    private static void link(Path javaHome, Path folder) {
         Path jlink = javaHome.resolve("bin/jlink");
         if (!Files.isExecutable(jlink)) {
             throw new StateMeshException(

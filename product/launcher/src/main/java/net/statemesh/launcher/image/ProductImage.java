@@ -82,8 +82,7 @@ public final class ProductImage {
 
     private OciImage build(Path draft) throws IOException {
         List<Path> jars = jars(file -> !NATIVE_JAR.matcher(file).matches());
-        Path runtime = draft.resolve("java");
-        JavaRuntime.link(product.javaHome(), runtime);
+        Path runtime = JavaRuntime.of(product, draft.resolve("java"));
         List<Path> natives = NativeLibraries.unpack(jars(file -> true), Files.createDirectory(draft.resolve("native")));
         ImageBuilder image = new ImageBuilder();
         addFolder(image, runtime, JAVA);
