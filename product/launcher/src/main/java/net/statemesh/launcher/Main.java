@@ -20,6 +20,8 @@ import net.statemesh.launcher.command.DevNodeStart;
 import net.statemesh.launcher.command.DevNodeStopTower;
 import net.statemesh.launcher.command.DoctorCommand;
 import net.statemesh.launcher.command.DownCommand;
+import net.statemesh.launcher.command.NodeJoinCommand;
+import net.statemesh.launcher.command.NodeLeaveCommand;
 import net.statemesh.launcher.command.NodePreflightCommand;
 import net.statemesh.launcher.command.StatusCommand;
 import net.statemesh.launcher.command.TrustCommand;
@@ -28,6 +30,7 @@ import net.statemesh.launcher.command.ZoneChartCommand;
 import net.statemesh.launcher.command.ZoneFolderCommand;
 import net.statemesh.launcher.command.ZoneImageCommand;
 import net.statemesh.launcher.command.ZoneInstallCommand;
+import net.statemesh.launcher.command.ZoneInviteCommand;
 import net.statemesh.launcher.command.ZoneUninstallCommand;
 import net.statemesh.launcher.person.Surroundings;
 import net.statemesh.launcher.person.Typed;
@@ -129,10 +132,15 @@ public final class Main {
                                 "Write what a master, a router and commands outside the Kubernetes need.",
                                 ZoneFolderCommand::new),
                         CommandEntry.leaf(
+                                "invite", "Write what a machine needs to join the zone.", ZoneInviteCommand::new),
+                        CommandEntry.leaf(
                                 "uninstall", "Take a zone away from a Kubernetes again.", ZoneUninstallCommand::new)),
                 CommandEntry.group(
                         "node",
                         "",
+                        CommandEntry.leaf("join", "Make this machine a node of a zone.", NodeJoinCommand::new),
+                        CommandEntry.leaf(
+                                "leave", "Drain this machine and take it out of its zone.", NodeLeaveCommand::new),
                         CommandEntry.leaf(
                                 "preflight", "Check whether this machine can be a node.", NodePreflightCommand::new))));
         // `logs NAME` belongs to the applications, unless NAME is a process of the zone

@@ -1,0 +1,133 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.launcher.command;
+
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import net.statemesh.api.error.StateMeshException;
+import net.statemesh.cli.Session;
+import net.statemesh.cli.WaitOptions;
+import net.statemesh.cli.output.Ages;
+import net.statemesh.cli.output.Console;
+import net.statemesh.launcher.LauncherErrors;
+import net.statemesh.launcher.folder.PrivateFile;
+import net.statemesh.launcher.invitation.Invitation;
+import net.statemesh.launcher.invitation.InvitationFile;
+import net.statemesh.launcher.invitation.InvitationJson;
+import net.statemesh.launcher.invitation.Inviter;
+import net.statemesh.launcher.invitation.NodeLabels;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code statemesh zone invite}: each time another token. */
+@Command(
+        description =
+                "Writes the file with which operators run `statemesh node join`. Until it expires, whoever has it can act as a node of the cluster.",
+        mixinStandardHelpOptions = true)
+public final class ZoneInviteCommand implements Callable<Integer> {
+    private static final Duration SHORTEST = Duration.ofMinutes(1);
+    private static final Duration LONGEST = Duration.ofDays(30);
+
+    private final Session session;
+
+    @Parameters(
+            paramLabel = "FILE",
+            arity = "0..1",
+            description = "Where to write it; - for standard output (default: ZONE.invitation).")
+    private @Nullable Path file;
+
+    @Option(
+            names = "--kubeconfig",
+            paramLabel = "FILE",
+            description = "Of an administrator of the cluster (default: the one in the zone's folder).")
+    private @Nullable Path kubeconfig;
+
+    @Option(
+            names = "--valid",
+            paramLabel = "TIME",
+            defaultValue = "24h",
+            converter = WaitOptions.Converter.class,
+            description = "How long machines can join with it: 1m to 30d (default: ${DEFAULT-VALUE}).")
+    private Duration valid = Duration.ZERO;
+
+    @Option(
+            names = "--api-server",
+            paramLabel = "URL",
+            description = "Where machines reach the cluster (default: where the kubeconfig does).")
+    private @Nullable String apiServer;
+
+    @Option(
+            names = "--rpc",
+            paramLabel = "URL",
+            description = "Where machines reach the chain; may be repeated (default: where the zone does).")
+    private List<String> rpc = new ArrayList<>();
+
+    @Option(
+            names = "--cluster-dns",
+            paramLabel = "IP",
+            converter = IpAddress.class,
+            description = "Whom pods ask for names; may be repeated (default: the Service kube-dns).")
+    private List<String> clusterDns = new ArrayList<>();
+
+    @Option(
+            names = "--signed-kubelets",
+            description =
+                    "For an API server that checks the certificates of kubelets: each asks for one, which you approve.")
+    private boolean signedKubelets;
+
+    public ZoneInviteCommand(Session session) {
+        this.session = session;
+    }
+
+    @Override
+    public Integer call() {
+        if (valid.compareTo(SHORTEST) < 0 || valid.compareTo(LONGEST) > 0) {
+            throw new StateMeshException(
+                    LauncherErrors.BAD_OPTION,
+                    "--valid is " + Ages.of(valid) + ".",
+                    List.of(),
+                    List.of("accepted is 1m to 30d"));
+        }
+        new Cluster(kubeconfig == null ? ZoneChoice.existing(session).kubeconfig() : kubeconfig)
+                .administer(this::invite);
+        return 0;
+    }
+
+    private void invite(KubernetesClient administrator) {
+        Inviter inviter = new Inviter(administrator);
+        Instant expires = Instant.now().plus(valid).truncatedTo(ChronoUnit.SECONDS);
+        Invitation invitation = inviter.draft(new Inviter.Wishes(expires, apiServer, rpc, clusterDns, signedKubelets));
+        inviter.admit(invitation);
+        Path target = file == null ? InvitationFile.of(invitation.zone()) : file;
+        if (target.toString().equals("-") || target.equals(Path.of("/dev/stdout"))) {
+            session.console().result(InvitationJson.write(invitation));
+        } else {
+            PrivateFile.write(target, InvitationJson.write(invitation) + "\n");
+        }
+        explain(invitation, target, inviter.labels());
+    }
+
+    private void explain(Invitation invitation, Path target, NodeLabels labels) {
+        Console console = session.console();
+        console.done(
+                "invited to " + invitation.zone() + " until " + invitation.expires() + "; pass it on like a password");
+        labels.reserved()
+                .forEach((key, value) -> console.progress(
+                        "  ! the zone wants a label that an invitation cannot give; where a node lacks it: kubectl label node NODE "
+                                + key + "=" + value));
+        if (invitation.clusterDns().isEmpty() && invitation.agent() == Invitation.Agent.KUBELET) {
+            console.progress(
+                    "  ! there is no Service kube-dns, so pods on such a machine find no application by name: --cluster-dns IP");
+        }
+        console.progress("  on the machine:   sudo statemesh node join " + target);
+        console.progress("  to take it back:  kubectl -n kube-system delete secret "
+                + invitation.token().secretName());
+    }
+}

@@ -1,0 +1,52 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.launcher.join;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import net.statemesh.client.KeyFile;
+import net.statemesh.evm.crypto.SigningKey;
+import net.statemesh.launcher.folder.PrivateFile;
+import net.statemesh.launcher.process.Command;
+import net.statemesh.tower.Operator;
+
+/** The keys in the tower's folder. One that may hold money is never overwritten. */
+final class TowerKeys {
+    private static final String USER = "statemesh-tower";
+    private static final Path OPERATOR = Places.TOWER.resolve(Operator.OPERATOR_KEY);
+
+    private TowerKeys() {}
+
+    static Optional<SigningKey> operator() {
+        return read(OPERATOR);
+    }
+
+    static Optional<String> nodeAddress() {
+        return read(Places.TOWER.resolve(Operator.NODE_KEY))
+                .map(key -> key.address().toString());
+    }
+
+    /** What root writes into it belongs to the service's user. */
+    static void makeFolder() {
+        Command.run(List.of(
+                "install", "--directory", "--mode=700", "--owner=" + USER, "--group=" + USER, Places.TOWER.toString()));
+    }
+
+    /** Makes it the operator's key; gives the file that has the one before it now. */
+    static Optional<Path> adopt(SigningKey key) {
+        Optional<Path> aside =
+                operator().map(before -> write(Places.TOWER.resolve("operator-" + before.address() + ".key"), before));
+        write(OPERATOR, key);
+        return aside;
+    }
+
+    private static Path write(Path file, SigningKey key) {
+        PrivateFile.write(file, key.secret() + "\n");
+        return file;
+    }
+
+    private static Optional<SigningKey> read(Path file) {
+        return Optional.of(file).filter(Files::exists).map(KeyFile::read);
+    }
+}

@@ -1,0 +1,89 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.launcher.join;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.BiConsumer;
+import net.statemesh.api.error.StateMeshException;
+import net.statemesh.launcher.process.Command;
+
+/** The services of the package that make a node. */
+enum Unit {
+    TOWER,
+    CONTAINERD,
+    KUBELET,
+    K3S;
+
+    private static final int MAX_RESTARTS = 2;
+    private static final int LOG_LINES = 12;
+
+    String service() {
+        return "statemesh-" + name().toLowerCase(Locale.ROOT) + ".service";
+    }
+
+    /**
+     * Lets it run with these files, now and after every boot. One that runs with them already is left alone.
+     *
+     * @param write how a file is written, and so who may read it
+     */
+    void runWith(Map<Path, String> files, BiConsumer<Path, String> write) throws IOException {
+        // a start by hand also lets systemd count restarts anew
+        if (!areWritten(files) || restarts() > 0) {
+            // first, so that an interruption never leaves it running with files that look as if it had read them
+            stop();
+            files.forEach(write);
+        }
+        Command.Result started = Command.attempt(List.of("systemctl", "enable", "--now", service()));
+        if (!started.succeeded()) {
+            throw failure(
+                    "does not start: " + started.output().lines().findFirst().orElse(""));
+        }
+    }
+
+    void stop() {
+        Command.run(List.of("systemctl", "stop", service()));
+    }
+
+    /** Fails with its last words when it keeps ending: waiting for it would be of no use. */
+    void requireAlive() {
+        if (restarts() >= MAX_RESTARTS) {
+            throw failure("ends again and again.");
+        }
+    }
+
+    String logCommand() {
+        return "journalctl -u " + service();
+    }
+
+    private int restarts() {
+        String shown = Command.run(List.of("systemctl", "show", "--value", "--property=NRestarts", service()));
+        return shown.lines()
+                .filter(line -> line.matches("\\d{1,9}"))
+                .mapToInt(Integer::parseInt)
+                .sum();
+    }
+
+    private static boolean areWritten(Map<Path, String> files) throws IOException {
+        for (Map.Entry<Path, String> file : files.entrySet()) {
+            if (!Files.exists(file.getKey()) || !Files.readString(file.getKey()).equals(file.getValue())) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private StateMeshException failure(String how) {
+        String log = Command.attempt(
+                        List.of("journalctl", "--unit=" + service(), "--output=cat", "--lines=" + LOG_LINES))
+                .output();
+        return new StateMeshException(
+                JoinErrors.UNIT_FAILS,
+                service() + " " + how,
+                log.lines().toList(),
+                List.of(logCommand(), "then the same command again"));
+    }
+}
