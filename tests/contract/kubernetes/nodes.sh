@@ -135,10 +135,33 @@ start_node() {
     --config="$home/kubelet.yaml" --kubeconfig="$folder/$name.kubeconfig" --hostname-override="$name" --node-ip="$(network).0.1$1" \
     --root-dir="$home/kubelet" --cert-dir="$home/kubelet/pki" --container-runtime=remote \
     --container-runtime-endpoint="unix://$home/containerd/socket" --pod-infra-container-image=localhost/statemesh/pause:1
-  start_process "proxy-$name" "$name" nsenter --mount="$mounts" "$programs/kube-proxy" --kubeconfig="$folder/proxy.kubeconfig" \
+  start_proxy "$name" nsenter --mount="$mounts"
+}
+
+# usage: start_proxy NODE COMMAND...; the command runs it among the node's mounts
+start_proxy() {
+  local name=$1
+  start_process "proxy-$name" "$name" "${@:2}" "$programs/kube-proxy" --kubeconfig="$folder/proxy.kubeconfig" \
     --hostname-override="$name" --proxy-mode=iptables --cluster-cidr="$(network).0.0/16" --conntrack-max-per-core=0 \
     --conntrack-tcp-timeout-established=0 --conntrack-tcp-timeout-close-wait=0 --healthz-bind-address=127.0.0.1:10256 \
     --metrics-bind-address=127.0.0.1:10249 --oom-score-adj=0
+}
+
+# What a cluster gives a machine that joins by itself: a link, and what DaemonSets bring elsewhere, kube-proxy and the network of pods.
+plug_machine() {
+  local number name home
+  [ -f "$folder/network" ] || fail "the cluster in $folder has no network: start it with --nodes" 1
+  number=$(($(find "$folder/nodes" -mindepth 1 -maxdepth 1 | wc -l) + 1))
+  [ "$number" -le 9 ] || fail "the cluster's network is full: it takes 9 machines" 1
+  name=$(node_name "$number")
+  home=$folder/nodes/$name
+  mkdir -p "$home/cni"
+  plug_node "$number"
+  ip route add "$(network).$number.0/24" via "$(network).0.1$number"
+  sed "s|@HOME@|/var/lib/cni|; s|@PODS@|$(network).$number.0/24|" "$here/cni.json.in" >"$home/cni/10-pods.conflist"
+  make_groups "$name"
+  start_proxy "$name" unshare --mount sh -c "$own_mounts" sh "$home"
+  echo "$name"
 }
 
 require_node() {

@@ -1,0 +1,68 @@
+# SPDX-License-Identifier: Apache-2.0
+# shellcheck shell=bash
+# Sourced: a fresh Debian 12 with systemd in namespaces of this machine, at its full speed. Needs $here, $cache and $work.
+
+disk=$work/disk
+
+# The machine reaches no archive, so what apt will want for the package lies in its cache.
+make_base() {
+  local wanted
+  wanted=$(sed -nE 's/^(Depends|Recommends): //p' "$here/../../../product/packages/debian/control" | paste -sd ,)
+  wanted+=", curl, procps, busybox-static, apache2-bin, docker-registry, libnss-myhostname" # for the package's life, and for `up` in it
+  ! grep -qsxF "$wanted" "$cache/made" || return 0
+  say "making a Debian 12 below $cache: some minutes, once"
+  rm -rf "$cache/base"
+  mmdebstrap --quiet --variant=minbase --mode=root --format=directory --skip=cleanup/apt --include=systemd-sysv,dbus,netbase \
+    --customize-hook="APT_CONFIG=\$MMDEBSTRAP_APT_CONFIG apt-get -qq -y --download-only --install-recommends satisfy '$wanted'" \
+    bookworm "$cache/base" >&2
+  rm -f "$cache"/base/etc/apt/apt.conf.d/*mmdebstrap "$cache/base/etc/systemd/system/timers.target.wants"/*
+  echo 'nameserver 127.0.0.1' >"$cache/base/etc/resolv.conf"
+  echo "$wanted" >"$cache/made"
+}
+
+# usage: machine_groups NAME   the machine's control group in each hierarchy. In those of version 1 it stays within the limits of this process;
+# in that of version 2 a group with processes passes no controllers on.
+machine_groups() {
+  local controllers path
+  while IFS=: read -r _ controllers path; do
+    if [ -n "$controllers" ]; then echo "/sys/fs/cgroup/${controllers#name=}${path%/}/$1"; else echo "$(findmnt -nft cgroup2 -o TARGET)/$1"; fi
+  done </proc/self/cgroup
+}
+
+# usage: start_machine HOSTNAME COMMAND...   the command runs it in its network
+start_machine() {
+  local group each
+  cp -a --reflink=auto "$cache/base" "$disk"
+  echo "$1" >"$disk/etc/hostname"
+  printf '127.0.0.1 localhost\n127.0.1.1 %s\n' "$1" >"$disk/etc/hosts"
+  machine_groups "operator-$$" >"$work/groups"
+  (
+    while read -r group; do
+      mkdir "$group"
+      for each in cpuset.cpus cpuset.mems; do [ ! -f "$group/../$each" ] || cat "$group/../$each" >"$group/$each"; done
+      echo "$BASHPID" >"$group/cgroup.procs"
+    done <"$work/groups"
+    exec setsid "${@:2}" unshare --mount --uts --ipc --cgroup --pid --kill-child "$here/boot" "$disk"
+  ) </dev/null >"$work/boot.log" 2>&1 &
+  echo $! >"$work/machine"
+  await 'the machine to start' 60 has_started
+}
+
+first_process() { pgrep --parent "$(<"$work/machine")" --exact systemd; }
+
+has_started() { first_process && inside systemctl is-active multi-user.target; }
+
+# usage: inside COMMAND...   as root of the machine
+inside() {
+  nsenter --target "$(first_process)" --all --root --wd env -i HOME=/root PATH=/usr/local/bin:/usr/sbin:/usr/bin DEBIAN_FRONTEND=noninteractive "$@"
+}
+
+# All its processes and mounts end with the first one.
+stop_machine() {
+  local group first
+  [ -e "$work/machine" ] || return 0
+  ! first=$(first_process) || kill -KILL "$first"
+  while read -r group; do
+    [ ! -d "$group" ] || await "$group to be empty" 30 find "$group" -depth -type d -delete
+  done <"$work/groups"
+}
