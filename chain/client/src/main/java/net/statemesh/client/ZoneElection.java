@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.client;
 
-import java.time.Duration;
 import java.time.Instant;
 import net.statemesh.client.Standing.State;
 import net.statemesh.contracts.Election;
@@ -69,18 +68,36 @@ public record ZoneElection(Election election, TowerClock clock, TowerRules rules
                 + rules.proofsToServe(slots) + " of " + slots;
     }
 
-    /** When a tower that misses no proof from now on is next judged with a chance to be elected, if no epoch ends early. */
-    public Instant nextChance(Tower tower, ChainState chain) {
-        long slotsLeft =
-                Math.max(0, Duration.between(chain.time(), chain.epochEnd()).toSeconds()) / rules.slotSeconds();
-        long last = clock.slot() + slotsLeft - rules.graceSlots() - 1;
-        int slots = (int) Math.max(1, last - clock.judgedSlot());
-        long open = last - Math.max(tower.lastSlot(), clock.slot() - rules.graceSlots() - 1);
-        long proofs = tower.height() - tower.judgement().height() + open;
+    /** The end of an epoch, if none ends early. */
+    public record Chance(long epoch, Instant time) {}
+
+    /** The earliest election in which a tower can be a candidate, if it misses no proof from now on. */
+    public Chance nextChance(Tower tower, ChainState chain) {
+        long settledSlot = Math.max(tower.lastSlot(), clock.slot() - rules.graceSlots() - 1);
+        // at best, its proofs since the last judgement are one run with those to come
+        long lastMissed = settledSlot - (tower.height() - tower.judgement().height());
+        long judgedSlot = clock.judgedSlot();
         int sentence = tower.judgement().sentenceEpochs();
-        boolean counts = slots >= rules.minEpochSlots() && proofs >= rules.proofsToStand(slots);
-        boolean isFreeNewcomer = sentence == 0 && tower.registeredSlot() > clock.judgedSlot();
-        int later = counts ? Math.max(0, sentence - 1) : isFreeNewcomer ? 1 : rules.sentenceEpochs();
-        return chain.epochEnd().plus(chain.epochLength().multipliedBy(later));
+        for (long ahead = 0; ; ahead++) {
+            Instant end = chain.epochEnd().plus(chain.epochLength().multipliedBy(ahead));
+            long last = clock.slot() + slotOf(end) - slotOf(chain.time()) - rules.graceSlots() - 1;
+            int slots = Math.toIntExact(last - judgedSlot);
+            if (slots >= rules.minEpochSlots()) {
+                long proofs = last - Math.max(judgedSlot, lastMissed);
+                if (sentence > 0) {
+                    sentence = proofs >= rules.proofsToServe(slots) ? sentence - 1 : rules.sentenceEpochs();
+                } else if (tower.registeredSlot() <= judgedSlot && proofs < rules.runToStayFree(slots)) {
+                    sentence = rules.sentenceEpochs();
+                }
+                if (sentence == 0 && proofs >= rules.proofsToStand(slots)) {
+                    return new Chance(chain.epoch() + ahead, end);
+                }
+                judgedSlot = last;
+            }
+        }
+    }
+
+    private long slotOf(Instant time) {
+        return time.getEpochSecond() / rules.slotSeconds();
     }
 }

@@ -13,6 +13,7 @@ import net.statemesh.contracts.TowerClock;
 import net.statemesh.contracts.TowerRules;
 import net.statemesh.evm.type.Address;
 import net.statemesh.evm.type.Word;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -89,6 +90,29 @@ class ZoneElectionTest {
         ChainState chain = new ChainState(
                 new ChainClient(""), 1, "", 1, Instant.ofEpochSecond(slot * 600), 8, end, Duration.ofHours(4));
 
-        assertThat(inSlot(slot).nextChance(tower, chain)).as(story).isEqualTo(end.plus(Duration.ofHours(4L * epochs)));
+        assertThat(inSlot(slot).nextChance(tower, chain))
+                .as(story)
+                .isEqualTo(new ZoneElection.Chance(8L + epochs, end.plus(Duration.ofHours(4L * epochs))));
+    }
+
+    @Test
+    void epochsTooShortToBeJudgedAreNoChance() {
+        Tower tower = new Tower(
+                SOMEBODY,
+                SOMEBODY,
+                "z",
+                "n",
+                0,
+                Word.ZERO,
+                102,
+                102,
+                new Judgement(Verdict.NONE, 0, 0, 0, 0),
+                0,
+                Word.ZERO);
+        Instant now = Instant.ofEpochSecond(102 * 600);
+        Duration fourSlots = Duration.ofMinutes(40);
+        ChainState chain = new ChainState(new ChainClient(""), 1, "", 1, now, 8, now.plus(fourSlots), fourSlots);
+
+        assertThat(inSlot(102).nextChance(tower, chain).epoch()).isEqualTo(10);
     }
 }

@@ -51,6 +51,6 @@ public final class TowerStatus extends TowerVerb {
     }
 
     private static Instant nextChance(TowerView view) {
-        return view.zone().nextChance(view.tower(), view.chain());
+        return view.zone().nextChance(view.tower(), view.chain()).time();
     }
 }

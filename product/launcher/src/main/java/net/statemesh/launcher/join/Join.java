@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.client.KeyFile;
+import net.statemesh.client.ZoneElection;
 import net.statemesh.evm.crypto.SigningKey;
 import net.statemesh.launcher.invitation.Invitation;
 import net.statemesh.tower.Operator;
@@ -66,7 +67,7 @@ public final class Join {
             NodeRecords.write(Places.MEMBERSHIP, new Membership(zone, name, rpc, account));
             tower.take(operator);
             kubernetes.take(new Applicant(invitation, name, nodeKey, cluster.address()));
-            FirstElection election = tower.firstElection(operator);
+            ZoneElection.Chance election = tower.firstElection(operator);
             return Optional.of(new Joined(
                     zone,
                     name,

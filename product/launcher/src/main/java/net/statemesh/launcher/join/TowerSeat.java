@@ -19,8 +19,8 @@ import net.statemesh.cli.output.Ages;
 import net.statemesh.client.Amounts;
 import net.statemesh.client.ChainState;
 import net.statemesh.client.TowerRegistry;
+import net.statemesh.client.ZoneElection;
 import net.statemesh.contracts.Tower;
-import net.statemesh.contracts.TowerClock;
 import net.statemesh.evm.crypto.SigningKey;
 import net.statemesh.launcher.folder.PrivateFile;
 import net.statemesh.launcher.preflight.Ports;
@@ -91,15 +91,11 @@ final class TowerSeat {
                 "registered as " + config.node() + " in " + config.zone() + "; " + Unit.TOWER.service() + " builds it");
     }
 
-    FirstElection firstElection(Operator operator) {
+    ZoneElection.Chance firstElection(Operator operator) {
         Unit.TOWER.requireAlive();
         ChainState chain = registry.now();
-        TowerClock clock = chain.towers().clock();
-        long baseSlot = operator.tower(chain)
-                .map(tower -> tower.lastSlot() - tower.height())
-                .orElse(clock.slot());
-        FirstElection election =
-                FirstElection.of(baseSlot, clock, chain.towers().rules(), chain);
+        ZoneElection.Chance election = ZoneElection.of(chain.towers(), config.zone())
+                .nextChance(operator.tower(chain).orElseThrow(), chain);
         steps.done(
                 "election",
                 "it can be elected when epoch " + election.epoch() + " ends, in "
