@@ -12,10 +12,12 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One thread that makes proofs with the time that nobody else on the machine wants. It works on while the chain is away. */
+/** One thread that makes proofs and gives way to all other work. It works on while the chain is away. */
 final class Prover implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Prover.class);
-    private static final int LOWEST_PRIORITY = 19;
+
+    /** A tenth of an ordinary thread's share. The lowest priority has a seventieth, with which a busy machine's tower starves and is jailed. */
+    private static final int NICENESS = 10;
 
     private final ExecutorService thread =
             Executors.newSingleThreadExecutor(Thread.ofPlatform().name("prover").factory());
@@ -41,7 +43,7 @@ final class Prover implements AutoCloseable {
             linker.downcallHandle(
                             linker.defaultLookup().findOrThrow("nice"),
                             FunctionDescriptor.of(ValueLayout.JAVA_INT, ValueLayout.JAVA_INT))
-                    .invoke(LOWEST_PRIORITY);
+                    .invoke(NICENESS);
         } catch (Throwable e) {
             LOG.warn("event=priority-unchanged cause=\"{}\"", e.toString());
         }
