@@ -25,6 +25,7 @@ import net.statemesh.launcher.program.AgentProgram;
 import net.statemesh.launcher.program.MasterFile;
 import net.statemesh.launcher.program.MasterProgram;
 import net.statemesh.launcher.program.Programs;
+import net.statemesh.tower.TowerConfig;
 
 /** {@code RehearsalZone FOLDER}: the files of a zone with one node that needs no network of its own: all of it on loopback. */
 public final class RehearsalZone {
@@ -69,6 +70,15 @@ public final class RehearsalZone {
         // the administrator may do what a node may, and its file leads to loopback
         PrivateFile.write(folder.node(NODE).resolve("kubeconfig"), Files.readAllBytes(folder.kubeconfig()));
         takeAnyKubeletPort(AgentProgram.config(folder, NODE));
+        PrivateFile.write(
+                folder.node(NODE).resolve("tower.json"),
+                new TowerConfig(
+                                folder.node(NODE).resolve("tower"),
+                                site.chain().rpcAt(LOOPBACK),
+                                zone.name(),
+                                NODE,
+                                LOOPBACK + ":0")
+                        .toJson());
     }
 
     private static void takeAnyKubeletPort(Path agentFile) throws IOException {
