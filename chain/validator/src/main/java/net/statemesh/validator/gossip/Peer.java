@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import javax.net.ssl.SSLSocket;
@@ -38,6 +39,7 @@ final class Peer implements AutoCloseable {
     private final DataOutputStream out;
     private final LinkedBlockingQueue<byte[]> waiting = new LinkedBlockingQueue<>();
     private final AtomicLong waitingBytes = new AtomicLong();
+    private final AtomicBoolean isDropped = new AtomicBoolean();
 
     Peer(long number, SSLSocket socket, boolean isIncoming) throws IOException {
         this.number = number;
@@ -108,7 +110,7 @@ final class Peer implements AutoCloseable {
         } catch (IOException e) {
             LOG.info("event=peer-left peer={} reason=\"{}\"", remote(), e.getMessage());
         } finally {
-            close();
+            drop();
         }
     }
 
@@ -133,18 +135,35 @@ final class Peer implements AutoCloseable {
 
     /** Never waits. */
     void send(byte[] message) {
+        if (isDropped.get()) {
+            return;
+        }
         if (waitingBytes.addAndGet(message.length) > MAX_WAITING_BYTES) {
             LOG.warn("event=peer-dropped peer={} reason=\"{} bytes wait for it\"", remote(), MAX_WAITING_BYTES);
-            close();
+            drop();
             return;
         }
         waiting.add(message);
     }
 
+    /** Closes without waiting. TLS says goodbye first, and would wait for ever behind a write to somebody who does not read. */
+    void drop() {
+        if (isDropped.compareAndSet(false, true)) {
+            Thread.ofVirtual().name("chain-dropper").start(() -> {
+                try {
+                    socket.setSoLinger(true, 0);
+                } catch (IOException e) {
+                    LOG.trace("event=peer-closed-already", e);
+                }
+                close();
+            });
+        }
+    }
+
     @Override
     public void close() {
-        try {
-            socket.close();
+        try (socket) {
+            socket.setSoTimeout(0); // else TLS waits that long for the other side's goodbye
         } catch (IOException e) {
             LOG.debug("event=peer-unclosable peer={}", remote(), e);
         }

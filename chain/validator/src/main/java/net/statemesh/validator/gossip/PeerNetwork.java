@@ -221,7 +221,7 @@ public final class PeerNetwork implements Outbox, AutoCloseable {
             if (before.isIncoming != peer.isIncoming && !isPreferred) {
                 return false;
             }
-            before.close();
+            before.drop();
         }
         byId.put(peer.id, peer);
         byNumber.put(peer.number, peer);
@@ -276,6 +276,6 @@ public final class PeerNetwork implements Outbox, AutoCloseable {
         } catch (IOException e) {
             LOG.debug("event=listener-unclosable", e);
         }
-        byNumber.values().forEach(Peer::close);
+        byNumber.values().forEach(Peer::drop);
     }
 }
