@@ -16,7 +16,9 @@ import org.junit.jupiter.api.Test;
 /** The contract and {@link PlainElections} live through the same random histories. */
 @Tag("property")
 class TowerHistoriesTest {
-    private static final int HISTORIES = 10_000;
+    /** Ten thousand take minutes. */
+    private static final int HISTORIES = Integer.getInteger("statemesh.histories", 1_000);
+
     private static final int OPERATORS = 5;
     private static final int EPOCHS = 4;
 
@@ -30,7 +32,7 @@ class TowerHistoriesTest {
         assertThat(outcomes)
                 .containsOnlyKeys(
                         "NONE", "elected", "CANDIDATE", "TOO_FEW_PROOFS", "BALANCE_TOO_LOW", "JAILED", "released");
-        assertThat(outcomes.values()).as("%s", outcomes).allMatch(count -> count > 1_000);
+        assertThat(outcomes.values()).as("%s", outcomes).allMatch(count -> count > HISTORIES / 20);
     }
 
     private static final class History {

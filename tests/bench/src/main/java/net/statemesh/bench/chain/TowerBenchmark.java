@@ -18,9 +18,11 @@ import net.statemesh.contracts.TowerRules;
 import net.statemesh.contracts.TowerTask;
 import net.statemesh.contracts.TowerViews;
 import net.statemesh.evm.crypto.SigningKey;
+import net.statemesh.evm.interpreter.CodeCache;
 import net.statemesh.evm.precompile.Precompile;
 import net.statemesh.evm.precompile.Precompiles;
 import net.statemesh.evm.precompile.VdfVerification;
+import net.statemesh.evm.state.Journal;
 import net.statemesh.evm.transaction.InvalidTransactionException;
 import net.statemesh.evm.transaction.TransactionDraft;
 import net.statemesh.evm.transaction.TransactionReader;
@@ -32,9 +34,11 @@ import net.statemesh.ledger.WrongChainException;
 import net.statemesh.ledger.block.Receipt;
 import net.statemesh.ledger.block.SignedTransaction;
 import net.statemesh.ledger.block.SystemCall;
+import net.statemesh.ledger.execution.BlockExecution;
 import net.statemesh.ledger.execution.BlockPlan;
 import net.statemesh.ledger.execution.Engine;
 import net.statemesh.ledger.execution.ExecutedBlock;
+import net.statemesh.ledger.state.StoredWorld;
 import net.statemesh.validator.core.Network;
 import net.statemesh.validator.genesis.DevNetwork;
 import net.statemesh.validator.genesis.NetworkDescription;
@@ -47,14 +51,14 @@ import net.statemesh.vdf.Evaluation;
 import net.statemesh.vdf.Statement;
 
 /**
- * What 10,000 towers in one zone of 1,000 seats cost a node, at 2048 bits: whole blocks over RocksDB with their state roots, by processor time, and
- * with the contract interpreted. The proofs that let the crowd grow are believed, since real ones would take hours; those that are measured are real.
+ * What 10,000 towers in one zone of 1,000 seats cost a node, at 2048 bits: processor time of execution over RocksDB, and of whole blocks with
+ * their state roots. The proofs that let the crowd grow are believed, since real ones would take hours; those that are measured are real.
  */
 public final class TowerBenchmark implements Benchmark {
     private static final int TOWERS = Integer.getInteger("statemesh.bench.towers", 10_000);
     private static final int EPOCHS = 3;
     private static final int SLOTS = 4;
-    private static final int SUBMISSIONS = 300;
+    private static final int SUBMISSIONS = 600;
 
     /** Verification takes as long for any number above a few hundred. */
     private static final int SQUARINGS = 1_000;
@@ -63,6 +67,9 @@ public final class TowerBenchmark implements Benchmark {
     private static final Address CONTRACT = SystemContracts.TIME_TOWERS.address();
     private static final Address CLERK = new Address(1, 0, 0);
     private static final long BLOCK_GAS = 100_000_000;
+    private static final long CODE_BYTES = 64 << 20;
+
+    private record Cost(double executionMillis, double blockMillis) {}
 
     @Override
     public String name() {
@@ -120,7 +127,12 @@ public final class TowerBenchmark implements Benchmark {
         Crowd(RocksStore store, Network network) throws WrongChainException {
             this.store = store;
             this.network = network;
-            real = ValidatorNode.engine(network);
+            Engine plain = ValidatorNode.engine(network);
+            real = new Engine(
+                    plain.chainId(),
+                    plain.checks(),
+                    plain.precompiles(),
+                    new CodeCache(CODE_BYTES, Thread::startVirtualThread));
             ledger = Ledger.open(store, real, network.genesis());
             discriminant = views().discriminant();
         }
@@ -165,14 +177,19 @@ public final class TowerBenchmark implements Benchmark {
 
         void endEpoch(int epoch, Figures out) throws InvalidTransactionException {
             blocks(TowerCalls.sealEpoch(epoch), List.of());
-            long first = ledger.head().number();
-            long start = ThreadCost.cpuNanos();
+            List<Cost> costs = new ArrayList<>();
             while (views().clock().isJudging()) {
-                block(List.of(), List.of(from(CLERK, TowerCalls.judge(Word.ZERO))));
+                costs.add(measure(from(CLERK, TowerCalls.judge(Word.ZERO))));
             }
-            out.figure("towers-epoch-" + epoch + "-end", (ThreadCost.cpuNanos() - start) / 1e9, "s");
             out.figure(
-                    "towers-epoch-" + epoch + "-blocks", (double) (ledger.head().number() - first), "blocks");
+                    "towers-epoch-" + epoch + "-execution",
+                    costs.stream().mapToDouble(Cost::executionMillis).sum(),
+                    "ms");
+            out.figure(
+                    "towers-epoch-" + epoch + "-whole",
+                    costs.stream().mapToDouble(Cost::blockMillis).sum(),
+                    "ms");
+            out.figure("towers-epoch-" + epoch + "-blocks", costs.size(), "blocks");
             out.figure(
                     "towers-epoch-" + epoch + "-elected",
                     views().electionOf(ZONE).elected(),
@@ -183,20 +200,40 @@ public final class TowerBenchmark implements Benchmark {
         void submit(Figures out) throws InvalidTransactionException {
             blocks(TowerCalls.beginSlot(), List.of());
             List<Tower> towers = views().towersIn(ZONE);
-            double[] millis = new double[Math.min(SUBMISSIONS, towers.size())];
-            for (int i = 0; i < millis.length; i++) {
+            List<Cost> costs = new ArrayList<>();
+            for (int i = 0; i < Math.min(SUBMISSIONS, towers.size()); i++) {
                 TowerTask task = TowerTask.after(towers.get(i), discriminant, SQUARINGS);
                 Evaluation evaluation = Evaluation.start(task.statement(), Backend.fastest());
                 evaluation.advance(SQUARINGS);
                 SignedTransaction submission = from(
                         towers.get(i).operator(),
                         TowerCalls.submit(task, evaluation.prove().finish()));
-                long start = ThreadCost.cpuNanos();
-                block(List.of(), List.of(submission));
-                millis[i] = (ThreadCost.cpuNanos() - start) / 1e6;
+                costs.add(measure(submission));
             }
-            out.figure("towers-submission", Figures.median(millis), "ms");
+            out.figure(
+                    "towers-submission-execution",
+                    Figures.median(
+                            costs.stream().mapToDouble(Cost::executionMillis).toArray()),
+                    "ms");
+            out.figure(
+                    "towers-submission-whole",
+                    Figures.median(costs.stream().mapToDouble(Cost::blockMillis).toArray()),
+                    "ms");
             out.figure("towers-submission-gas", (double) ledger.head().gasUsed(), "gas");
+        }
+
+        /** Executes it once for nothing, then as a block. */
+        private Cost measure(SignedTransaction transaction) throws InvalidTransactionException {
+            long start = ThreadCost.cpuNanos();
+            new BlockExecution(
+                            real,
+                            new Journal(new StoredWorld(store, StoredWorld.HEAD)),
+                            BlockExecution.context(real, ledger.head(), Word::of),
+                            null)
+                    .execute(transaction);
+            long executed = ThreadCost.cpuNanos();
+            block(List.of(), List.of(transaction));
+            return new Cost((executed - start) / 1e6, (ThreadCost.cpuNanos() - executed) / 1e6);
         }
 
         private TowerViews views() {
