@@ -68,7 +68,7 @@ class ProgramsTest {
                         "agent-node-1",
                         "agent-node-2",
                         "ingress");
-        assertThat(Programs.onNode("node-2")).containsExactly("containerd-node-2", "agent-node-2");
+        assertThat(Programs.onNode("node-2")).containsExactly("containerd-node-2", "agent-node-2", "tower-node-2");
     }
 
     /** A name that is not among them is an application's. */
@@ -130,7 +130,7 @@ class ProgramsTest {
                     .isInstanceOfSatisfying(
                             StateMeshException.class,
                             refusal -> assertThat(refusal.evidence())
-                                    .hasSize(7)
+                                    .hasSize(8)
                                     .contains("accepted: run agent --config FILE"));
         }
     }
