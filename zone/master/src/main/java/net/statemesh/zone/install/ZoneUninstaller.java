@@ -9,8 +9,9 @@ import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Objects;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -21,12 +22,13 @@ import net.statemesh.api.SystemNames;
 import net.statemesh.api.application.Application;
 import net.statemesh.api.project.Project;
 import net.statemesh.zone.install.Change.Action;
+import org.jspecify.annotations.Nullable;
 
 /** Takes away what {@link ZoneInstaller} brought, and nothing else. Its client is an administrator. */
 public final class ZoneUninstaller {
     /** Which the master alone writes. */
     private static final List<String> NODE_CONDITIONS =
-            List.of(ConditionTypes.ALIVE, ConditionTypes.LOST, ConditionTypes.DRAINED);
+            List.of(ConditionTypes.ALIVE, ConditionTypes.LOST, ConditionTypes.DRAINED, ConditionTypes.ELECTED);
 
     private final KubernetesClient administrator;
     private final Duration patience;
@@ -109,13 +111,16 @@ public final class ZoneUninstaller {
 
     /** All at once, since they end at the same time. */
     private List<String> remove(List<ObjectName> names, Consumer<String> removed) {
-        List<ObjectName> present =
-                names.stream().filter(name -> objects.find(name) != null).toList();
-        present.forEach(name -> delete(name));
-        List<String> left = new ArrayList<>();
-        for (ObjectName name : present) {
-            (isGone(name) ? removed : (Consumer<String>) left::add).accept(name.spoken());
+        Map<ObjectName, String> uids = new LinkedHashMap<>();
+        for (ObjectName name : names) {
+            HasMetadata present = objects.find(name);
+            if (present != null) {
+                uids.put(name, present.getMetadata().getUid());
+            }
         }
+        uids.keySet().forEach(this::delete);
+        List<String> left = new ArrayList<>();
+        uids.forEach((name, uid) -> (isGone(name, uid) ? removed : (Consumer<String>) left::add).accept(name.spoken()));
         return left;
     }
 
@@ -128,14 +133,19 @@ public final class ZoneUninstaller {
                         .delete());
     }
 
-    private boolean isGone(ObjectName name) {
-        if (objects.find(name) == null) {
+    /** A master that still runs makes its Lease anew at once. That is another one, which goes with the namespace. */
+    private static boolean isOther(@Nullable HasMetadata found, String uid) {
+        return found == null || !uid.equals(found.getMetadata().getUid());
+    }
+
+    private boolean isGone(ObjectName name, String uid) {
+        if (isOther(objects.find(name), uid)) {
             return true;
         }
         try {
             objects.resource(name)
-                    .ifPresent(resource ->
-                            resource.waitUntilCondition(Objects::isNull, patience.toMillis(), TimeUnit.MILLISECONDS));
+                    .ifPresent(resource -> resource.waitUntilCondition(
+                            found -> isOther(found, uid), patience.toMillis(), TimeUnit.MILLISECONDS));
             return true;
         } catch (KubernetesClientTimeoutException e) {
             return false;
