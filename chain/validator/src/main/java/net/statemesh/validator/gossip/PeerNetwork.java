@@ -203,8 +203,8 @@ public final class PeerNetwork implements Outbox, AutoCloseable {
     }
 
     private static void close(SSLSocket socket) {
-        try {
-            socket.close();
+        try (socket) {
+            socket.setSoTimeout(0); // as in Peer.close
         } catch (IOException e) {
             LOG.trace("event=socket-unclosable", e);
         }

@@ -81,7 +81,7 @@ public final class RocksStore implements KeyValueStore {
      */
     public static RocksStore open(Path folder) throws IOException {
         Files.createDirectories(folder);
-        RocksDB.loadLibrary();
+        RocksLibrary.load();
         requireFormat(folder);
         List<AutoCloseable> natives = new ArrayList<>();
         Cache cache = kept(natives, new LRUCache(CACHE_BYTES));

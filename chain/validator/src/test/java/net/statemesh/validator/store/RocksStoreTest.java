@@ -36,7 +36,7 @@ class RocksStoreTest {
 
     @Test
     void storeOfALaterFormatIsRefusedAndLeftAsItIs() throws Exception {
-        RocksDB.loadLibrary();
+        RocksLibrary.load();
         try (RocksDB later = RocksDB.open(folder.toString())) {
             later.put(KEY, Keys.of(2));
         }
