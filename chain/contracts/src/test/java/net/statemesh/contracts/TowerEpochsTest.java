@@ -13,6 +13,7 @@ import java.util.stream.IntStream;
 import net.statemesh.contracts.Tower.Judgement;
 import net.statemesh.contracts.Tower.Verdict;
 import net.statemesh.evm.state.Log;
+import net.statemesh.evm.type.Bytes;
 import net.statemesh.evm.type.Word;
 import org.junit.jupiter.api.Test;
 
@@ -54,6 +55,63 @@ class TowerEpochsTest {
         assertThat(events("NodeSetElected(bytes32,uint32,string,address[])"))
                 .extracting(log -> new ReturnedWords(log.data()).array(1).size())
                 .containsExactly(2, 1, 1, 1, 1, 2);
+    }
+
+    /** althea-net/cosmos-gravity-bridge#249 */
+    @Test
+    void releasedTowerIsNotJailedAgainForWhatItMissedBefore() {
+        world.register(1);
+        epoch(1);
+        IntStream.range(0, 5).forEach(_ -> epoch());
+        epoch(1);
+        epoch(1);
+
+        for (int i = 0; i < 3; i++) {
+            world.slots(2);
+            world.slots(6, 1);
+            world.endEpoch();
+            assertThat(world.elected(ZONE)).containsExactly("node-1");
+        }
+        assertThat(events("NodeJailed(address,uint32,uint256,uint256,uint256)")).hasSize(1);
+    }
+
+    /** crypto-com/thaler#1034 */
+    @Test
+    void highestTowerThatProvesAgainHasNoSeatBeforeItsRelease() {
+        world.register(1);
+        IntStream.range(0, 4).forEach(_ -> epoch(1));
+        world.register(2);
+        epoch(2);
+        epoch(1, 2);
+
+        assertThat(world.tower(1).height()).isGreaterThan(world.tower(2).height());
+        assertThat(world.elected(ZONE)).containsExactly("node-2");
+    }
+
+    /** e-money/em-ledger#52: the first block after a long halt seals an epoch, and no tower has had its turn yet. */
+    @Test
+    void epochThatEndsRightAfterAHaltJailsNobody() {
+        world.register(1, 2);
+        epoch(1, 2);
+        world.slots(1);
+        world.endEpoch();
+
+        assertThat(world.elected(ZONE)).containsExactly("node-1", "node-2");
+    }
+
+    /** filecoin-project/lotus#3679 */
+    @Test
+    void proofThatWaitedForABlockPastItsEpochStillCounts() {
+        TowerWorld real = new TowerWorld(TowerWorld.rules(0, 2));
+        real.register(1);
+        real.slots(6, 1);
+        Bytes late = TowerWorld.submission(real.task(1));
+        real.slots(2);
+        real.endEpoch();
+        real.slots(2);
+
+        assertThat(real.send(1, late)).isEmpty();
+        assertThat(real.tower(1).height()).isEqualTo(7);
     }
 
     @Test
