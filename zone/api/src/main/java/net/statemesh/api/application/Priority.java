@@ -2,7 +2,9 @@
 package net.statemesh.api.application;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import java.util.Map;
 import java.util.Optional;
+import net.statemesh.api.Labels;
 
 /** Who goes first when there is not room for all: waits less, and may take the room of a lower one. */
 public enum Priority {
@@ -31,6 +33,11 @@ public enum Priority {
     /** Larger goes first; on the scale of a Kubernetes PriorityClass. */
     public int value() {
         return value;
+    }
+
+    /** That of a replica with these labels. */
+    public static Priority of(Map<String, String> labels) {
+        return ofLabel(labels.getOrDefault(Labels.PRIORITY, "")).orElse(NORMAL);
     }
 
     /** The priority of this label value. */

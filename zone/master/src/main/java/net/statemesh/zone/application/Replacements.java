@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import net.statemesh.api.Labels;
+import net.statemesh.api.ConditionTypes;
 import net.statemesh.api.Reason;
 import net.statemesh.api.StatusConditions;
 import net.statemesh.api.application.Application;
@@ -137,12 +137,8 @@ final class Replacements {
                 .filter(pod -> news.contains(String.valueOf(pod.getSpec().getNodeName())))
                 .collect(Collectors.groupingBy(ZoneCache::applicationKey));
         lost.remove("");
-        lost.forEach((name, pods) -> turns.need(name, priority(pods.getFirst()), 0, pods.size()));
-    }
-
-    private static int priority(Pod pod) {
-        String label = pod.getMetadata().getLabels().get(Labels.PRIORITY);
-        return Priority.ofLabel(String.valueOf(label)).orElse(Priority.NORMAL).value();
+        lost.forEach((name, pods) -> turns.need(
+                name, Priority.of(pods.getFirst().getMetadata().getLabels()).value(), 0, pods.size()));
     }
 
     /** The application is no more. */
@@ -173,6 +169,9 @@ final class Replacements {
         long open = nodes.stream()
                 .filter(node ->
                         NodeLife.of(node) == NodeLife.READY && NodeUse.of(node).isOpen())
+                .filter(node -> StatusConditions.of(node, ConditionTypes.ELECTED)
+                        .filter(elected -> "False".equals(elected.getStatus()))
+                        .isEmpty())
                 .count();
         return (int) Math.max(1, open);
     }

@@ -4,13 +4,12 @@ package net.statemesh.zone.application;
 import io.fabric8.kubernetes.api.model.ManagedFieldsEntry;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.dsl.base.PatchContext;
-import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import net.statemesh.api.application.Application;
 import net.statemesh.api.application.ApplicationSpec;
+import net.statemesh.zone.exact.ServerSideApply;
 
 /** Gives an application a spec that it had before, only if nobody has changed it since it was looked at. */
 final class SpecWriter {
@@ -43,7 +42,7 @@ final class SpecWriter {
                     .withResourceVersion(application.getMetadata().getResourceVersion())
                     .build());
             applied.setSpec(spec);
-            latest = client.resource(applied).patch(applyAs(applier.get()), applied);
+            latest = client.resource(applied).patch(ServerSideApply.as(applier.get()), applied);
         }
         if (!latest.getSpec().equals(spec)) {
             Application changed = new Application();
@@ -62,13 +61,5 @@ final class SpecWriter {
                         && entry.getFieldsV1().getAdditionalProperties().containsKey("f:spec"))
                 .map(ManagedFieldsEntry::getManager)
                 .findFirst();
-    }
-
-    private static PatchContext applyAs(String manager) {
-        return new PatchContext.Builder()
-                .withPatchType(PatchType.SERVER_SIDE_APPLY)
-                .withFieldManager(manager)
-                .withForce(true)
-                .build();
     }
 }

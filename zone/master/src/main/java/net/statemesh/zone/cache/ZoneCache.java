@@ -18,6 +18,7 @@ import io.fabric8.kubernetes.client.informers.cache.Cache;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import net.statemesh.api.ConsistentIndex;
 import net.statemesh.api.Labels;
 import net.statemesh.api.SystemNames;
@@ -33,6 +34,8 @@ import org.slf4j.LoggerFactory;
 public final class ZoneCache implements AutoCloseable {
     /** Index of pods by {@code namespace/application}. */
     private static final String BY_APPLICATION = "application";
+
+    private static final String BY_NODE = "node";
 
     /** A selection by it needs the right to this name alone. */
     private static final String NAME = "metadata.name";
@@ -65,7 +68,11 @@ public final class ZoneCache implements AutoCloseable {
         releases.addIndexers(Map.of(BY_APPLICATION, release -> List.of(applicationKey(release))));
         projects = prepare(client.resources(Project.class));
         pods = prepare(client.pods().inAnyNamespace());
-        pods.addIndexers(Map.of(BY_APPLICATION, pod -> List.of(applicationKey(pod))));
+        pods.addIndexers(Map.of(
+                BY_APPLICATION,
+                pod -> List.of(applicationKey(pod)),
+                BY_NODE,
+                pod -> Stream.ofNullable(pod.getSpec().getNodeName()).toList()));
         Informable<Node> used =
                 zoneNodes.isEmpty() ? client.nodes() : client.nodes().withLabelSelector(zoneNodes);
         nodes = prepare(used);
@@ -145,6 +152,10 @@ public final class ZoneCache implements AutoCloseable {
     /** Pods labelled as replicas of this application, also those of a deleted one of the same name. */
     List<Pod> podsOfApplication(ObjectKey application) {
         return ConsistentIndex.read(pods.getIndexer(), BY_APPLICATION, application.toString());
+    }
+
+    public List<Pod> podsOnNode(String node) {
+        return ConsistentIndex.read(pods.getIndexer(), BY_NODE, node);
     }
 
     public List<Pod> podsOfProject(String project) {

@@ -6,8 +6,6 @@ import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.fabric8.kubernetes.client.dsl.base.PatchContext;
-import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
@@ -21,6 +19,7 @@ import net.statemesh.api.error.StateMeshException;
 import net.statemesh.api.node.NodeSet;
 import net.statemesh.daemon.Daemon;
 import net.statemesh.zone.cache.ZoneCache;
+import net.statemesh.zone.exact.ServerSideApply;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -105,13 +104,7 @@ public final class ElectionController implements AutoCloseable {
         client.configMaps()
                 .inNamespace(SystemNames.NAMESPACE)
                 .withName(SystemNames.NODE_SET_CONFIG_MAP)
-                .patch(
-                        new PatchContext.Builder()
-                                .withPatchType(PatchType.SERVER_SIDE_APPLY)
-                                .withFieldManager(FieldManagers.MASTER)
-                                .withForce(true)
-                                .build(),
-                        written);
+                .patch(ServerSideApply.as(FieldManagers.MASTER), written);
         seats.replace(next);
         LOG.info(
                 "epoch={} elected={} of nodes={}",

@@ -65,24 +65,18 @@ public final class Evacuation implements AutoCloseable {
     }
 
     private SequencedSet<ObjectKey> stranded(NodeSet set) {
-        if (set.seats().values().stream().noneMatch(seat -> seat.state().isExpelled())) {
-            return new LinkedHashSet<>();
-        }
-        return cache.pods().getIndexer().list().stream()
-                .filter(pod -> pod.getSpec().getNodeName() != null
-                        && set.seatOf(pod.getSpec().getNodeName()).state().isExpelled())
+        return set.seats().entrySet().stream()
+                .filter(seat -> seat.getValue().state().isExpelled())
+                .flatMap(seat -> cache.podsOnNode(seat.getKey()).stream())
                 .map(Pod::getMetadata)
                 .filter(pod ->
                         pod.getDeletionTimestamp() == null && pod.getLabels().containsKey(Labels.APPLICATION))
-                .sorted(Comparator.comparingInt(Evacuation::priority).reversed().thenComparing(ObjectMeta::getName))
+                .sorted(Comparator.comparingInt(
+                                (ObjectMeta pod) -> Priority.of(pod.getLabels()).value())
+                        .reversed()
+                        .thenComparing(ObjectMeta::getName))
                 .map(pod -> new ObjectKey(pod.getNamespace(), pod.getLabels().getOrDefault(Labels.APPLICATION, "")))
                 .collect(Collectors.toCollection(LinkedHashSet::new));
-    }
-
-    private static int priority(ObjectMeta pod) {
-        return Priority.ofLabel(pod.getLabels().getOrDefault(Labels.PRIORITY, ""))
-                .orElse(Priority.NORMAL)
-                .value();
     }
 
     @Override

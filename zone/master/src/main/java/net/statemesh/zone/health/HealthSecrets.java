@@ -11,7 +11,6 @@ import io.fabric8.kubernetes.api.model.rbac.RoleBindingBuilder;
 import io.fabric8.kubernetes.api.model.rbac.RoleBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
-import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.util.Base64;
@@ -23,6 +22,7 @@ import net.statemesh.api.Labels;
 import net.statemesh.api.SystemNames;
 import net.statemesh.api.health.HealthDocument;
 import net.statemesh.health.protocol.DatagramKey;
+import net.statemesh.zone.exact.ServerSideApply;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,11 +33,7 @@ final class HealthSecrets {
     private static final String ZONE_KEY = "key";
     private static final String MASTERS = "masters";
     private static final String RBAC = "rbac.authorization.k8s.io";
-    private static final PatchContext APPLY = new PatchContext.Builder()
-            .withPatchType(PatchType.SERVER_SIDE_APPLY)
-            .withFieldManager(COMPONENT)
-            .withForce(true)
-            .build();
+    private static final PatchContext APPLY = ServerSideApply.as(COMPONENT);
 
     private final KubernetesClient client;
     private final ObjectMapper json = new ObjectMapper();

@@ -6,7 +6,6 @@ import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
-import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -16,17 +15,14 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import net.statemesh.api.FieldManagers;
 import net.statemesh.api.ZoneSettings;
+import net.statemesh.zone.exact.ServerSideApply;
 import net.statemesh.zone.install.Change.Action;
 import org.jspecify.annotations.Nullable;
 
 /** Brings an API server to what a zone needs; a second time it changes nothing. Its client is an administrator. */
 public final class ZoneInstaller {
     private static final long ESTABLISHED_SECONDS = 30;
-    private static final PatchContext OWN = new PatchContext.Builder()
-            .withPatchType(PatchType.SERVER_SIDE_APPLY)
-            .withFieldManager(FieldManagers.INSTALL)
-            .withForce(true)
-            .build();
+    private static final PatchContext OWN = ServerSideApply.as(FieldManagers.INSTALL);
 
     private final KubernetesClient administrator;
     private final List<HasMetadata> pods;

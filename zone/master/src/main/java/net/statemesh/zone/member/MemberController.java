@@ -6,7 +6,6 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
-import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.time.Clock;
 import java.util.List;
 import net.statemesh.api.Labels;
@@ -14,6 +13,7 @@ import net.statemesh.api.SystemNames;
 import net.statemesh.zone.cache.ChangeHandler;
 import net.statemesh.zone.cache.ZoneCache;
 import net.statemesh.zone.exact.ExactDeletion;
+import net.statemesh.zone.exact.ServerSideApply;
 import net.statemesh.zone.plan.member.MemberObjects;
 import net.statemesh.zone.plan.member.MemberPlan;
 import net.statemesh.zone.plan.member.MemberPlan.Step;
@@ -29,11 +29,7 @@ public final class MemberController implements AutoCloseable {
 
     private static final int CONFLICT = 409;
     private static final Logger LOG = LoggerFactory.getLogger(MemberController.class);
-    private static final PatchContext APPLY = new PatchContext.Builder()
-            .withPatchType(PatchType.SERVER_SIDE_APPLY)
-            .withFieldManager(MemberObjects.COMPONENT)
-            .withForce(true)
-            .build();
+    private static final PatchContext APPLY = ServerSideApply.as(MemberObjects.COMPONENT);
 
     private final KubernetesClient client;
     private final ZoneCache cache;

@@ -8,7 +8,6 @@ import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.api.model.rbac.RoleBinding;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
-import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import java.util.Map;
 import java.util.Objects;
@@ -18,16 +17,13 @@ import net.statemesh.api.FieldManagers;
 import net.statemesh.zone.cache.ObjectKey;
 import net.statemesh.zone.cache.ZoneCache;
 import net.statemesh.zone.exact.ExactDeletion;
+import net.statemesh.zone.exact.ServerSideApply;
 import net.statemesh.zone.plan.project.ProjectObjects;
 import org.jspecify.annotations.Nullable;
 
 /** Writes the objects of a project where they are missing or differ. */
 final class ProjectWalls {
-    static final PatchContext APPLY = new PatchContext.Builder()
-            .withPatchType(PatchType.SERVER_SIDE_APPLY)
-            .withFieldManager(FieldManagers.MASTER)
-            .withForce(true)
-            .build();
+    static final PatchContext APPLY = ServerSideApply.as(FieldManagers.MASTER);
 
     private final KubernetesClient client;
     private final ZoneCache cache;

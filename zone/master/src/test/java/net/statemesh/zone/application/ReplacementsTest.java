@@ -14,6 +14,7 @@ class ReplacementsTest {
                         PlayedNode.with("Ready=True"),
                         PlayedNode.with("Ready=True", "Alive=Unknown"),
                         PlayedNode.with("Ready=False"),
+                        PlayedNode.with("Ready=True", "Elected=False"),
                         PlayedNode.with("Ready=True", "Alive=False"),
                         PlayedNode.cordoned("Ready=True"))))
                 .isEqualTo(2);
