@@ -23,6 +23,10 @@
     </dependency>
     <dependency>
       <groupId>net.statemesh</groupId>
+      <artifactId>block-simulator</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>net.statemesh</groupId>
       <artifactId>health-simulator</artifactId>
     </dependency>
     <dependency>

@@ -1,0 +1,155 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.block.catalog;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import net.statemesh.block.catalog.VolumeState.Copies;
+
+/** Where copies belong. Volumes are thin, but their whole size is promised: a disk does not fill because customers use what they were given. */
+public final class CopyPlacement {
+    /** A node that restarts is waited for: catching up is far cheaper than a new copy. */
+    public static final long PATIENCE_MILLIS = 10 * 60_000;
+
+    /** Each has a thread, files and some mebibytes of heap. */
+    private static final int MAX_COPIES_PER_NODE = 200;
+
+    private static final double MOST_PROMISED = 0.8;
+    private static final double MOST_USED = 0.9;
+
+    private final Map<String, Host> hosts = new TreeMap<>();
+    private final Map<String, Long> promisedBytes = new HashMap<>();
+    private final Map<String, Integer> copiesOn = new HashMap<>();
+    private final Set<String> shedding = new HashSet<>();
+
+    public CopyPlacement(List<Host> all, List<VolumeState> volumes) {
+        all.forEach(host -> hosts.put(host.name(), host));
+        for (VolumeState volume : volumes) {
+            volume.copies().placed().forEach(node -> promise(node, volume));
+            shedding.addAll(volume.copies().leaving());
+        }
+    }
+
+    /** What is to change for this volume; later calls count with it. */
+    public Optional<Command.Place> plan(VolumeState volume) {
+        Copies copies = volume.copies();
+        List<String> placed = new ArrayList<>(copies.placed());
+        List<String> leaving = new ArrayList<>(copies.leaving());
+        // until then even a copy that is behind may be the only one that can be the second
+        if (copies.inStep().size() >= copies.wanted()) {
+            placed.removeIf(node -> leaving.contains(node) && !copies.inStep().containsKey(node));
+            leaving.retainAll(placed);
+        }
+        for (String node : List.copyOf(placed)) {
+            if (!leaving.contains(node) && hasToGo(node, volume, placed) && replace(volume, placed, leaving)) {
+                leaving.add(node);
+                shedding.add(node);
+            }
+        }
+        boolean found = true;
+        while (found && placed.size() - leaving.size() < copies.wanted()) {
+            found = replace(volume, placed, leaving);
+        }
+        boolean isSame = placed.equals(copies.placed()) && leaving.equals(copies.leaving());
+        return isSame || placed.size() < 2
+                ? Optional.empty()
+                : Optional.of(new Command.Place(volume.id(), volume.revision(), placed, leaving));
+    }
+
+    private boolean hasToGo(String node, VolumeState volume, List<String> placed) {
+        Host host = hosts.get(node);
+        if (host == null
+                || host.silentMillis() > PATIENCE_MILLIS
+                || host.use() == Host.Use.LEAVING
+                || host.failing().contains(volume.id())) {
+            return true;
+        }
+        boolean writesWait = placed.stream()
+                        .map(hosts::get)
+                        .filter(each -> each != null && !each.isAway())
+                        .count()
+                == 1;
+        return host.isAway()
+                ? writesWait
+                : host.copiesBytes() > MOST_USED * host.roomBytes() && !shedding.contains(node);
+    }
+
+    private boolean replace(VolumeState volume, List<String> placed, List<String> leaving) {
+        Set<String> operators = placed.stream()
+                .map(hosts::get)
+                .filter(Objects::nonNull)
+                .map(Host::operator)
+                .collect(Collectors.toSet());
+        Optional<Host> best = hosts.values().stream()
+                .filter(host -> !placed.contains(host.name()) || leaving.contains(host.name()))
+                .filter(host -> refusal(host, volume).isEmpty())
+                .min(Comparator.comparing((Host host) -> operators.contains(host.operator()))
+                        .thenComparingDouble(host -> (double) promised(host) / host.roomBytes()));
+        best.ifPresent(host -> {
+            if (!leaving.remove(host.name())) {
+                placed.add(host.name());
+                promise(host.name(), volume);
+            }
+        });
+        return best.isPresent();
+    }
+
+    /** For people: why the other nodes take no copy. */
+    public List<String> refusals(VolumeState volume) {
+        return hosts.values().stream()
+                .filter(host -> !volume.copies().placed().contains(host.name()))
+                .flatMap(host -> refusal(host, volume).stream())
+                .toList();
+    }
+
+    /** For people: which of its nodes cannot promise this size. */
+    public List<String> refusalsToGrow(VolumeState volume, long sizeBytes) {
+        return volume.copies().placed().stream()
+                .map(hosts::get)
+                .filter(host -> host != null && !host.isAway())
+                .flatMap(host -> lackOfRoom(host, sizeBytes - volume.sizeBytes()).stream())
+                .toList();
+    }
+
+    private Optional<String> refusal(Host host, VolumeState volume) {
+        if (host.isAway()) {
+            return Optional.of(host.name() + " does not answer");
+        }
+        if (host.use() != Host.Use.OPEN) {
+            return Optional.of(host.name() + " takes no new work");
+        }
+        if (host.failing().contains(volume.id()) || host.copiesBytes() > MOST_PROMISED * host.roomBytes()) {
+            return Optional.of(host.name() + " has a disk that is full or fails");
+        }
+        if (copiesOn.getOrDefault(host.name(), 0) >= MAX_COPIES_PER_NODE) {
+            return Optional.of(host.name() + " has " + MAX_COPIES_PER_NODE + " copies, which is the most");
+        }
+        if (volume.copies().fast() && !host.isFast()) {
+            return Optional.of(host.name() + " syncs in " + host.syncMicros() + " µs, and fast is "
+                    + Host.FAST_SYNC_MICROS + " or less");
+        }
+        return lackOfRoom(host, volume.sizeBytes());
+    }
+
+    private Optional<String> lackOfRoom(Host host, long bytes) {
+        long left = Math.max(0, (long) (MOST_PROMISED * host.roomBytes()) - promised(host));
+        return bytes <= left ? Optional.empty() : Optional.of(host.name() + " can promise " + (left >> 20) + "Mi more");
+    }
+
+    private void promise(String node, VolumeState volume) {
+        promisedBytes.merge(node, volume.sizeBytes(), Long::sum);
+        copiesOn.merge(node, 1, Integer::sum);
+    }
+
+    private long promised(Host host) {
+        return promisedBytes.getOrDefault(host.name(), 0L);
+    }
+}

@@ -1,0 +1,279 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.block.head;
+
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import net.statemesh.block.copy.Answer;
+import net.statemesh.block.copy.Answer.Plain;
+import net.statemesh.block.copy.Call;
+import net.statemesh.block.copy.Copy;
+import net.statemesh.block.copy.Reply;
+import net.statemesh.block.copy.Request;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A head's way to one copy. What is asked is asked again over new connections until the copy answers, or until the head gives the copy up. No two
+ * requests that are under way touch the same block, so their order does not matter.
+ */
+final class Link {
+    /** The answer to all that was under way when the copy was given up. */
+    static final Answer GIVEN_UP = new Answer.Failed("it was given up");
+
+    static final long SILENCE_MILLIS = 1_000;
+
+    private static final long PING_MILLIS = 200;
+    private static final long STUCK_MILLIS = 10_000;
+    private static final long DEAD_CONNECTION_MILLIS = 5_000;
+    private static final long RECONNECT_MILLIS = 200;
+    private static final long AFTER_FAILURE_MILLIS = 2_000;
+
+    /** Shorter than the promise: the two clocks may differ in rate. */
+    private static final long LEASE_MILLIS = Copy.PROMISE_MILLIS * 9 / 10;
+
+    private static final long PING_ID = -1;
+    private static final long OPEN_ID = -2;
+
+    /** What the copy is to the head. */
+    enum Role {
+        OUT,
+        /** Gets every write, but has not got all earlier ones. */
+        JOINING,
+        /** The catalog may count it: nothing is acknowledged without it. */
+        IN_STEP
+    }
+
+    /** What all links of a head share. */
+    record Context(
+            Surroundings world,
+            long epoch,
+            Request.Open open,
+            LongSupplier sessions,
+            Runnable changed,
+            Runnable fenced) {}
+
+    private record Pending(Request request, Consumer<Answer> answered) {}
+
+    final String node;
+
+    private final Context context;
+    private final Map<Long, Pending> pending = new LinkedHashMap<>();
+    private Surroundings.@Nullable Connection connection;
+    private Role role = Role.OUT;
+    private long identity;
+    private long session;
+    private long lastId;
+    private int timesGivenUp;
+    private boolean isOpen;
+    private boolean isOpenDue;
+    private boolean isStranger;
+    private String failure = "";
+    private long connectAtMillis;
+    private long heardAtMillis;
+    private long pingedAtMillis;
+    private long progressAtMillis;
+    private long leaseEndMillis;
+
+    Link(Context context, String node) {
+        this.context = context;
+        this.node = node;
+        connectAtMillis = now();
+        heardAtMillis = connectAtMillis;
+        pingedAtMillis = connectAtMillis;
+        progressAtMillis = connectAtMillis;
+        leaseEndMillis = connectAtMillis;
+    }
+
+    /** Asks all of them; the answers are in their order. */
+    static void askAll(List<Link> links, Request request, Consumer<List<Answer>> answered) {
+        Answer[] answers = new Answer[links.size()];
+        for (int i = 0; i < answers.length; i++) {
+            int index = i;
+            links.get(i).ask(request, answer -> {
+                answers[index] = answer;
+                if (!Arrays.asList(answers).contains(null)) {
+                    answered.accept(List.of(answers));
+                }
+            });
+        }
+    }
+
+    void ask(Request request, Consumer<Answer> answered) {
+        if (role == Role.OUT) {
+            answered.accept(GIVEN_UP);
+            return;
+        }
+        if (pending.isEmpty() && isOpen) {
+            progressAtMillis = now();
+        }
+        pending.put(++lastId, new Pending(request, answered));
+        if (isOpen) {
+            send(lastId, request);
+        }
+    }
+
+    Role role() {
+        return role;
+    }
+
+    /** From now on only the copy with this identity will do. */
+    void become(Role newRole, long expected) {
+        role = newRole;
+        identity = expected;
+    }
+
+    long identity() {
+        return identity;
+    }
+
+    int timesGivenUp() {
+        return timesGivenUp;
+    }
+
+    /** Whether another copy answers in its place: its disk was emptied. */
+    boolean isStranger() {
+        return isStranger;
+    }
+
+    boolean isSound() {
+        return isOpen && trouble().isEmpty();
+    }
+
+    boolean holdsLease() {
+        return now() < leaseEndMillis;
+    }
+
+    /** Why the head should go on without it; empty when it should not. */
+    String trouble() {
+        if (!failure.isEmpty()) {
+            return failure;
+        }
+        if (now() - heardAtMillis >= SILENCE_MILLIS) {
+            return "it does not answer";
+        }
+        return (!isOpen || !pending.isEmpty()) && now() - progressAtMillis >= STUCK_MILLIS
+                ? "its disk does not answer"
+                : "";
+    }
+
+    /** Counts so much silence less against the copy, or more. */
+    void excuse(long millis) {
+        heardAtMillis = Math.min(now(), heardAtMillis + millis);
+        progressAtMillis = Math.min(now(), progressAtMillis + millis);
+    }
+
+    void tick() {
+        if (connection != null && now() - Math.max(heardAtMillis, connectAtMillis) >= DEAD_CONNECTION_MILLIS) {
+            disconnect(0);
+        }
+        if (connection == null && now() >= connectAtMillis) {
+            session = context.sessions.getAsLong();
+            connection = context.world.connect(node, this::heard, () -> disconnect(RECONNECT_MILLIS));
+            isOpenDue = true;
+        }
+        if (isOpenDue) {
+            isOpenDue = false;
+            send(OPEN_ID, context.open);
+        }
+        if (now() - pingedAtMillis >= PING_MILLIS) {
+            ping();
+        }
+    }
+
+    /** The catalog does not count it, or never did. It has to join anew. */
+    void giveUp() {
+        role = Role.OUT;
+        timesGivenUp++;
+        disconnect(failure.isEmpty() ? RECONNECT_MILLIS : AFTER_FAILURE_MILLIS);
+        List<Pending> unanswered = List.copyOf(pending.values());
+        pending.clear();
+        unanswered.forEach(each -> each.answered.accept(GIVEN_UP));
+    }
+
+    /** For good; nothing is answered any more. */
+    void close() {
+        send(PING_ID, new Request.Release());
+        disconnect(0);
+        pending.clear();
+    }
+
+    private void heard(Reply reply) {
+        heardAtMillis = now();
+        switch (reply.answer()) {
+            case Plain.FENCED -> context.fenced.run();
+            case Plain.WAIT -> isOpenDue |= reply.id() == OPEN_ID;
+            case Answer.Failed(String why) -> fail(why);
+            case Answer.Opened(long found) -> opened(found);
+            case Answer.Promised(long sentAt) -> {
+                if (isOpen) {
+                    leaseEndMillis = Math.min(sentAt, heardAtMillis) + LEASE_MILLIS;
+                    context.changed.run();
+                }
+            }
+            default -> answered(reply);
+        }
+    }
+
+    private void answered(Reply reply) {
+        Pending asked = pending.remove(reply.id());
+        if (asked != null) {
+            progressAtMillis = heardAtMillis;
+            if (reply.answer() == Plain.DONE || pending.isEmpty()) {
+                failure = "";
+            }
+            asked.answered.accept(reply.answer());
+        }
+    }
+
+    private void opened(long found) {
+        isStranger = role != Role.OUT && found != identity;
+        if (isStranger) {
+            fail("its disk was emptied");
+            return;
+        }
+        identity = found;
+        isOpen = true;
+        if (pending.isEmpty()) {
+            failure = "";
+        }
+        ping();
+        pending.forEach((id, asked) -> send(id, asked.request));
+        context.changed.run();
+    }
+
+    private void fail(String why) {
+        failure = why;
+        disconnect(AFTER_FAILURE_MILLIS);
+        context.changed.run();
+    }
+
+    private void ping() {
+        pingedAtMillis = now();
+        send(PING_ID, new Request.Ping(pingedAtMillis));
+    }
+
+    private void send(long id, Request request) {
+        if (connection != null) {
+            connection.send(new Call(id, context.epoch, session, request));
+        }
+    }
+
+    private void disconnect(long pauseMillis) {
+        if (connection != null) {
+            connection.close();
+        }
+        if (isOpen && pending.isEmpty()) {
+            progressAtMillis = now();
+        }
+        connection = null;
+        isOpen = false;
+        connectAtMillis = now() + pauseMillis;
+    }
+
+    private long now() {
+        return context.world.nowMillis();
+    }
+}

@@ -1,0 +1,77 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.block.store;
+
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.zip.CRC32C;
+
+/**
+ * Neighbouring blocks as copies hold them: ciphertext, and for each a seal of nonce, tag and checksum. A seal of zeros is a hole. Nobody changes the
+ * arrays once they are handed on.
+ *
+ * @param data may be empty when all are holes
+ */
+@SuppressWarnings("ArrayRecordComponent") // a mebibyte that goes from socket to disk is not copied for safety
+public record Blocks(byte[] seals, byte[] data) {
+    public static final int SEAL_BYTES = 32;
+    public static final int NONCE_BYTES = 12;
+    public static final int TAG_BYTES = 16;
+
+    /** The {@link #digest} of nothing but holes. */
+    public static final long EMPTY = 0;
+
+    /** In place of the digest of an extent that cannot be trusted. */
+    public static final long DAMAGED = -1;
+
+    private static final int CHECKSUM_AT = NONCE_BYTES + TAG_BYTES;
+    private static final byte[] HOLE = new byte[SEAL_BYTES];
+    private static final long GOLDEN_RATIO = 0x9E3779B97F4A7C15L;
+
+    public static Blocks holes(int count) {
+        return new Blocks(new byte[count * SEAL_BYTES], new byte[0]);
+    }
+
+    public int count() {
+        return seals.length / SEAL_BYTES;
+    }
+
+    public boolean isHole(int index) {
+        return Arrays.equals(seals, index * SEAL_BYTES, (index + 1) * SEAL_BYTES, HOLE, 0, SEAL_BYTES);
+    }
+
+    /** Completes a seal. With the checksum, copies find damage although they have no key. */
+    public void setChecksum(int index) {
+        ByteBuffer.wrap(seals).putInt(index * SEAL_BYTES + CHECKSUM_AT, checksum(index));
+    }
+
+    public boolean isIntact() {
+        ByteBuffer all = ByteBuffer.wrap(seals);
+        for (int i = 0; i < count(); i++) {
+            if (!isHole(i) && all.getInt(i * SEAL_BYTES + CHECKSUM_AT) != checksum(i)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private int checksum(int index) {
+        int blockBytes = data.length / count();
+        CRC32C crc = new CRC32C();
+        crc.update(seals, index * SEAL_BYTES, CHECKSUM_AT);
+        crc.update(data, index * blockBytes, blockBytes);
+        return (int) crc.getValue();
+    }
+
+    /**
+     * Stands for the content of an extent: every write has a tag of its own, so equal digests mean equal blocks. Tags look random to whoever has no
+     * key, so that a weighted sum of half of each is enough.
+     */
+    public static long digest(byte[] seals) {
+        ByteBuffer all = ByteBuffer.wrap(seals);
+        long sum = 0;
+        for (int at = 0; at < seals.length; at += SEAL_BYTES) {
+            sum += all.getLong(at + NONCE_BYTES) * (at * GOLDEN_RATIO + 1);
+        }
+        return sum;
+    }
+}

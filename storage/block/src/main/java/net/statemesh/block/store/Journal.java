@@ -1,0 +1,128 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.block.store;
+
+import java.nio.ByteBuffer;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.BiConsumer;
+import java.util.function.LongSupplier;
+import java.util.zip.CRC32C;
+
+/**
+ * A redo log: changes to several files last together, with one sync. Its first block names the generation; each record after it begins a block, and is
+ * generation, length, checksum and changes (file, offset, length, bytes).
+ */
+final class Journal {
+    private static final int HEADER_BYTES = Long.BYTES + 2 * Integer.BYTES;
+    private static final int CHANGE_BYTES = Long.BYTES + 2 * Integer.BYTES;
+    private static final int MAX_RECORD_BYTES = 64 << 20;
+
+    private final Disk disk;
+    private final Geometry geometry;
+    private final LongSupplier random;
+    private final Set<Integer> unsynced = new TreeSet<>();
+    private ByteBuffer record = ByteBuffer.allocate(HEADER_BYTES).position(HEADER_BYTES);
+    private long generation;
+    private long end;
+
+    /** Redoes what was committed. */
+    Journal(Disk disk, Geometry geometry, LongSupplier random) {
+        this.disk = disk;
+        this.geometry = geometry;
+        this.random = random;
+        generation = ByteBuffer.wrap(disk.read(Disk.JOURNAL, 0, Long.BYTES)).getLong();
+        // after a failed sync the kernel shows pages that it will never write: only what is written again can be relied
+        // on
+        forEachRecord((offset, bytes) -> disk.write(Disk.JOURNAL, offset, bytes));
+        disk.sync(Disk.JOURNAL);
+        forEachRecord((_, bytes) -> apply(bytes, bytes.length));
+        checkpoint();
+    }
+
+    private void forEachRecord(BiConsumer<Long, byte[]> reader) {
+        long offset = geometry.blockBytes();
+        while (true) {
+            ByteBuffer header = ByteBuffer.wrap(disk.read(Disk.JOURNAL, offset, HEADER_BYTES));
+            boolean isCurrent = header.getLong() == generation;
+            int length = header.getInt();
+            if (!isCurrent || length <= HEADER_BYTES || length > MAX_RECORD_BYTES) {
+                return;
+            }
+            byte[] bytes = disk.read(Disk.JOURNAL, offset, length);
+            if (header.getInt() != checksum(bytes, length)) {
+                return;
+            }
+            reader.accept(offset, bytes);
+            offset += padded(length);
+        }
+    }
+
+    /** The file shows it after {@link #commit}. */
+    void add(int file, long offset, byte[] bytes) {
+        int needed = padded(record.position() + CHANGE_BYTES + bytes.length);
+        if (needed > record.capacity()) {
+            record =
+                    ByteBuffer.allocate(Math.max(needed, 2 * record.capacity())).put(record.flip());
+        }
+        record.putInt(file).putLong(offset).putInt(bytes.length).put(bytes);
+    }
+
+    int uncommittedBytes() {
+        return record.position() - HEADER_BYTES;
+    }
+
+    /** @param lasts told as soon as it does, before the files show it */
+    void commit(Runnable lasts) {
+        if (uncommittedBytes() == 0) {
+            lasts.run();
+            return;
+        }
+        int length = record.position();
+        record.clear().putLong(generation).putInt(length).putInt(checksum(record.array(), length));
+        disk.write(Disk.JOURNAL, end, record.array(), 0, padded(length));
+        disk.sync(Disk.JOURNAL);
+        end += padded(length);
+        lasts.run();
+        apply(record.array(), length);
+    }
+
+    boolean isFull() {
+        return end >= geometry.journalBytes();
+    }
+
+    /** Lets the files themselves hold all that was committed: none of it is ever redone. */
+    void checkpoint() {
+        unsynced.forEach(disk::sync);
+        unsynced.clear();
+        generation = random.getAsLong(); // a header that is torn matches no record either
+        disk.write(
+                Disk.JOURNAL,
+                0,
+                ByteBuffer.allocate(geometry.blockBytes()).putLong(generation).array());
+        disk.sync(Disk.JOURNAL);
+        end = geometry.blockBytes();
+    }
+
+    private void apply(byte[] bytes, int length) {
+        ByteBuffer changes = ByteBuffer.wrap(bytes, HEADER_BYTES, length - HEADER_BYTES);
+        while (changes.hasRemaining()) {
+            int file = changes.getInt();
+            long offset = changes.getLong();
+            int count = changes.getInt();
+            disk.write(file, offset, bytes, changes.position(), count);
+            unsynced.add(file);
+            changes.position(changes.position() + count);
+        }
+    }
+
+    private int padded(int length) {
+        return Math.ceilDiv(length, geometry.blockBytes()) * geometry.blockBytes();
+    }
+
+    /** With the generation, so that a new header before an old body is no record. */
+    private int checksum(byte[] bytes, int length) {
+        CRC32C crc = new CRC32C();
+        crc.update(bytes, HEADER_BYTES, length - HEADER_BYTES);
+        return (int) crc.getValue() ^ Long.hashCode(generation);
+    }
+}

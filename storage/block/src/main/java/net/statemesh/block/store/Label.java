@@ -1,0 +1,65 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.block.store;
+
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.zip.CRC32C;
+
+/**
+ * What a copy says of itself.
+ *
+ * @param identity drawn when it was made: a copy whose disk was emptied is another one
+ * @param epoch the highest that it has seen
+ */
+record Label(long identity, long epoch, List<Integer> snapshots) {
+    private static final int VERSION = 1;
+    private static final int MAGIC = 0x534d5642; // SMVB
+    private static final int BYTES = 512;
+    private static final int CHECKSUM_AT = BYTES - Integer.BYTES;
+
+    /** Before the journal is touched, which another version may write otherwise. */
+    static void requireVersion(Disk disk) {
+        ByteBuffer in = ByteBuffer.wrap(disk.read(Disk.LABEL, 0, Long.BYTES));
+        int version = in.getInt() == MAGIC ? in.getInt() : VERSION;
+        if (version != VERSION) {
+            throw new DiskException("the copy has format " + version + ", and this StateMesh reads " + VERSION
+                    + ": install a newer one");
+        }
+    }
+
+    static Optional<Label> read(Disk disk) {
+        if (disk.length(Disk.LABEL) == 0) {
+            return Optional.empty();
+        }
+        ByteBuffer in = ByteBuffer.wrap(disk.read(Disk.LABEL, 0, BYTES));
+        if (in.getInt(CHECKSUM_AT) != checksum(in.array())) {
+            throw new DiskException("its label is damaged: remove the copy's folder on that node, and it is rebuilt");
+        }
+        in.position(Long.BYTES);
+        long identity = in.getLong();
+        long epoch = in.getLong();
+        return Optional.of(new Label(
+                identity,
+                epoch,
+                IntStream.range(0, in.getInt()).mapToObj(_ -> in.getInt()).toList()));
+    }
+
+    byte[] toBytes() {
+        ByteBuffer out = ByteBuffer.allocate(BYTES)
+                .putInt(MAGIC)
+                .putInt(VERSION)
+                .putLong(identity)
+                .putLong(epoch)
+                .putInt(snapshots.size());
+        snapshots.forEach(out::putInt);
+        return out.putInt(CHECKSUM_AT, checksum(out.array())).array();
+    }
+
+    private static int checksum(byte[] bytes) {
+        CRC32C crc = new CRC32C();
+        crc.update(bytes, 0, CHECKSUM_AT);
+        return (int) crc.getValue();
+    }
+}
