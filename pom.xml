@@ -39,6 +39,9 @@
     <module>tests/health-simulator</module>
     <module>storage/block</module>
     <module>tests/block-simulator</module>
+    <module>storage/csi</module>
+    <module>storage/service</module>
+    <module>tests/storage-cluster</module>
     <module>node/datapath</module>
     <module>node/agent</module>
     <module>zone/master</module>

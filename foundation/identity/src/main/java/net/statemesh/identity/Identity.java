@@ -12,7 +12,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import net.statemesh.api.error.StateMeshException;
-import org.bouncycastle.asn1.x500.X500Name;
 
 /**
  * What a process shows to prove who it is.
@@ -57,8 +56,7 @@ public record Identity(List<X509Certificate> chain, PrivateKey key) {
 
     /** Common name and organizations of {@link #certificate()}. */
     public Subject subject() {
-        return Subject.of(
-                X500Name.getInstance(certificate().getSubjectX500Principal().getEncoded()));
+        return Subject.of(certificate());
     }
 
     /** Whether two thirds of the lifetime have passed: time to rotate. */

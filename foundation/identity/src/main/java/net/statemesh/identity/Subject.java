@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.identity;
 
+import java.security.cert.X509Certificate;
 import java.util.Arrays;
 import java.util.List;
 import org.bouncycastle.asn1.ASN1ObjectIdentifier;
@@ -35,6 +36,10 @@ public record Subject(String commonName, List<String> organizations) {
         X500NameBuilder name = new X500NameBuilder(BCStyle.INSTANCE);
         organizations.forEach(organization -> name.addRDN(BCStyle.O, organization));
         return name.addRDN(BCStyle.CN, commonName).build();
+    }
+
+    public static Subject of(X509Certificate certificate) {
+        return of(X500Name.getInstance(certificate.getSubjectX500Principal().getEncoded()));
     }
 
     /** The subject of a parsed certificate or request; attributes other than CN and O are left out. */

@@ -100,7 +100,8 @@ public final class AtomicFile {
         return folder;
     }
 
-    private static void makeFolder(Path folder) throws IOException {
+    /** With those above it, so that they outlast a power cut. */
+    public static void makeFolder(Path folder) throws IOException {
         Path above = folder.getParent();
         if (above != null && !Files.isDirectory(folder)) {
             makeFolder(above);
@@ -110,7 +111,7 @@ public final class AtomicFile {
     }
 
     /** Of a folder, too: names in one that is not written are lost in a power cut. */
-    private static void sync(Path path) throws IOException {
+    public static void sync(Path path) throws IOException {
         try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
             channel.force(true);
         }

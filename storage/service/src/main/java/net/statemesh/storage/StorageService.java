@@ -1,0 +1,202 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.storage;
+
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.binder.MeterBinder;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import net.statemesh.block.copy.Answer;
+import net.statemesh.block.copy.Call;
+import net.statemesh.daemon.Daemon;
+import net.statemesh.machine.AtomicFile;
+import net.statemesh.machine.Parts;
+import net.statemesh.storage.catalog.CatalogClient;
+import net.statemesh.storage.catalog.CatalogServer;
+import net.statemesh.storage.catalog.NodeReport;
+import net.statemesh.storage.catalog.Question;
+import net.statemesh.storage.catalog.View;
+import net.statemesh.storage.disk.Copies;
+import net.statemesh.storage.disk.Libc;
+import net.statemesh.storage.head.Heads;
+import net.statemesh.storage.head.Neighbourhood;
+import net.statemesh.storage.mount.CsiDriver;
+import net.statemesh.storage.wire.CopyCodec;
+import net.statemesh.storage.wire.Credentials;
+import net.statemesh.storage.wire.Endpoint;
+import net.statemesh.storage.wire.Line;
+import net.statemesh.storage.wire.Transport;
+
+/** Puts the parts together, and keeps them in touch with the catalog. */
+public final class StorageService implements AutoCloseable, MeterBinder {
+    private static final long REPORT_MILLIS = 500;
+    private static final Duration LEAST_PAUSE = Duration.ofMillis(20);
+
+    /** Voters that start or elect are no trouble. */
+    private static final long QUIET_MILLIS = 30_000;
+
+    private final StorageConfig config;
+    private final Parts parts = new Parts();
+    private final Semaphore outdated = new Semaphore(0);
+    private final CatalogClient catalog;
+    private final Copies copies;
+    private final Optional<CatalogServer> voter;
+    private final Heads heads;
+    private final CsiDriver driver;
+    private volatile String complaint = "";
+    private volatile long answeredAtMillis = Libc.bootMillis();
+
+    public StorageService(StorageConfig config) throws IOException {
+        this.config = config;
+        try {
+            lockFolder();
+            Transport transport = parts.keep(new Transport(config.credentials()));
+            catalog = new CatalogClient(transport, config.voters());
+            copies = parts.keep(
+                    new Copies(config.folder().resolve("copies"), config.reservedBytes(), outdated::release));
+            voter = config.voters().stream()
+                    .filter(each -> each.node().equals(config.node()))
+                    .findFirst()
+                    .map(self -> parts.keep(new CatalogServer(
+                            config.folder().resolve("catalog"),
+                            self,
+                            config.voters(),
+                            config.credentials(),
+                            Libc::bootMillis)));
+            transport.listen(
+                    config.address(),
+                    (line, peer, topic) -> topic.equals(CatalogClient.TOPIC)
+                            ? voter.orElseThrow().open(line, peer)
+                            : toCopy(line, peer, topic));
+            heads = parts.keep(new Heads(new Neighbourhood(
+                    config.node(),
+                    transport,
+                    catalog,
+                    copies,
+                    new Endpoint(Credentials.CONTROLLER, config.controllerAddress()))));
+            driver = parts.keep(
+                    new CsiDriver(config.node(), config.pluginFolder(), config.runFolder(), heads, transport.loop()));
+            parts.keep(Daemon.start("report", Set.of(IOException.class), this::turn));
+        } catch (IOException | RuntimeException e) {
+            parts.close();
+            throw e;
+        }
+    }
+
+    private void lockFolder() throws IOException {
+        AtomicFile.makeFolder(config.folder());
+        if (parts.keep(FileChannel.open(
+                                config.folder().resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE))
+                        .tryLock()
+                == null) {
+            throw new IOException("another storage service uses " + config.folder());
+        }
+    }
+
+    public Heads heads() {
+        return heads;
+    }
+
+    /** What keeps it from its work; empty when nothing does. */
+    public String complaint() {
+        return complaint;
+    }
+
+    private Line.Receiver toCopy(Line line, String peer, String volume) {
+        BiConsumer<Call, Consumer<Answer>> copy = copies.open(peer, volume);
+        return (id, body) ->
+                copy.accept(CopyCodec.readCall(id, body), answer -> line.send(id, out -> CopyCodec.write(out, answer)));
+    }
+
+    /** No backoff: after a failure of the catalog every moment counts. */
+    private Duration turn() throws InterruptedException {
+        try {
+            report();
+        } catch (IOException e) {
+            complaint = String.valueOf(e.getMessage());
+        }
+        var _ = outdated.tryAcquire(REPORT_MILLIS, TimeUnit.MILLISECONDS);
+        return LEAST_PAUSE;
+    }
+
+    private void report() throws IOException, InterruptedException {
+        outdated.drainPermits();
+        NodeReport report = new NodeReport(
+                config.address(),
+                copies.measureFreeBytes(),
+                copies.syncMicros(),
+                copies.usedBytes(),
+                copies.failing(),
+                heads.statuses(),
+                driver.filesBytes(),
+                voter.filter(CatalogServer::hasEmptyLog).isPresent());
+        View view;
+        try {
+            view = catalog.await(new Question.Report(report));
+        } catch (IOException e) {
+            if (Libc.bootMillis() - answeredAtMillis < QUIET_MILLIS) {
+                return;
+            }
+            throw e;
+        }
+        answeredAtMillis = Libc.bootMillis();
+        requireSameCatalog(view.foundedAtMillis());
+        copies.keep(view.volumes().stream()
+                .filter(volume -> volume.copies().placed().contains(config.node()))
+                .toList());
+        heads.learn(view, report.heads().keySet());
+        complaint = "";
+    }
+
+    /** One that began anew knows none of the copies here, and would have them all removed. */
+    private void requireSameCatalog(long foundedAtMillis) throws IOException {
+        Path file = config.folder().resolve("founded");
+        String founded = Instant.ofEpochMilli(foundedAtMillis).toString();
+        if (!Files.exists(file)) {
+            if (foundedAtMillis != 0) {
+                AtomicFile.replace(file, founded.getBytes(StandardCharsets.UTF_8), AtomicFile.OWNER_ONLY);
+            }
+        } else if (!Files.readString(file).equals(founded)) {
+            throw new IOException("the voters have lost the catalog of " + Files.readString(file)
+                    + ": bring their folders 'catalog' back; the copies here stay untouched");
+        }
+    }
+
+    @Override
+    public void bindTo(MeterRegistry registry) {
+        Gauge.builder("statemesh.storage.copies", () -> copies.usedBytes().size())
+                .register(registry);
+        Gauge.builder("statemesh.storage.copies.failing", () -> copies.failing().size())
+                .register(registry);
+        Gauge.builder(
+                        "statemesh.storage.used",
+                        () -> copies.usedBytes().values().stream()
+                                .mapToLong(Long::longValue)
+                                .sum())
+                .baseUnit("bytes")
+                .register(registry);
+        Gauge.builder(
+                        "statemesh.storage.heads.waiting",
+                        () -> heads.statuses().values().stream()
+                                .filter(head -> !head.serving())
+                                .count())
+                .register(registry);
+    }
+
+    @Override
+    public void close() {
+        parts.close();
+    }
+}

@@ -1,0 +1,155 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.storage.catalog;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import net.statemesh.block.catalog.Command;
+import net.statemesh.storage.wire.Credentials;
+import net.statemesh.storage.wire.Json;
+import net.statemesh.storage.wire.Transport;
+import org.apache.ratis.conf.Parameters;
+import org.apache.ratis.conf.RaftProperties;
+import org.apache.ratis.grpc.GrpcConfigKeys;
+import org.apache.ratis.grpc.GrpcTlsConfig;
+import org.apache.ratis.protocol.ClientId;
+import org.apache.ratis.protocol.Message;
+import org.apache.ratis.protocol.RaftClientReply;
+import org.apache.ratis.protocol.RaftClientRequest;
+import org.apache.ratis.protocol.RaftGroup;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.protocol.TransferLeadershipRequest;
+import org.apache.ratis.server.DivisionInfo;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.RaftServerConfigKeys;
+import org.apache.ratis.server.storage.RaftStorage;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.apache.ratis.util.ExitUtils;
+import org.apache.ratis.util.SizeInBytes;
+import org.apache.ratis.util.TimeDuration;
+
+/** This node's part of the zone's one Raft group. Only voters may speak to it. */
+final class CatalogLog implements AutoCloseable {
+    private static final RaftGroupId GROUP =
+            RaftGroupId.valueOf(UUID.fromString("53746174-654d-6573-6856-6f6c756d6573"));
+
+    /** Ratis' own 150 ms are too short for busy nodes. */
+    private static final TimeDuration ELECTION_TIMEOUT = TimeDuration.valueOf(500, TimeUnit.MILLISECONDS);
+
+    private static final int ENTRIES_PER_SNAPSHOT = 4_096;
+
+    private final CatalogMachine machine = new CatalogMachine();
+    private final ClientId client = ClientId.randomId();
+    private final AtomicLong calls = new AtomicLong();
+    private final RaftServer server;
+    private final DivisionInfo info;
+
+    CatalogLog(Path folder, Voter self, List<Voter> voters, Credentials credentials) throws IOException {
+        Parameters parameters = new Parameters();
+        GrpcConfigKeys.TLS.setConf(
+                parameters,
+                new GrpcTlsConfig(
+                        credentials.keyManager(),
+                        credentials.trusting(voters.stream().map(Voter::node).toList()::contains),
+                        true));
+        List<RaftPeer> peers = voters.stream()
+                .map(voter -> RaftPeer.newBuilder()
+                        .setId(voter.node())
+                        .setAddress(voter.raftAddress())
+                        .build())
+                .toList();
+        server = RaftServer.newBuilder()
+                .setServerId(RaftPeerId.valueOf(self.node()))
+                .setGroup(RaftGroup.valueOf(GROUP, peers))
+                .setStateMachine(machine)
+                .setOption(RaftStorage.StartupOption.RECOVER)
+                .setProperties(settings(folder, Transport.socket(self.raftAddress())))
+                .setParameters(parameters)
+                .build();
+        ExitUtils.disableSystemExit(); // the copies and heads of this process do not depend on its vote
+        try {
+            server.start();
+            info = server.getDivision(GROUP).getInfo();
+        } catch (IOException | RuntimeException e) {
+            server.close();
+            throw e;
+        }
+    }
+
+    private static RaftProperties settings(Path folder, InetSocketAddress address) {
+        RaftProperties settings = new RaftProperties();
+        RaftServerConfigKeys.setStorageDir(settings, List.of(folder.toFile()));
+        RaftServerConfigKeys.Rpc.setTimeoutMin(settings, ELECTION_TIMEOUT);
+        RaftServerConfigKeys.Rpc.setTimeoutMax(settings, ELECTION_TIMEOUT.multiply(2));
+        RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(settings, ELECTION_TIMEOUT.multiply(2));
+        RaftServerConfigKeys.Read.setOption(settings, RaftServerConfigKeys.Read.Option.LINEARIZABLE);
+        RaftServerConfigKeys.Snapshot.setAutoTriggerEnabled(settings, true);
+        RaftServerConfigKeys.Snapshot.setAutoTriggerThreshold(settings, ENTRIES_PER_SNAPSHOT);
+        RaftServerConfigKeys.Snapshot.setRetentionFileNum(settings, 2);
+        RaftServerConfigKeys.Log.setSegmentSizeMax(settings, SizeInBytes.valueOf("4MB"));
+        RaftServerConfigKeys.Log.Appender.setRetryPolicy(
+                settings, "200ms," + Integer.MAX_VALUE); // else a voter that returns waits for 5 s
+        GrpcConfigKeys.Server.setHost(settings, address.getHostString());
+        GrpcConfigKeys.Server.setPort(settings, address.getPort());
+        return settings;
+    }
+
+    boolean isEmpty() {
+        return info.getLastAppliedIndex() < 0;
+    }
+
+    void stepDown() throws IOException {
+        server.transferLeadership(new TransferLeadershipRequest(
+                client,
+                server.getId(),
+                GROUP,
+                calls.incrementAndGet(),
+                null,
+                ELECTION_TIMEOUT.toLong(TimeUnit.MILLISECONDS)));
+    }
+
+    boolean leads() {
+        return info.isLeaderReady();
+    }
+
+    /** Ratis closes itself after a failure of the disk, and after a long pause of the process. */
+    boolean isAlive() {
+        return info.isAlive();
+    }
+
+    /** No older than the call; IOException unless a majority confirms that. */
+    CatalogMachine.Content read() throws IOException {
+        return submit(RaftClientRequest.readRequestType(), Message.EMPTY);
+    }
+
+    CatalogMachine.Content write(Command command) throws IOException {
+        byte[] entry = Json.bytes(new CatalogMachine.Entry(System.currentTimeMillis(), command));
+        return submit(RaftClientRequest.writeRequestType(), Message.valueOf(ByteString.copyFrom(entry)));
+    }
+
+    private CatalogMachine.Content submit(RaftClientRequest.Type type, Message message) throws IOException {
+        RaftClientReply reply = server.submitClientRequest(RaftClientRequest.newBuilder()
+                .setClientId(client)
+                .setServerId(server.getId())
+                .setGroupId(GROUP)
+                .setCallId(calls.incrementAndGet())
+                .setType(type)
+                .setMessage(message)
+                .build());
+        if (!reply.isSuccess()) {
+            throw new IOException("the voters do not agree", reply.getException());
+        }
+        return machine.content();
+    }
+
+    @Override
+    public void close() throws IOException {
+        server.close();
+    }
+}

@@ -1,0 +1,219 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.storage.catalog;
+
+import io.netty.buffer.ByteBufUtil;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.Semaphore;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import net.statemesh.block.catalog.Catalog;
+import net.statemesh.block.catalog.Command;
+import net.statemesh.block.catalog.CopyPlacement;
+import net.statemesh.block.catalog.VolumeState;
+import net.statemesh.daemon.Daemon;
+import net.statemesh.storage.wire.Credentials;
+import net.statemesh.storage.wire.Json;
+import net.statemesh.storage.wire.Line;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** A voter. While it leads, it answers questions and places copies. */
+public final class CatalogServer implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(CatalogServer.class);
+    private static final Duration PLANS = Duration.ofMillis(500);
+
+    /** A leader that was away itself has to hear the nodes before it misses any. */
+    private static final int TURNS_BEFORE_PLANS = 3;
+
+    /** A leader never sends again what a voter has confirmed; one whose disk was replaced gets the log from the next leader. */
+    private static final int TURNS_BEFORE_STEPPING_DOWN = 20;
+
+    private static final int MAX_QUESTIONS_PER_LINE = 256;
+
+    private final Callable<CatalogLog> opener;
+    private final List<Voter> voters;
+    private final Roster roster;
+    private final Daemon planner;
+    private volatile @Nullable CatalogLog log;
+    private boolean isClosed;
+    private int turnsLed;
+    private int turnsWithEmptyVoter;
+
+    public CatalogServer(
+            Path folder, Voter self, List<Voter> voters, Credentials credentials, LongSupplier clockMillis) {
+        opener = () -> new CatalogLog(folder, self, voters, credentials);
+        this.voters = voters;
+        roster = new Roster(clockMillis);
+        planner = Daemon.start("catalog", Set.of(IOException.class), this::turn);
+    }
+
+    public boolean hasEmptyLog() {
+        CatalogLog current = log;
+        return current != null && current.isEmpty();
+    }
+
+    /** An empty answer says "not I". */
+    public Line.Receiver open(Line line, String peer) {
+        Semaphore room = new Semaphore(MAX_QUESTIONS_PER_LINE);
+        return (id, body) -> {
+            if (!room.tryAcquire()) {
+                line.send(id, _ -> {});
+                return;
+            }
+            byte[] question = ByteBufUtil.getBytes(body);
+            Thread.startVirtualThread(() -> {
+                byte[] answer = answer(peer, question).map(Json::bytes).orElse(new byte[0]);
+                room.release();
+                line.send(id, out -> out.writeBytes(answer));
+            });
+        };
+    }
+
+    private Optional<View> answer(String peer, byte[] json) {
+        try {
+            Question question = Json.read(json, Question.class);
+            hear(peer, question);
+            CatalogLog current = log;
+            return current != null && current.leads() ? Optional.of(lead(current, peer, question)) : Optional.empty();
+        } catch (IOException e) {
+            LOG.debug("event=question-unanswered peer={}", peer, e);
+        } catch (RuntimeException e) {
+            LOG.warn("event=question-refused peer={} cause=\"{}\"", peer, e.toString());
+        }
+        return Optional.empty();
+    }
+
+    private void hear(String peer, Question question) {
+        if (question instanceof Question.Report(NodeReport report)) {
+            roster.hear(peer, report);
+        } else if (question instanceof Question.Survey(Map<String, Question.Standing> nodes)) {
+            require(peer.equals(Credentials.CONTROLLER), question);
+            roster.hear(nodes);
+        }
+    }
+
+    private View lead(CatalogLog current, String peer, Question question) throws IOException {
+        CatalogMachine.Content content = current.read();
+        return switch (question) {
+            case Question.Decide(Command command) ->
+                view(
+                        decide(current, content, peer, command),
+                        peer,
+                        volume -> volume.id().equals(command.volume()));
+            case Question.LookUp(String id) ->
+                view(content, peer, volume -> volume.id().equals(id));
+            case Question.Report(NodeReport report) ->
+                view(
+                        content,
+                        peer,
+                        volume -> volume.copies().placed().contains(peer)
+                                || report.heads().containsKey(volume.id()));
+            case Question.Survey _ ->
+                new View(
+                        content.foundedAtMillis(),
+                        content.volumes(),
+                        roster.addresses(content.volumes()),
+                        List.of(),
+                        roster.hosts(content.volumes()),
+                        roster.reports());
+        };
+    }
+
+    /** A node speaks only for itself, and only as a head. */
+    private static CatalogMachine.Content decide(
+            CatalogLog current, CatalogMachine.Content content, String peer, Command command) throws IOException {
+        Catalog trial = new Catalog(content.volumes());
+        switch (command) {
+            case Command.Acquire acquire -> require(acquire.node().equals(peer), command);
+            case Command.Update update -> {
+                if (trial.find(update.volume())
+                        .map(VolumeState::term)
+                        .filter(term -> term.head().equals(peer) && term.epoch() == update.epoch())
+                        .isEmpty()) {
+                    return content;
+                }
+            }
+            default -> require(peer.equals(Credentials.CONTROLLER), command);
+        }
+        // what throws must not get into the log, where it would stop every voter
+        return trial.find(command.volume()).equals(trial.apply(command, 1)) ? content : current.write(command);
+    }
+
+    private static void require(boolean isAllowed, Object what) {
+        if (!isAllowed) {
+            throw new IllegalArgumentException(
+                    "it has no right to " + what.getClass().getSimpleName());
+        }
+    }
+
+    private View view(CatalogMachine.Content content, String peer, Predicate<VolumeState> wanted) {
+        List<VolumeState> volumes = content.volumes().stream().filter(wanted).toList();
+        List<String> unattended = volumes.stream()
+                .filter(volume -> roster.isLeftTo(peer, volume))
+                .map(VolumeState::id)
+                .toList();
+        return new View(content.foundedAtMillis(), volumes, roster.addresses(volumes), unattended, List.of(), Map.of());
+    }
+
+    private Duration turn() throws Exception {
+        CatalogLog current = alive();
+        turnsLed = current.leads() ? turnsLed + 1 : 0;
+        if (turnsLed > TURNS_BEFORE_PLANS) {
+            List<VolumeState> volumes = current.read().volumes();
+            CopyPlacement placement = new CopyPlacement(roster.hosts(volumes), volumes);
+            for (Command.Place place : volumes.stream()
+                    .flatMap(volume -> placement.plan(volume).stream())
+                    .toList()) {
+                current.write(place);
+                LOG.info("event=placed volume={} nodes={} leaving={}", place.volume(), place.placed(), place.leaving());
+            }
+        }
+        boolean isOneEmpty = turnsLed > 0
+                && voters.stream()
+                        .map(Voter::node)
+                        .map(roster.reports()::get)
+                        .anyMatch(report -> report != null && report.emptyLog());
+        turnsWithEmptyVoter = isOneEmpty ? turnsWithEmptyVoter + 1 : 0;
+        if (turnsWithEmptyVoter == TURNS_BEFORE_STEPPING_DOWN) {
+            LOG.warn("event=stepping-down why=\"a voter has lost its log\"");
+            current.stepDown();
+        }
+        return PLANS;
+    }
+
+    private synchronized CatalogLog alive() throws Exception {
+        if (isClosed) {
+            throw new InterruptedException();
+        }
+        CatalogLog current = log;
+        if (current == null || !current.isAlive()) {
+            closeLog();
+            current = opener.call();
+            log = current;
+        }
+        return current;
+    }
+
+    private void closeLog() throws IOException {
+        CatalogLog old = log;
+        log = null;
+        if (old != null) {
+            old.close();
+        }
+    }
+
+    @Override
+    public synchronized void close() throws IOException {
+        isClosed = true;
+        planner.close();
+        closeLog();
+    }
+}

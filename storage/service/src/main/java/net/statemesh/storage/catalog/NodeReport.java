@@ -1,0 +1,34 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.storage.catalog;
+
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import net.statemesh.block.head.HeadStatus;
+
+/**
+ * What a node tells every voter twice a second. None of it is kept in the log.
+ *
+ * @param copies by volume, the bytes that its copy takes
+ * @param failing volumes whose copy here fails
+ * @param heads by volume
+ * @param filesBytes by volume, how much of its file system is used, where that is mounted here
+ * @param emptyLog whether it is a voter that has nothing of the catalog
+ */
+public record NodeReport(
+        String address,
+        long freeBytes,
+        long syncMicros,
+        Map<String, Long> copies,
+        Set<String> failing,
+        Map<String, HeadStatus> heads,
+        Map<String, Long> filesBytes,
+        boolean emptyLog) {
+    public NodeReport {
+        Objects.requireNonNull(address);
+        copies = Map.copyOf(copies);
+        failing = Set.copyOf(failing);
+        heads = Map.copyOf(heads);
+        filesBytes = Map.copyOf(filesBytes);
+    }
+}

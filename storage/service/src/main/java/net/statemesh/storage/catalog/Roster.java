@@ -1,0 +1,108 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.storage.catalog;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import net.statemesh.block.catalog.Host;
+import net.statemesh.block.catalog.VolumeState;
+
+/** What a voter has heard of the nodes since it started. */
+final class Roster {
+    /** A workload that moves attaches sooner, and has nobody to push aside then. */
+    private static final long UNATTENDED_MILLIS = 5_000;
+
+    private static final NodeReport NOTHING = new NodeReport("", 0, 0, Map.of(), Set.of(), Map.of(), Map.of(), false);
+
+    private record Heard(NodeReport report, long atMillis) {}
+
+    private record Attended(long epoch, long atMillis) {}
+
+    private final LongSupplier clockMillis;
+    private final Heard never;
+    private final Map<String, Heard> nodes = new HashMap<>();
+    private final Map<String, Attended> attended = new HashMap<>();
+    private Map<String, Question.Standing> standings = Map.of();
+
+    Roster(LongSupplier clockMillis) {
+        this.clockMillis = clockMillis;
+        never = new Heard(NOTHING, clockMillis.getAsLong() - UNATTENDED_MILLIS);
+    }
+
+    synchronized void hear(String node, NodeReport report) {
+        nodes.put(node, new Heard(report, clockMillis.getAsLong()));
+    }
+
+    synchronized void hear(Map<String, Question.Standing> all) {
+        standings = Map.copyOf(all);
+    }
+
+    /** Of these volumes, and whoever else has reported. */
+    synchronized List<Host> hosts(List<VolumeState> all) {
+        attended.keySet().retainAll(all.stream().map(VolumeState::id).collect(Collectors.toSet()));
+        return Stream.concat(nodes.keySet().stream(), placed(all))
+                .distinct()
+                .sorted()
+                .map(this::host)
+                .toList();
+    }
+
+    synchronized Map<String, NodeReport> reports() {
+        return nodes.keySet().stream()
+                .filter(node -> !host(node).isAway())
+                .collect(Collectors.toMap(node -> node, node -> heard(node).report));
+    }
+
+    synchronized Map<String, String> addresses(List<VolumeState> volumes) {
+        return placed(volumes)
+                .distinct()
+                .filter(nodes::containsKey)
+                .collect(Collectors.toMap(
+                        node -> node, node -> heard(node).report.address()));
+    }
+
+    /** Whether the volume has no head, and this is the first of its nodes that could be one. */
+    synchronized boolean isLeftTo(String node, VolumeState volume) {
+        long now = clockMillis.getAsLong();
+        VolumeState.Term term = volume.term();
+        Attended last = attended.get(volume.id());
+        if (last == null
+                || last.epoch != term.epoch()
+                || (!host(term.head()).isAway()
+                        && heard(term.head()).report.heads().containsKey(volume.id()))) {
+            last = new Attended(term.epoch(), now);
+            attended.put(volume.id(), last);
+        }
+        return (term.epoch() == 0 || now - last.atMillis >= UNATTENDED_MILLIS)
+                && volume.copies().placed().stream()
+                        .filter(each -> !host(each).isAway())
+                        .limit(1)
+                        .anyMatch(node::equals);
+    }
+
+    private static Stream<String> placed(List<VolumeState> volumes) {
+        return volumes.stream().flatMap(volume -> volume.copies().placed().stream());
+    }
+
+    private Heard heard(String node) {
+        return nodes.getOrDefault(node, never);
+    }
+
+    private Host host(String node) {
+        NodeReport report = heard(node).report;
+        Question.Standing standing = standings.getOrDefault(node, new Question.Standing(node, Host.Use.OPEN));
+        return new Host(
+                node,
+                standing.operator(),
+                standing.use(),
+                clockMillis.getAsLong() - heard(node).atMillis,
+                report.freeBytes(),
+                report.copies().values().stream().mapToLong(Long::longValue).sum(),
+                report.syncMicros(),
+                report.failing());
+    }
+}

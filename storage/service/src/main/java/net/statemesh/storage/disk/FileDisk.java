@@ -1,0 +1,161 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.storage.disk;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.OpenOption;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import net.statemesh.block.store.Disk;
+import net.statemesh.block.store.DiskException;
+import net.statemesh.block.store.Geometry;
+import net.statemesh.machine.AtomicFile;
+import net.statemesh.machine.Parts;
+
+/** The files of a copy in a folder of their own. One thread at a time. */
+final class FileDisk implements Disk, AutoCloseable {
+    private static final Geometry GEOMETRY = Geometry.STANDARD;
+    private static final List<String> NAMES = List.of("journal", "label", "data", "seals");
+
+    @FunctionalInterface
+    private interface Access {
+        long to(FileChannel file) throws IOException;
+    }
+
+    private final Path folder;
+    private final Map<Integer, FileChannel> direct = new HashMap<>();
+    private final Map<Integer, FileChannel> open = new HashMap<>();
+
+    FileDisk(Path folder) {
+        this.folder = folder;
+    }
+
+    @Override
+    public byte[] read(int file, long offset, int length) {
+        ByteBuffer into = ByteBuffer.allocate(length);
+        long read = 0;
+        while (into.hasRemaining() && read >= 0) {
+            read = use(file, channel -> channel.read(into, offset + into.position()));
+        }
+        return into.array();
+    }
+
+    @Override
+    public void write(int file, long offset, byte[] bytes, int from, int length) {
+        ByteBuffer rest = ByteBuffer.wrap(bytes, from, length);
+        // what is synced at once gains nothing by the page cache
+        boolean isDirect =
+                (file == JOURNAL || length == GEOMETRY.extentBytes()) && (offset | length) % GEOMETRY.blockBytes() == 0;
+        while (rest.hasRemaining()) {
+            use(
+                    file,
+                    cached -> (isDirect
+                                    ? direct.computeIfAbsent(
+                                            file, _ -> openDirect(file).orElse(cached))
+                                    : cached)
+                            .write(rest, offset + rest.position() - from));
+        }
+    }
+
+    @Override
+    public void sync(int file) {
+        use(file, channel -> {
+            channel.force(false);
+            return 0;
+        });
+    }
+
+    @Override
+    public long length(int file) {
+        return use(file, FileChannel::size);
+    }
+
+    @Override
+    public void discard(int file, long offset, int length) {
+        Libc.punchHole(path(file), offset, length);
+    }
+
+    @Override
+    public void delete(int file) {
+        try (FileChannel _ = open.remove(file)) {
+            if (Files.deleteIfExists(path(file))) {
+                AtomicFile.sync(folder);
+            }
+        } catch (IOException e) {
+            throw failure(file, e);
+        }
+    }
+
+    /** It may be used again, and opens its files anew then. */
+    @Override
+    public void close() {
+        try (Parts all = new Parts()) {
+            open.values().forEach(all::keep);
+            direct.values().forEach(all::keep);
+            open.clear();
+            direct.clear();
+        }
+    }
+
+    /** The folder, with all that is in it. */
+    void destroy() throws IOException {
+        close();
+        if (Files.isDirectory(folder)) {
+            // first what would let the rest pass for the whole
+            delete(JOURNAL);
+            delete(LABEL);
+            try (DirectoryStream<Path> files = Files.newDirectoryStream(folder)) {
+                for (Path file : files) {
+                    Files.delete(file);
+                }
+            }
+            Files.delete(folder);
+        }
+    }
+
+    private long use(int file, Access access) {
+        try {
+            FileChannel channel = open.get(file);
+            if (channel == null) {
+                AtomicFile.makeFolder(folder);
+                channel = FileChannel.open(
+                        path(file), StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
+                open.put(file, channel);
+                AtomicFile.sync(folder);
+            }
+            return access.to(channel);
+        } catch (IOException e) {
+            throw failure(file, e);
+        }
+    }
+
+    /** Empty where the file system cannot do that with blocks of our size. */
+    private Optional<FileChannel> openDirect(int file) {
+        try {
+            // by name, since javac's warning about jdk.unsupported cannot be suppressed
+            OpenOption uncached = (OpenOption) Class.forName("com.sun.nio.file.ExtendedOpenOption")
+                    .getField("DIRECT")
+                    .get(null);
+            return Files.getFileStore(folder).getBlockSize() > GEOMETRY.blockBytes()
+                    ? Optional.empty()
+                    : Optional.of(FileChannel.open(path(file), StandardOpenOption.WRITE, uncached));
+        } catch (IOException | UnsupportedOperationException | ReflectiveOperationException _) {
+            return Optional.empty();
+        }
+    }
+
+    private DiskException failure(int file, IOException cause) {
+        return new DiskException("its disk fails: " + path(file).getFileName() + ": " + cause.getMessage(), cause);
+    }
+
+    private Path path(int file) {
+        return folder.resolve(file < FIRST_MAP ? NAMES.get(file) : "map-" + (file - FIRST_MAP));
+    }
+}

@@ -1,0 +1,245 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.storage.head;
+
+import io.netty.channel.EventLoop;
+import java.io.IOException;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import net.statemesh.block.catalog.VolumeState;
+import net.statemesh.block.head.Head;
+import net.statemesh.block.head.HeadStatus;
+import net.statemesh.block.head.Takeover;
+import net.statemesh.block.store.Blocks;
+import net.statemesh.block.store.Geometry;
+import net.statemesh.storage.catalog.Question;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * This node's hold on a volume, over as many epochs as it takes: a user that was pushed aside by a caretaker takes the volume back, and what was under way
+ * is done again. All but the constructor, {@link #end}, {@link #learn} and what is only read belongs to the loop's thread.
+ */
+final class Tenure {
+    private static final Logger LOG = LoggerFactory.getLogger(Tenure.class);
+    private static final SecureRandom RANDOM = new SecureRandom();
+    private static final long RETRY_MILLIS = 100;
+    private static final long FLUSH_SECONDS = 10;
+    private static final Duration SCRUBS = Duration.ofDays(7);
+
+    /** Work for whichever head there is. */
+    @FunctionalInterface
+    interface Operation {
+        void begin(Head head, Consumer<Boolean> done);
+    }
+
+    private record Pending(Operation operation, CompletableFuture<Boolean> result) {}
+
+    final Claim claim;
+    final EventLoop loop;
+    final Filling filling;
+
+    /** When it serves for the first time. */
+    final CompletableFuture<VolumeState> ready = new CompletableFuture<>();
+
+    /** With the reason. */
+    final CompletableFuture<IOException> ended = new CompletableFuture<>();
+
+    private final RealSurroundings world;
+    private final Set<Pending> underWay = new LinkedHashSet<>();
+    private final Future<?> ticks;
+    private @Nullable Takeover takeover;
+    private @Nullable Head head;
+    private Runnable flush = () -> {};
+    private CompletableFuture<?> flushed = CompletableFuture.completedFuture(true);
+    private int flushedForSnapshot;
+    private boolean hasHeld;
+    private long retryAtMillis;
+    private long scrubBegunForMillis;
+    private volatile @Nullable VolumeState volume;
+    private volatile @Nullable HeadStatus status;
+    private volatile String obstacle = "is out of reach: the catalog of volumes does not answer";
+
+    Tenure(Neighbourhood around, Claim claim) {
+        this.claim = claim;
+        loop = around.transport().loop();
+        world = new RealSurroundings(around, loop, claim.volume());
+        hasHeld = claim.isResumed();
+        filling = new Filling(this, around, claim.volume());
+        ticks = loop.scheduleWithFixedDelay(this::tick, 0, Head.TICK_MILLIS, TimeUnit.MILLISECONDS);
+    }
+
+    /** Once it is {@link #ready}. */
+    VolumeState volume() {
+        return Objects.requireNonNull(volume);
+    }
+
+    Optional<HeadStatus> status() {
+        return Optional.ofNullable(status);
+    }
+
+    /** Why it is not ready; completes "the volume …". */
+    String obstacle() {
+        return obstacle;
+    }
+
+    /** Fails only when the tenure ends. */
+    CompletableFuture<Boolean> perform(Operation operation) {
+        if (ended.isDone()) {
+            return CompletableFuture.failedFuture(ended.resultNow());
+        }
+        Pending pending = new Pending(operation, new CompletableFuture<>());
+        underWay.add(pending);
+        begin(pending);
+        return pending.result;
+    }
+
+    CompletableFuture<Boolean> write(long firstBlock, Blocks blocks) {
+        return perform((current, done) -> current.write(firstBlock, blocks, () -> done.accept(true)));
+    }
+
+    private void begin(Pending pending) {
+        if (head != null) {
+            pending.operation.begin(head, outcome -> {
+                underWay.remove(pending);
+                pending.result.complete(outcome);
+            });
+        }
+    }
+
+    /** The head hears of a new snapshot once the user has written what it holds back, or has had time for that. */
+    synchronized void learn(VolumeState state) {
+        if (state.snapshots().lastId() > flushedForSnapshot) {
+            flushedForSnapshot = state.snapshots().lastId();
+            flushed = CompletableFuture.runAsync(flush, Thread::startVirtualThread)
+                    .orTimeout(FLUSH_SECONDS, TimeUnit.SECONDS);
+        }
+        if (flushed.isDone()) {
+            loop.execute(() -> Optional.ofNullable(head).ifPresent(current -> current.learn(state)));
+        }
+    }
+
+    synchronized void beforeSnapshots(Runnable userFlush) {
+        flush = userFlush;
+    }
+
+    /** @param why completes "the volume …" */
+    void end(String why) {
+        loop.execute(() -> {
+            IOException failure = new IOException("the volume " + why);
+            if (ended.complete(failure)) {
+                LOG.info("event=head-ended volume={} why=\"it {}\"", claim.volume(), why);
+                ticks.cancel(false);
+                Optional.ofNullable(takeover).ifPresent(Takeover::stopProbing);
+                Optional.ofNullable(head).ifPresent(Head::close);
+                filling.close();
+                ready.completeExceptionally(failure);
+                List.copyOf(underWay).forEach(pending -> pending.result.completeExceptionally(failure));
+            }
+        });
+    }
+
+    private void tick() {
+        try {
+            if (head != null) {
+                look(head);
+            } else if (takeover != null) {
+                takeover.tick();
+            } else if (world.nowMillis() >= retryAtMillis) {
+                retryAtMillis = world.nowMillis() + RETRY_MILLIS;
+                world.ask(
+                        new Question.LookUp(claim.volume()),
+                        state -> state.ifPresentOrElse(this::attempt, () -> end("is not in the catalog")));
+            }
+        } catch (RuntimeException e) {
+            LOG.error("event=head-failed volume={}", claim.volume(), e);
+            Optional.ofNullable(head).ifPresent(Head::close);
+            fenced(); // the next epoch begins with what the disks have
+        }
+    }
+
+    private void look(Head current) {
+        current.tick();
+        VolumeState state = current.volume();
+        HeadStatus now = current.status();
+        HeadStatus before = status;
+        if (before == null
+                || before.serving() != now.serving()
+                || !before.troubles().equals(now.troubles())
+                || !volume().copies().equals(state.copies())) {
+            LOG.info(
+                    "event=head volume={} epoch={} serving={} inStep={} troubles={}",
+                    state.id(),
+                    now.epoch(),
+                    now.serving(),
+                    state.copies().inStep().keySet(),
+                    now.troubles());
+            obstacle = "has too few copies that work: " + now.troubles();
+        }
+        volume = state;
+        status = now;
+        if (now.serving()) {
+            ready.complete(state);
+            filling.proceed(current);
+        }
+        if (System.currentTimeMillis() - state.scrubbedAtMillis() > SCRUBS.toMillis()
+                && scrubBegunForMillis != state.scrubbedAtMillis()) {
+            scrubBegunForMillis = state.scrubbedAtMillis();
+            current.scrub();
+        }
+    }
+
+    private void attempt(VolumeState state) {
+        if (head != null
+                || takeover != null
+                || ended.isDone()
+                || (volume != null && state.revision() < volume().revision())) {
+            return;
+        }
+        if (claim.hasUser() && !state.keyCheck().equals(claim.keyCheck())) {
+            end("has another key than the one that was given: put the Secret back that was made with it");
+        } else if (hasHeld && state.term().attachment() != claim.attachment()) {
+            end("has been used elsewhere meanwhile");
+        } else if (state.copies().placed().isEmpty()) {
+            obstacle = "has no nodes for its copies yet";
+        } else {
+            takeover = new Takeover(world, state, RANDOM.nextLong(), claim.attachment(), this::attempted);
+        }
+    }
+
+    private void attempted(Takeover.Outcome outcome) {
+        takeover = null;
+        if (outcome instanceof Takeover.Lost(String why)) {
+            lose(why);
+        } else if (outcome instanceof Takeover.Won won && !ended.isDone()) {
+            hasHeld = claim.hasUser();
+            volume = won.volume();
+            scrubBegunForMillis = 0;
+            head = new Head(world, Geometry.STANDARD, won, this::fenced);
+            head.tick();
+            List.copyOf(underWay).forEach(this::begin);
+        }
+    }
+
+    private void fenced() {
+        head = null;
+        status = null;
+        lose("has another head");
+    }
+
+    private void lose(String why) {
+        obstacle = why;
+        if (!claim.hasUser()) {
+            end(why);
+        }
+    }
+}

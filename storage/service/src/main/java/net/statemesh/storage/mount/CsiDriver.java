@@ -1,0 +1,115 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.storage.mount;
+
+import io.grpc.Server;
+import io.grpc.netty.NettyServerBuilder;
+import io.grpc.stub.StreamObserver;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.EventLoop;
+import io.netty.channel.epoll.EpollServerDomainSocketChannel;
+import io.netty.channel.unix.DomainSocketAddress;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import net.statemesh.csi.v1.Csi;
+import net.statemesh.csi.v1.IdentityGrpc;
+import net.statemesh.csi.v1.Plugins;
+import net.statemesh.csi.v1.RegistrationGrpc;
+import net.statemesh.storage.head.Heads;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The socket at which a kubelet, or StateMesh's own agent, asks for volumes. It registers itself, and needs no sidecar. */
+public final class CsiDriver implements AutoCloseable {
+    public static final String NAME = "block.statemesh.net";
+
+    /** Among the secrets of NodeStageVolume. */
+    public static final String KEY = "key";
+
+    private static final Logger LOG = LoggerFactory.getLogger(CsiDriver.class);
+
+    private final NodeService volumes;
+    private final Server server;
+
+    /**
+     * Takes up what the process before had mounted.
+     *
+     * @param plugins where the kubelet looks for sockets
+     * @param runFolder in memory: it holds keys
+     */
+    public CsiDriver(String node, Path plugins, Path runFolder, Heads heads, EventLoop loop) throws IOException {
+        volumes = new NodeService(node, runFolder, heads);
+        Path socket = Files.createDirectories(plugins).resolve(NAME + ".sock");
+        server = NettyServerBuilder.forAddress(new DomainSocketAddress(socket.toFile()))
+                .channelType(EpollServerDomainSocketChannel.class)
+                .bossEventLoopGroup(loop)
+                .workerEventLoopGroup(loop)
+                .withChildOption(ChannelOption.SO_KEEPALIVE, null)
+                .addService(volumes)
+                .addService(new Identity())
+                .addService(new Registration())
+                .build()
+                .start();
+    }
+
+    /** By volume. */
+    public Map<String, Long> filesBytes() {
+        return volumes.filesBytes();
+    }
+
+    static <T> void say(StreamObserver<T> answer, T value) {
+        answer.onNext(value);
+        answer.onCompleted();
+    }
+
+    private static final class Identity extends IdentityGrpc.IdentityImplBase {
+        @Override
+        public void getPluginInfo(Csi.Nothing request, StreamObserver<Csi.PluginInfo> answer) {
+            say(
+                    answer,
+                    Csi.PluginInfo.newBuilder()
+                            .setName(NAME)
+                            .setVendorVersion("1")
+                            .build());
+        }
+
+        @Override
+        public void getPluginCapabilities(Csi.Nothing request, StreamObserver<Csi.Nothing> answer) {
+            say(answer, Csi.Nothing.getDefaultInstance());
+        }
+
+        @Override
+        public void probe(Csi.Nothing request, StreamObserver<Csi.Nothing> answer) {
+            say(answer, Csi.Nothing.getDefaultInstance());
+        }
+    }
+
+    private static final class Registration extends RegistrationGrpc.RegistrationImplBase {
+        @Override
+        public void getInfo(Csi.Nothing request, StreamObserver<Plugins.Plugin> answer) {
+            say(
+                    answer,
+                    Plugins.Plugin.newBuilder()
+                            .setType("CSIPlugin")
+                            .setName(NAME)
+                            .addSupportedVersions("1.0.0")
+                            .build());
+        }
+
+        @Override
+        public void notifyRegistrationStatus(Plugins.RegistrationStatus status, StreamObserver<Csi.Nothing> answer) {
+            LOG.info(
+                    "event=kubelet-answered registered={} error=\"{}\"",
+                    status.getPluginRegistered(),
+                    status.getError());
+            say(answer, Csi.Nothing.getDefaultInstance());
+        }
+    }
+
+    @Override
+    public void close() {
+        server.shutdownNow();
+        volumes.close();
+    }
+}

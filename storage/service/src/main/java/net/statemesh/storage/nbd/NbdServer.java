@@ -1,0 +1,54 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.storage.nbd;
+
+import io.netty.bootstrap.ServerBootstrap;
+import io.netty.buffer.PooledByteBufAllocator;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.epoll.EpollServerDomainSocketChannel;
+import io.netty.channel.group.ChannelGroup;
+import io.netty.channel.group.DefaultChannelGroup;
+import io.netty.channel.unix.DomainSocketAddress;
+import io.netty.handler.flush.FlushConsolidationHandler;
+import java.nio.file.Path;
+import net.statemesh.storage.head.AttachedVolume;
+
+/** Serves one volume to whoever may open the socket. */
+public final class NbdServer implements AutoCloseable {
+    /**
+     * The export that claims the largest size a volume can have; the one without a name has the true size. NBD cannot tell a client that a volume has
+     * grown, but a file system can be told to use more of a device.
+     */
+    public static final String GROWING = "growing";
+
+    private final ChannelGroup channels;
+
+    public NbdServer(Path socket, AttachedVolume volume) {
+        ChannelGroup all = new DefaultChannelGroup(volume.loop(), true);
+        all.add(new ServerBootstrap()
+                .group(volume.loop())
+                .channel(EpollServerDomainSocketChannel.class)
+                .childHandler(new ChannelInitializer<>() {
+                    @Override
+                    protected void initChannel(Channel channel) {
+                        all.add(channel);
+                        channel.config().setAllocator(PooledByteBufAllocator.DEFAULT);
+                        channel.pipeline()
+                                .addLast(
+                                        new FlushConsolidationHandler(
+                                                FlushConsolidationHandler.DEFAULT_EXPLICIT_FLUSH_AFTER_FLUSHES, true),
+                                        new Negotiation(volume));
+                    }
+                })
+                .bind(new DomainSocketAddress(socket.toFile()))
+                .syncUninterruptibly()
+                .channel());
+        channels = all;
+    }
+
+    /** Requests under way get no answer: clients that reconnect send them again. */
+    @Override
+    public void close() {
+        channels.close().awaitUninterruptibly();
+    }
+}

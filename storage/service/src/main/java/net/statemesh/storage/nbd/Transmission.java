@@ -1,0 +1,166 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.storage.nbd;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.handler.codec.ByteToMessageDecoder;
+import io.netty.handler.codec.CorruptedFrameException;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import net.statemesh.block.store.Geometry;
+import net.statemesh.storage.head.AttachedVolume;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The requests of one connection. Every write is synced before it is answered, so a flush has nothing to do. */
+@SuppressWarnings("FutureReturnValueIgnored") // a write that fails closes the connection
+final class Transmission extends ByteToMessageDecoder {
+    /** What the protocol wants every server to take. */
+    static final int MAX_PAYLOAD_BYTES = 32 << 20;
+
+    private static final Logger LOG = LoggerFactory.getLogger(Transmission.class);
+    private static final int REQUEST_MAGIC = 0x25609513;
+    private static final int REPLY_MAGIC = 0x67446698;
+    private static final int HEADER_BYTES = 28;
+    private static final int TYPE_AT = 6;
+    private static final int LENGTH_AT = 24;
+
+    private static final int READ = 0;
+    private static final int WRITE = 1;
+    private static final int DISCONNECT = 2;
+    private static final int FLUSH = 3;
+    private static final int TRIM = 4;
+    private static final int WRITE_ZEROES = 6;
+
+    private static final int EIO = 5;
+    private static final int EINVAL = 22;
+    private static final int ENOSPC = 28;
+
+    /** Beyond it the client waits. Each request counts for a 128th at least. */
+    private static final int MAX_UNDER_WAY_BYTES = 8 << 20;
+
+    private static final byte[] NOTHING = {};
+
+    private record Header(int type, long cookie, long offset, long length) {
+        long weight() {
+            return Math.max(type <= WRITE ? length : 0, MAX_UNDER_WAY_BYTES / 128);
+        }
+    }
+
+    private final AttachedVolume volume;
+    private final long exportBytes;
+    private final Queue<Runnable> waiting = new ArrayDeque<>();
+    private long underWayBytes;
+    private boolean isDisconnecting;
+    private boolean hasComplained;
+
+    Transmission(AttachedVolume volume, long exportBytes) {
+        this.volume = volume;
+        this.exportBytes = exportBytes;
+        setCumulator(COMPOSITE_CUMULATOR);
+    }
+
+    @Override
+    protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
+        if (in.readableBytes() < HEADER_BYTES) {
+            return;
+        }
+        int at = in.readerIndex();
+        long payloadBytes = in.getShort(at + TYPE_AT) == WRITE ? in.getUnsignedInt(at + LENGTH_AT) : 0;
+        if (in.getInt(at) != REQUEST_MAGIC || payloadBytes > MAX_PAYLOAD_BYTES) {
+            throw new CorruptedFrameException("no request of NBD, or one of more than " + MAX_PAYLOAD_BYTES + " bytes");
+        }
+        if (in.readableBytes() >= HEADER_BYTES + payloadBytes) {
+            Header header = new Header(
+                    in.skipBytes(TYPE_AT).readUnsignedShort(), in.readLong(), in.readLong(), in.readUnsignedInt());
+            byte[] payload = new byte[(int) payloadBytes];
+            in.readBytes(payload);
+            waiting.add(() -> begin(context, header, payload));
+            proceed(context);
+        }
+    }
+
+    /** The decoder's own would go on reading while the client is to wait. */
+    @Override
+    public void channelReadComplete(ChannelHandlerContext context) {
+        discardSomeReadBytes();
+    }
+
+    /** Nothing begins for a client that is gone: it may have written something newer over its next connection. */
+    private void proceed(ChannelHandlerContext context) {
+        while (underWayBytes < MAX_UNDER_WAY_BYTES
+                && !waiting.isEmpty()
+                && context.channel().isActive()) {
+            waiting.remove().run();
+        }
+        context.channel().config().setAutoRead(waiting.isEmpty());
+        if (isDisconnecting && underWayBytes == 0) {
+            context.close();
+        }
+    }
+
+    private void begin(ChannelHandlerContext context, Header header, byte[] payload) {
+        if (header.type == DISCONNECT) {
+            isDisconnecting = true;
+            return;
+        }
+        underWayBytes += header.weight();
+        int refusal = refusal(header);
+        if (refusal != 0 || header.type == FLUSH || header.length == 0) {
+            reply(context, header, refusal, NOTHING);
+            return;
+        }
+        CompletableFuture<?> result = switch (header.type) {
+            case READ -> volume.read(header.offset, (int) header.length);
+            case WRITE -> volume.write(header.offset, payload);
+            case TRIM -> volume.trim(header.offset, header.length);
+            default -> volume.zero(header.offset, header.length);
+        };
+        result.whenComplete((value, failure) -> {
+            if (failure != null) {
+                complain(failure);
+            }
+            reply(context, header, failure == null ? 0 : EIO, value instanceof byte[] read ? read : NOTHING);
+        });
+    }
+
+    private int refusal(Header header) {
+        boolean isKnown = header.type <= TRIM || header.type == WRITE_ZEROES;
+        boolean isAligned = (header.offset | header.length) % Geometry.STANDARD.blockBytes() == 0;
+        if (!isKnown || !isAligned || header.offset < 0) {
+            return EINVAL;
+        }
+        if (header.type == READ) {
+            return header.length > MAX_PAYLOAD_BYTES || header.offset > exportBytes - header.length ? EINVAL : 0;
+        }
+        return header.offset > volume.sizeBytes() - header.length ? ENOSPC : 0;
+    }
+
+    private void reply(ChannelHandlerContext context, Header header, int error, byte[] data) {
+        ByteBuf reply = context.alloc()
+                .ioBuffer(HEADER_BYTES + data.length)
+                .writeInt(REPLY_MAGIC)
+                .writeInt(error)
+                .writeLong(header.cookie)
+                .writeBytes(data);
+        context.writeAndFlush(reply).addListener(_ -> {
+            underWayBytes -= header.weight();
+            proceed(context);
+        });
+    }
+
+    private void complain(Throwable failure) {
+        if (!hasComplained) {
+            hasComplained = true;
+            LOG.warn("event=nbd-failed cause=\"{}\"", failure.getMessage());
+        }
+    }
+
+    @Override
+    public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+        complain(cause);
+        context.close();
+    }
+}

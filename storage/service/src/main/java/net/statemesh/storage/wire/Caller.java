@@ -1,0 +1,87 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.storage.wire;
+
+import io.netty.buffer.ByteBuf;
+import java.io.EOFException;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Questions to one peer, each with one answer, over a line that is made when it is needed. */
+public final class Caller implements AutoCloseable {
+    private final Transport transport;
+    private final Endpoint peer;
+    private final String topic;
+    private final Duration patience;
+    private final Map<Long, CompletableFuture<ByteBuf>> waiting = new ConcurrentHashMap<>();
+    private @Nullable Line line;
+    private long lastId;
+
+    public Caller(Transport transport, Endpoint peer, String topic, Duration patience) {
+        this.transport = transport;
+        this.peer = peer;
+        this.topic = topic;
+        this.patience = patience;
+    }
+
+    /** Fails with an IOException when the line breaks or patience ends. */
+    public synchronized <T> CompletableFuture<T> ask(Consumer<ByteBuf> question, Function<ByteBuf, T> reader) {
+        if (line == null || line.isClosed()) {
+            line = transport.connect(transport.loop(), peer, topic, this::heard, this::failAll);
+        }
+        Line used = line;
+        long id = ++lastId;
+        CompletableFuture<ByteBuf> answer = new CompletableFuture<>();
+        CompletableFuture<T> read = answer.orTimeout(patience.toMillis(), TimeUnit.MILLISECONDS)
+                .handle((body, failure) -> {
+                    waiting.remove(id);
+                    if (failure != null) {
+                        used.close(); // a machine that lost its power says nothing
+                        throw new CompletionException(
+                                new IOException(peer.name() + " does not answer at " + peer.address(), failure));
+                    }
+                    return reader.apply(body);
+                });
+        waiting.put(id, answer);
+        used.send(id, question);
+        return read;
+    }
+
+    /** For who may block. */
+    public static <T> T await(CompletableFuture<T> answer) throws IOException, InterruptedException {
+        try {
+            return answer.get();
+        } catch (ExecutionException e) {
+            throw e.getCause() instanceof IOException known ? known : new IOException(e.getCause());
+        }
+    }
+
+    private void heard(long id, ByteBuf body) {
+        Optional.ofNullable(waiting.get(id)).ifPresent(answer -> answer.complete(body));
+    }
+
+    private void failAll() {
+        List<CompletableFuture<ByteBuf>> all;
+        synchronized (this) {
+            all = List.copyOf(waiting.values());
+        }
+        all.forEach(answer -> answer.completeExceptionally(new EOFException()));
+    }
+
+    @Override
+    public synchronized void close() {
+        if (line != null) {
+            line.close();
+        }
+    }
+}

@@ -1,0 +1,98 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.storage.wire;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
+import java.util.function.Predicate;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.X509TrustManager;
+import net.statemesh.identity.Identity;
+import net.statemesh.identity.PemFiles;
+import net.statemesh.identity.Subject;
+
+/** The files by which a process shows who it is, and knows others. A peer goes by its node's name, or is the {@link #CONTROLLER}. */
+public record Credentials(Path certificate, Path key, Path authority) {
+    /** Its common name, too; no node can be called so. */
+    public static final String CONTROLLER = "statemesh:volumes";
+
+    private static final String NODE = "statemesh:storage:";
+
+    /** The common name of a node's storage service. */
+    public static String commonName(String node) {
+        return NODE + node;
+    }
+
+    /** Empty for the zone's other identities. */
+    static String peer(X509Certificate shown) {
+        String name = Subject.of(shown).commonName();
+        return name.startsWith(NODE) ? name.substring(NODE.length()) : name.equals(CONTROLLER) ? name : "";
+    }
+
+    public KeyManager keyManager() {
+        Identity own = Identity.load(certificate, key);
+        try {
+            KeyStore store = emptyStore();
+            store.setKeyEntry("own", own.key(), new char[0], own.chain().toArray(X509Certificate[]::new));
+            KeyManagerFactory factory = KeyManagerFactory.getInstance("SunX509");
+            factory.init(store, new char[0]);
+            return factory.getKeyManagers()[0];
+        } catch (GeneralSecurityException | IOException e) {
+            throw new IllegalStateException("the key " + key + " cannot be used", e);
+        }
+    }
+
+    /** Never written; PKCS #12 would spend time on guarding it. */
+    private static KeyStore emptyStore() throws GeneralSecurityException, IOException {
+        KeyStore store = KeyStore.getInstance("JKS");
+        store.load(null, null);
+        return store;
+    }
+
+    /** Takes certificates of the zone's authority, and of these peers only. */
+    public X509TrustManager trusting(Predicate<String> peers) {
+        X509TrustManager zone = ofAuthority();
+        return new X509TrustManager() {
+            @Override
+            public void checkClientTrusted(X509Certificate[] chain, String type) throws CertificateException {
+                zone.checkClientTrusted(chain, type);
+                requirePeer(chain[0]);
+            }
+
+            @Override
+            public void checkServerTrusted(X509Certificate[] chain, String type) throws CertificateException {
+                zone.checkServerTrusted(chain, type);
+                requirePeer(chain[0]);
+            }
+
+            private void requirePeer(X509Certificate shown) throws CertificateException {
+                if (peer(shown).isEmpty() || !peers.test(peer(shown))) {
+                    throw new CertificateException(shown.getSubjectX500Principal() + " has no part in this");
+                }
+            }
+
+            @Override
+            public X509Certificate[] getAcceptedIssuers() {
+                return zone.getAcceptedIssuers();
+            }
+        };
+    }
+
+    private X509TrustManager ofAuthority() {
+        try {
+            KeyStore trusted = emptyStore();
+            trusted.setCertificateEntry(
+                    "zone", PemFiles.readCertificates(authority).getFirst());
+            TrustManagerFactory factory = TrustManagerFactory.getInstance("PKIX");
+            factory.init(trusted);
+            return (X509TrustManager) factory.getTrustManagers()[0];
+        } catch (GeneralSecurityException | IOException e) {
+            throw new IllegalStateException("every Java platform has PKIX", e);
+        }
+    }
+}

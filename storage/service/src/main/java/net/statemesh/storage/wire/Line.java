@@ -1,0 +1,143 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.storage.wire;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.EventLoop;
+import io.netty.channel.SimpleChannelInboundHandler;
+import io.netty.handler.ssl.SslHandler;
+import io.netty.handler.ssl.SslHandshakeCompletionEvent;
+import java.io.EOFException;
+import java.io.IOException;
+import java.security.cert.X509Certificate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import javax.net.ssl.SSLPeerUnverifiedException;
+import javax.net.ssl.SSLSession;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** One end of a connection. A frame is its length, a number that an answer repeats, and a body. Any thread may send. */
+public final class Line extends SimpleChannelInboundHandler<ByteBuf> {
+    private static final Logger LOG = LoggerFactory.getLogger(Line.class);
+
+    /** Hears the frames of a line in its thread. What it throws ends the line. */
+    @FunctionalInterface
+    public interface Receiver {
+        void frame(long id, ByteBuf body);
+    }
+
+    private final EventLoop loop;
+    private final BiFunction<Line, String, Receiver> greeted;
+    private final Runnable broken;
+    private final List<Runnable> early = new ArrayList<>();
+    private @Nullable ChannelHandlerContext context;
+    private @Nullable Receiver receiver;
+    private volatile boolean isClosed;
+    private boolean isFlushDue;
+
+    /** @param greeted told who the peer is; nothing is sent before it has returned */
+    Line(EventLoop loop, BiFunction<Line, String, Receiver> greeted, Runnable broken) {
+        this.loop = loop;
+        this.greeted = greeted;
+        this.broken = broken;
+    }
+
+    public void send(long id, Consumer<ByteBuf> body) {
+        if (!loop.inEventLoop()) {
+            loop.execute(() -> send(id, body));
+        } else if (context == null) {
+            early.add(() -> send(id, body));
+        } else if (!isClosed) {
+            write(context, id, body);
+        }
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored") // a failure comes to exceptionCaught
+    private void write(ChannelHandlerContext to, long id, Consumer<ByteBuf> body) {
+        if (!to.channel().isWritable()) {
+            loop.execute(() -> fail(new IOException("the peer does not read")));
+            return;
+        }
+        ByteBuf frame = to.alloc().ioBuffer().writeInt(0).writeLong(id);
+        body.accept(frame);
+        to.write(frame.setInt(0, frame.readableBytes() - Integer.BYTES), to.voidPromise());
+        if (!isFlushDue) {
+            isFlushDue = true;
+            loop.execute(
+                    () -> { // once for all that this turn of the loop sends
+                        isFlushDue = false;
+                        to.flush();
+                    });
+        }
+    }
+
+    /** Before any other thread knows the line. */
+    void sendFirst(long id, Consumer<ByteBuf> body) {
+        early.add(() -> send(id, body));
+    }
+
+    public boolean isClosed() {
+        return isClosed;
+    }
+
+    /** After what was sent; nothing more is heard. */
+    @SuppressWarnings("FutureReturnValueIgnored") // nobody waits for the goodbye
+    public void close() {
+        isClosed = true;
+        if (!loop.inEventLoop()) {
+            loop.execute(this::close);
+        } else if (context != null) {
+            context.flush().close();
+        }
+    }
+
+    void fail(Throwable cause) {
+        boolean wasOpen = !isClosed;
+        close();
+        if (wasOpen) {
+            if (cause instanceof IOException || cause.getCause() instanceof IOException) {
+                LOG.debug("event=line-broken cause=\"{}\"", cause.toString());
+            } else {
+                LOG.warn("event=line-failed", cause);
+            }
+            broken.run();
+        }
+    }
+
+    @Override
+    public void userEventTriggered(ChannelHandlerContext from, Object event) throws SSLPeerUnverifiedException {
+        if (event instanceof SslHandshakeCompletionEvent handshake && handshake.isSuccess()) {
+            context = from;
+            if (isClosed) {
+                close();
+                return;
+            }
+            SSLSession session = from.pipeline().get(SslHandler.class).engine().getSession();
+            receiver = greeted.apply(this, Credentials.peer((X509Certificate) session.getPeerCertificates()[0]));
+            early.forEach(Runnable::run);
+            early.clear();
+        }
+    }
+
+    @Override
+    protected void channelRead0(ChannelHandlerContext from, ByteBuf frame) {
+        if (receiver != null && !isClosed) {
+            receiver.frame(frame.readLong(), frame);
+        }
+    }
+
+    @Override
+    public void channelInactive(ChannelHandlerContext from) {
+        fail(new EOFException());
+    }
+
+    @Override
+    public void exceptionCaught(ChannelHandlerContext from, Throwable cause) {
+        context = from;
+        fail(cause);
+    }
+}

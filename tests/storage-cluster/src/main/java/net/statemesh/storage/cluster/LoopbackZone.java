@@ -1,0 +1,182 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.storage.cluster;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import net.statemesh.block.catalog.Command;
+import net.statemesh.block.catalog.VolumeState;
+import net.statemesh.block.head.Head;
+import net.statemesh.identity.AlternativeNames;
+import net.statemesh.identity.CertificateAuthority;
+import net.statemesh.identity.Subject;
+import net.statemesh.identity.Usage;
+import net.statemesh.storage.StorageConfig;
+import net.statemesh.storage.StorageService;
+import net.statemesh.storage.catalog.CatalogClient;
+import net.statemesh.storage.catalog.Question;
+import net.statemesh.storage.catalog.View;
+import net.statemesh.storage.catalog.Voter;
+import net.statemesh.storage.head.AttachedVolume;
+import net.statemesh.storage.head.VolumeKey;
+import net.statemesh.storage.wire.Credentials;
+import net.statemesh.storage.wire.Endpoint;
+import net.statemesh.storage.wire.Transport;
+
+/** The storage of a zone: TLS, Ratis and files are real; the controller is whoever uses this. Nodes count from 1, and the first three vote. */
+public final class LoopbackZone implements AutoCloseable {
+    public static final Duration PATIENCE = Duration.ofMinutes(2);
+
+    private static final SecureRandom RANDOM = new SecureRandom();
+
+    private final Path folder;
+    private final int size;
+    private final String network = "127.%d.%d.".formatted(RANDOM.nextInt(100, 250), RANDOM.nextInt(250));
+    private final CertificateAuthority authority =
+            CertificateAuthority.create("zone", List.of(), Duration.ofDays(2), Clock.systemUTC(), RANDOM);
+    private final Map<Integer, StorageService> running = new ConcurrentHashMap<>();
+    private final Transport transport;
+    private final CatalogClient catalog;
+
+    public LoopbackZone(Path folder, int size) throws IOException {
+        this.folder = folder;
+        this.size = size;
+        authority.store(folder.resolve("ca.crt"), folder.resolve("ca.key"));
+        transport = new Transport(credentials(new Subject(Credentials.CONTROLLER)));
+        catalog = new CatalogClient(transport, voters());
+        for (int node = 1; node <= size; node++) {
+            start(node);
+        }
+    }
+
+    public static String name(int node) {
+        return "node-" + node;
+    }
+
+    /** Good for every address of the zone. */
+    public Credentials credentials(Subject subject) {
+        String file = UUID.randomUUID().toString();
+        Credentials credentials =
+                new Credentials(folder.resolve(file + ".crt"), folder.resolve(file + ".key"), folder.resolve("ca.crt"));
+        List<InetAddress> addresses = IntStream.rangeClosed(1, size)
+                .mapToObj(node -> InetAddress.ofLiteral(network + node))
+                .toList();
+        authority
+                .issue(subject, new AlternativeNames(List.of(), addresses), Usage.CLIENT_AND_SERVER, Duration.ofDays(1))
+                .store(credentials.certificate(), credentials.key());
+        return credentials;
+    }
+
+    public String address(int node, int port) {
+        return network + node + ":" + port;
+    }
+
+    public String controllerAddress() {
+        return address(1, 10_273);
+    }
+
+    public List<Endpoint> nodes() {
+        return IntStream.rangeClosed(1, size)
+                .mapToObj(node -> new Endpoint(name(node), address(node, 10_270)))
+                .toList();
+    }
+
+    public List<Voter> voters() {
+        return IntStream.rangeClosed(1, 3)
+                .mapToObj(node -> new Voter(name(node), nodes().get(node - 1).address(), address(node, 10_271)))
+                .toList();
+    }
+
+    public Path folder(int node) {
+        return folder.resolve(name(node));
+    }
+
+    public void start(int node) throws IOException {
+        start(node, 0);
+    }
+
+    public void start(int node, long reservedBytes) throws IOException {
+        running.put(
+                node,
+                new StorageService(new StorageConfig(
+                        name(node),
+                        nodes().get(node - 1).address(),
+                        "",
+                        folder(node),
+                        reservedBytes,
+                        folder.resolve("run-" + node),
+                        folder.resolve("plugins-" + node),
+                        credentials(new Subject(Credentials.commonName(name(node)))),
+                        voters(),
+                        controllerAddress())));
+    }
+
+    public void stop(int node) {
+        Objects.requireNonNull(running.remove(node)).close();
+    }
+
+    public StorageService service(int node) {
+        return Objects.requireNonNull(running.get(node));
+    }
+
+    /** As the controller, and once the voters have a leader. */
+    public View ask(Question question) throws IOException, InterruptedException {
+        long deadlineNanos = System.nanoTime() + PATIENCE.toNanos();
+        while (true) {
+            try {
+                return catalog.await(question);
+            } catch (IOException e) {
+                if (System.nanoTime() - deadlineNanos > 0) {
+                    throw e;
+                }
+                Thread.sleep(Head.TICK_MILLIS);
+            }
+        }
+    }
+
+    public VolumeState state(String volume) throws IOException, InterruptedException {
+        return ask(new Question.LookUp(volume)).find(volume).orElseThrow();
+    }
+
+    public void create(String volume, long sizeBytes, int copies, String key) throws IOException, InterruptedException {
+        ask(new Question.Decide(
+                new Command.Create(volume, sizeBytes, copies, false, new VolumeKey(key).check(), false)));
+    }
+
+    public AttachedVolume attach(int node, String volume, String key) throws IOException, InterruptedException {
+        return service(node)
+                .heads()
+                .attach(volume, new VolumeKey(key), RANDOM.nextLong() | 1, false)
+                .awaitReady(PATIENCE);
+    }
+
+    public static byte[] read(AttachedVolume volume, long offset, int length) {
+        return CompletableFuture.completedFuture(offset)
+                .thenComposeAsync(at -> volume.read(at, length), volume.loop())
+                .orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS)
+                .join();
+    }
+
+    public static CompletableFuture<?> write(AttachedVolume volume, long offset, byte[] bytes) {
+        return CompletableFuture.completedFuture(offset)
+                .thenComposeAsync(at -> volume.write(at, bytes), volume.loop())
+                .orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+    }
+
+    @Override
+    public void close() {
+        List.copyOf(running.keySet()).forEach(this::stop);
+        transport.close();
+    }
+}
