@@ -19,6 +19,7 @@ api.authentication.v1.TokenReview api.authentication.v1.TokenRequest api.authent
 api.authorization.v1.SelfSubjectAccessReview api.authorization.v1.SelfSubjectRulesReview
 api.authorization.v1.SubjectAccessReview api.authorization.v1.LocalSubjectAccessReview
 api.certificates.v1.CertificateSigningRequest
+api.core.v1.PersistentVolume api.core.v1.PersistentVolumeClaim api.storage.v1.StorageClass
 api.autoscaling.v1.Scale api.policy.v1.Eviction
 metrics.pkg.apis.metrics.v1beta1.NodeMetrics metrics.pkg.apis.metrics.v1beta1.PodMetrics
 apimachinery.pkg.apis.meta.v1.Status apimachinery.pkg.apis.meta.v1.DeleteOptions apimachinery.pkg.apis.meta.v1.ListMeta

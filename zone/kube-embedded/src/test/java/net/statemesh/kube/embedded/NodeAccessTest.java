@@ -4,6 +4,7 @@ package net.statemesh.kube.embedded;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -49,6 +50,32 @@ class NodeAccessTest {
         assertThat(as("GET", "/api/v1/namespaces/a/secrets/db").code()).isEqualTo(200);
         assertThat(as("GET", "/api/v1/namespaces/b/secrets/db").code()).isEqualTo(403);
         assertThat(as("GET", "/api/v1/secrets?fieldSelector=metadata.name%3Ddb").code())
+                .isEqualTo(403);
+    }
+
+    @Test
+    void keyOfAVolumeIsReadOnlyWhereItsClaimIsUsed() {
+        zone.user("holder", "system:node:holder", "system:nodes");
+        String claims = "/api/v1/namespaces/a/persistentvolumeclaims";
+        String claim = """
+        {"metadata":{"name":"data"},"spec":{"volumeName":"v","accessModes":["ReadWriteOnce"],"resources":{"requests":{"storage":"1Gi"}}}}""";
+        zone.post("/api/v1/persistentvolumes", """
+        {"metadata":{"name":"v"},"spec":{"claimRef":{"namespace":"a","name":"data","uid":%s},
+         "csi":{"driver":"d","volumeHandle":"v","nodeStageSecretRef":{"namespace":"b","name":"db"}}}}""".formatted(
+                        zone.post(claims, claim).body().at("/metadata/uid")));
+        zone.post("/api/v1/namespaces/a/pods", """
+        {"metadata":{"name":"user"},"spec":{"nodeName":"holder","containers":[{"name":"c","image":"i:1"}],
+         "volumes":[{"name":"data","persistentVolumeClaim":{"claimName":"data"}}]}}""");
+        String key = "/api/v1/namespaces/b/secrets/db";
+
+        for (String path : List.of(claims + "/data", "/api/v1/persistentvolumes/v", key)) {
+            assertThat(zone.as("holder", "GET", path, "").code()).as(path).isEqualTo(200);
+            assertThat(as("GET", path).code()).as(path).isEqualTo(403);
+        }
+        zone.delete(claims + "/data");
+        zone.post(claims, claim);
+        assertThat(zone.as("holder", "GET", key, "").code())
+                .as("for a later claim of that name")
                 .isEqualTo(403);
     }
 

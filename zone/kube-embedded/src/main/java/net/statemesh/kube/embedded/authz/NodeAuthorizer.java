@@ -3,6 +3,7 @@ package net.statemesh.kube.embedded.authz;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Set;
+import java.util.function.Predicate;
 import net.statemesh.kube.embedded.authn.User;
 import net.statemesh.kube.embedded.object.Json;
 import net.statemesh.kube.embedded.rules.PodReferences;
@@ -12,7 +13,7 @@ import net.statemesh.kube.embedded.store.StoredObject;
 
 /**
  * What a node may do: read the pods bound to it, services and nodes; write its own Node, its Lease, the status of pods; and read a Secret
- * or a ConfigMap only while a pod bound to it refers to it. Which of these objects it may write is {@link NodeRestriction}'s matter.
+ * or a ConfigMap, a claim, its volume and that volume's Secret only while a pod bound to it refers to it. Which of these objects it may write is {@link NodeRestriction}'s matter.
  */
 public final class NodeAuthorizer implements Authorizer {
     private static final Set<String> READ = Set.of("get", "list", "watch");
@@ -54,12 +55,17 @@ public final class NodeAuthorizer implements Authorizer {
             case "/services", "/namespaces", "discovery.k8s.io/endpointslices", "networking.k8s.io/networkpolicies" ->
                 READ.contains(verb);
             case "/events" -> verb.equals("create") || verb.equals("update") || verb.equals("patch");
-            case "/secrets", "/configmaps" ->
+            case "/persistentvolumes" ->
+                verb.equals("get")
+                        && mounts(
+                                node,
+                                volume -> Json.text(volume, "metadata", "name").equals(wanted.name()));
+            case "/secrets", "/configmaps", "/persistentvolumeclaims" ->
                 // a request for one name in all namespaces would answer with everybody's
                 READ.contains(verb)
                         && !wanted.name().isEmpty()
                         && !wanted.namespace().isEmpty()
-                        && refersTo(node, wanted);
+                        && (refersTo(node, wanted) || mounts(node, volume -> isSecretOf(volume, wanted)));
             case "coordination.k8s.io/leases" ->
                 wanted.namespace().equals("kube-node-lease") && (verb.equals("create") || own);
             case "/serviceaccounts" ->
@@ -97,7 +103,34 @@ public final class NodeAuthorizer implements Authorizer {
         return pod != null && Json.text(pod.tree(), "spec", "nodeName").equals(node);
     }
 
+    private static boolean isSecretOf(JsonNode volume, Attributes wanted) {
+        JsonNode secret = volume.at("/spec/csi/nodeStageSecretRef");
+        return wanted.resource().equals("secrets")
+                && Json.text(secret, "namespace").equals(wanted.namespace())
+                && Json.text(secret, "name").equals(wanted.name());
+    }
+
+    /** By what the volume says of its claim: a claim may name any volume, and a later one may have the same name. */
+    private boolean mounts(String node, Predicate<JsonNode> which) {
+        return store.list("persistentvolumes", "").objects().stream()
+                .map(StoredObject::tree)
+                .filter(which)
+                .map(volume -> volume.at("/spec/claimRef"))
+                .anyMatch(owner -> {
+                    ObjectKey key = new ObjectKey(
+                            "persistentvolumeclaims", Json.text(owner, "namespace"), Json.text(owner, "name"));
+                    StoredObject claim = store.get(key);
+                    return claim != null
+                            && Json.text(claim.tree(), "metadata", "uid").equals(Json.text(owner, "uid"))
+                            && refersTo(node, key);
+                });
+    }
+
     private boolean refersTo(String node, Attributes wanted) {
+        return refersTo(node, new ObjectKey(wanted.resource(), wanted.namespace(), wanted.name()));
+    }
+
+    private boolean refersTo(String node, ObjectKey wanted) {
         for (StoredObject pod : store.list("pods", wanted.namespace()).objects()) {
             JsonNode tree = pod.tree();
             if (Json.text(tree, "spec", "nodeName").equals(node)

@@ -49,6 +49,16 @@ final class BuiltinResources {
         stored("", "Event", core, "events", true, List.of("ev"), NONE, Set.of());
         stored("", "ServiceAccount", core, "serviceaccounts", true, List.of("sa"), NONE, Set.of("token"));
         stored("", "ResourceQuota", core, "resourcequotas", true, List.of("quota"), NONE, Set.of("status"));
+        stored("", "PersistentVolume", core, "persistentvolumes", false, List.of("pv"), NONE, Set.of("status"));
+        stored(
+                "",
+                "PersistentVolumeClaim",
+                core,
+                "persistentvolumeclaims",
+                true,
+                List.of("pvc"),
+                NONE,
+                Set.of("status"));
         answered("", "Binding", core, "bindings", true);
     }
 
@@ -63,6 +73,15 @@ final class BuiltinResources {
                 "networkpolicies",
                 true,
                 List.of("netpol"),
+                NONE,
+                Set.of());
+        stored(
+                "storage.k8s.io",
+                "StorageClass",
+                "api.storage.v1.",
+                "storageclasses",
+                false,
+                List.of("sc"),
                 NONE,
                 Set.of());
         stored(rbac, "Role", "api.rbac.v1.", "roles", true, NONE, NONE, Set.of());

@@ -15,6 +15,7 @@ public final class BuiltinRules {
             Map.entry("secrets", new SecretRules(true)),
             Map.entry("configmaps", new SecretRules(false)),
             Map.entry("events", new EventRules()),
+            Map.entry("persistentvolumeclaims", new ClaimRules()),
             Map.entry("leases.coordination.k8s.io", new LeaseRules()),
             Map.entry("networkpolicies.networking.k8s.io", new NetworkPolicyRules()),
             Map.entry("roles" + RBAC, ROLES),

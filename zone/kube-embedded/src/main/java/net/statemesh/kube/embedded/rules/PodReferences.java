@@ -18,6 +18,7 @@ public final class PodReferences {
                         || containers(spec, name, "secretRef", "secretKeyRef");
             case "configmaps" ->
                 volumes(spec, name, "configMap", "name") || containers(spec, name, "configMapRef", "configMapKeyRef");
+            case "persistentvolumeclaims" -> volumes(spec, name, "persistentVolumeClaim", "claimName");
             case "serviceaccounts" -> spec.path("serviceAccountName").asText("").equals(name);
             default -> false;
         };

@@ -28,6 +28,27 @@ final class BuiltinColumns {
             Map.entry("serviceaccounts", List.of(Column.objectName(), size("Secrets", "secrets"), Column.age())),
             Map.entry("resourcequotas", quotas()),
             Map.entry(
+                    "persistentvolumeclaims",
+                    List.of(
+                            Column.objectName(),
+                            at("Status", "/status/phase"),
+                            at("Volume", "/spec/volumeName"),
+                            at("Capacity", "/status/capacity/storage"),
+                            at("StorageClass", "/spec/storageClassName"),
+                            Column.age())),
+            Map.entry(
+                    "persistentvolumes",
+                    List.of(
+                            Column.objectName(),
+                            at("Capacity", "/spec/capacity/storage"),
+                            at("Status", "/status/phase"),
+                            at("Claim", "/spec/claimRef/name"),
+                            at("StorageClass", "/spec/storageClassName"),
+                            Column.age())),
+            Map.entry(
+                    "storageclasses.storage.k8s.io",
+                    List.of(Column.objectName(), at("Provisioner", "/provisioner"), Column.age())),
+            Map.entry(
                     "leases.coordination.k8s.io",
                     List.of(Column.objectName(), at("Holder", "/spec/holderIdentity"), Column.age())),
             Map.entry("endpointslices.discovery.k8s.io", slices()),
