@@ -123,7 +123,7 @@ public final class Agent implements AutoCloseable {
                 runtime,
                 paths,
                 cgroups,
-                new Volumes(paths),
+                new Volumes(paths, api),
                 new ImagePull(runtime),
                 new Prober(runtime, http),
                 events,

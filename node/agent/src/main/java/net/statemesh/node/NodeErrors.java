@@ -23,5 +23,8 @@ public final class NodeErrors {
     /** The agent's own HTTPS server could not start. */
     public static final ErrorCode SERVER = new ErrorCode("SM-NODE-008", ErrorKind.PLATFORM);
 
+    /** The volume of a claim cannot be mounted or given back yet; the agent goes on trying. */
+    public static final ErrorCode VOLUME = new ErrorCode("SM-NODE-009", ErrorKind.PLATFORM);
+
     private NodeErrors() {}
 }

@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
-/** The gRPC channel to a containerd socket together with the event loop it runs on. */
+/** The gRPC channel to the socket of containerd, or of a CSI driver, together with the event loop it runs on. */
 public final class CriChannel implements AutoCloseable {
     private static final int MAX_MESSAGE_BYTES = 16 << 20;
     private static final long CLOSE_MILLIS = 2_000;
@@ -41,7 +41,7 @@ public final class CriChannel implements AutoCloseable {
         return new CriChannel(eventLoop, channel);
     }
 
-    ManagedChannel channel() {
+    public ManagedChannel channel() {
         return channel;
     }
 

@@ -21,7 +21,7 @@ import net.statemesh.api.health.HealthDocument;
  * What an agent asks of the Kubernetes API. Calls block; while the API is away they fail with the client's own exception, and the
  * caller tries again later. Watches come back by themselves.
  */
-public interface NodeApi extends AutoCloseable {
+public interface NodeApi extends Claims, AutoCloseable {
     /** Follows the pods bound to this node for as long as this API is open. */
     void followPods(PodListener listener);
 
@@ -61,6 +61,7 @@ public interface NodeApi extends AutoCloseable {
 
     Optional<Map<String, byte[]>> configMap(String namespace, String name);
 
+    @Override
     Optional<Map<String, byte[]>> secret(String namespace, String name);
 
     /** Creates an event. */

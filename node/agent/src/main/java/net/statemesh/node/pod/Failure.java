@@ -3,6 +3,7 @@ package net.statemesh.node.pod;
 
 import java.time.Duration;
 import java.time.Instant;
+import net.statemesh.api.Reason;
 import net.statemesh.daemon.Backoff;
 import org.jspecify.annotations.Nullable;
 
@@ -24,10 +25,14 @@ record Failure(String reason, String message, int count, Instant retryAt) {
 
     private static final Backoff API_BACKOFF = new Backoff(Duration.ofMillis(500), Duration.ofSeconds(8));
 
+    private static final Backoff VOLUME_BACKOFF = new Backoff(Duration.ofMillis(250), Duration.ofSeconds(2));
+
     /** One more failure of the same action at {@code now}. */
     static Failure after(@Nullable Failure previous, String reason, String message, Instant now) {
         int count = previous == null ? 1 : previous.count + 1;
-        return new Failure(reason, message, count, now.plus(Restarts.backOff(count - 1)));
+        Duration pause =
+                reason.equals(Reason.VOLUME_NOT_MOUNTED) ? VOLUME_BACKOFF.after(count) : Restarts.backOff(count - 1);
+        return new Failure(reason, message, count, now.plus(pause));
     }
 
     /** The API does not answer: tried again soon, because that is over for all pods at once. */

@@ -73,10 +73,12 @@ final class FieldTable {
             VolumeMount: name mountPath readOnly subPath !subPathExpr mountPropagation=None recursiveReadOnly=Disabled|IfPossible
             Volume: name emptyDir:EmptyDirVolumeSource configMap:ConfigMapVolumeSource secret:SecretVolumeSource
             Volume: projected:ProjectedVolumeSource downwardAPI:DownwardAPIVolumeSource !hostPath !image !ephemeral
-            Volume: !persistentVolumeClaim !csi !nfs !iscsi !fc !cephfs !rbd !glusterfs !gitRepo !flexVolume !flocker !quobyte
+            Volume: persistentVolumeClaim:PersistentVolumeClaimVolumeSource
+            Volume: !csi !nfs !iscsi !fc !cephfs !rbd !glusterfs !gitRepo !flexVolume !flocker !quobyte
             Volume: !storageos !scaleIO !portworxVolume !photonPersistentDisk !vsphereVolume !cinder !azureDisk !azureFile
             Volume: !awsElasticBlockStore !gcePersistentDisk
             EmptyDirVolumeSource: medium=Memory sizeLimit
+            PersistentVolumeClaimVolumeSource: claimName readOnly
             ConfigMapVolumeSource: name items:KeyToPath defaultMode optional
             SecretVolumeSource: secretName items:KeyToPath defaultMode optional
             KeyToPath: key path mode

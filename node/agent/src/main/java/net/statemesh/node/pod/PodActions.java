@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import net.statemesh.api.Reason;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.node.NodeErrors;
 import net.statemesh.node.container.ContainerConfigs;
@@ -60,7 +61,11 @@ final class PodActions {
     UnaryOperator<PodMemory> perform(Action action, Target target) throws ActionFailed {
         return switch (action) {
             case Action.CreateSandbox a -> createSandbox(a, target);
-            case Action.StopSandbox a -> done(() -> runtime.stopSandbox(a.sandboxId()));
+            case Action.StopSandbox a ->
+                done(() -> {
+                    node.volumes().giveBackClaims(target.pod().getMetadata().getUid());
+                    runtime.stopSandbox(a.sandboxId());
+                });
             case Action.RemoveSandbox a -> done(() -> runtime.removeSandbox(a.sandboxId()));
             case Action.EnsureImage a -> ensureImage(a, target);
             case Action.CancelPull _ -> memory -> memory;
@@ -145,6 +150,9 @@ final class PodActions {
             id = create(start, action.sandboxId(), ContainerConfigs.of(start, fields, references), sandbox);
             runtime.startContainer(id);
         } catch (StateMeshException e) {
+            if (e.code().equals(NodeErrors.VOLUME)) {
+                throw new ActionFailed(Reason.VOLUME_NOT_MOUNTED, e.sentence(), e);
+            }
             boolean config =
                     e.code().equals(NodeErrors.REFERENCE_MISSING) || e.code().equals(NodeErrors.POD_REFUSED);
             String reason = config ? Failure.CONFIG : id == null ? Failure.CREATE : Failure.RUN;

@@ -22,6 +22,8 @@ final class PodRemoval {
             node.api().patchPodStatus(target.pod(), target.status());
         }
         target.view().sandboxes().stream().map(SandboxView::id).forEach(node.runtime()::removeSandbox);
+        node.volumes()
+                .giveBackClaims(target.pod().getMetadata().getUid()); // the next replica comes when this one is gone
         node.cgroups().remove(target.pod());
         PrivateFiles.removeTree(node.paths().logs(target.pod()));
         if (!target.gone()) {

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import net.statemesh.api.SystemNames;
+import net.statemesh.node.volume.Volumes;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -104,12 +105,12 @@ record Refusal(String reason, String message) {
                     field + ".subPathExpr is " + mount.getSubPathExpr() + "; accepted: none. Use subPath."));
         }
         boolean writable = volumes.stream()
-                .anyMatch(volume -> volume.getName().equals(mount.getName()) && volume.getEmptyDir() != null);
+                .anyMatch(volume -> volume.getName().equals(mount.getName()) && Volumes.isWritable(volume));
         return writable && isSet(mount.getSubPath())
                 ? Optional.of(new Refusal(
                         "SubPathUnsupported",
                         field + ".subPath is " + mount.getSubPath()
-                                + "; accepted for an emptyDir: none. Mount the whole volume."))
+                                + "; accepted for an emptyDir or a claim: none. Mount the whole volume."))
                 : Optional.empty();
     }
 
@@ -155,9 +156,9 @@ record Refusal(String reason, String message) {
                     "HostPathForbidden",
                     field + ".hostPath is " + volume.getHostPath().getPath()
                             + "; folders of the node are not given to pods. Accepted: emptyDir, configMap, secret,"
-                            + " projected, downwardAPI."));
+                            + " projected, downwardAPI, persistentVolumeClaim."));
         }
-        boolean known = volume.getEmptyDir() != null
+        boolean known = Volumes.isWritable(volume)
                 || volume.getConfigMap() != null
                 || volume.getSecret() != null
                 || volume.getProjected() != null
@@ -167,7 +168,7 @@ record Refusal(String reason, String message) {
                 : Optional.of(new Refusal(
                         "VolumeUnsupported",
                         field + " has a source that this node cannot mount. Accepted: emptyDir, configMap, secret,"
-                                + " projected, downwardAPI."));
+                                + " projected, downwardAPI, persistentVolumeClaim."));
     }
 
     /** What would let a container out of its sandbox; the same line as the Pod Security Standard "baseline" draws. */

@@ -7,6 +7,9 @@ import java.nio.file.Path;
 
 /** Where things of pods lie below the agent's state directory. */
 public record PodPaths(Path stateDirectory) {
+    /** Where CSI drivers have their sockets, as {@code DRIVER.sock}. Below the state directory the path could be too long for one. */
+    public static final Path PLUGINS = Path.of("/run/statemesh-plugins");
+
     /** One folder per pod uid: checkpoint, volumes, hosts file, termination messages. */
     public Path pods() {
         return stateDirectory.resolve("pods");
@@ -30,6 +33,11 @@ public record PodPaths(Path stateDirectory) {
 
     public Path terminationMessage(String uid, String container, int attempt) {
         return pod(uid).resolve("containers").resolve(container).resolve(attempt + ".message");
+    }
+
+    /** One folder per PersistentVolume. Not below those of pods, which are removed with all that is in them. */
+    public Path claimed() {
+        return stateDirectory.resolve("claimed");
     }
 
     /** One folder per pod, named as the kubelet names them. */

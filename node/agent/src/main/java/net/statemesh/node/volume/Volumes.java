@@ -21,6 +21,7 @@ import net.statemesh.node.NodeErrors;
 import net.statemesh.node.container.PodFields;
 import net.statemesh.node.container.References;
 import net.statemesh.node.cri.wire.Mount;
+import net.statemesh.node.kube.Claims;
 import net.statemesh.node.state.PodPaths;
 import net.statemesh.node.state.PrivateFiles;
 import org.jspecify.annotations.Nullable;
@@ -46,8 +47,33 @@ public final class Volumes {
     /** By pod uid, how many of its containers are being started. */
     private final Map<String, Integer> starting = new ConcurrentHashMap<>();
 
+    private final ClaimMounts claims;
+
+    /** For a node that finds no claims. */
     public Volumes(PodPaths paths) {
+        this(paths, new Claims() {});
+    }
+
+    public Volumes(PodPaths paths, Claims known) {
         this.paths = paths;
+        claims = new ClaimMounts(paths, known);
+    }
+
+    /** Whether containers write it, and not the agent. */
+    public static boolean isWritable(Volume volume) {
+        return volume.getEmptyDir() != null || volume.getPersistentVolumeClaim() != null;
+    }
+
+    /** Of a pod of which nothing runs any more, so that others can have them. */
+    public void giveBackClaims(String podUid) {
+        claims.unmount(podUid);
+    }
+
+    private static boolean isReadOnly(Volume volume, VolumeMount wanted) {
+        return !isWritable(volume)
+                || Boolean.TRUE.equals(wanted.getReadOnly())
+                || (volume.getPersistentVolumeClaim() != null
+                        && Boolean.TRUE.equals(volume.getPersistentVolumeClaim().getReadOnly()));
     }
 
     /** Writes what one start of a container needs and answers the mounts. */
@@ -72,7 +98,7 @@ public final class Volumes {
                     .setContainerPath(wanted.getMountPath())
                     .setHostPath(below(source, wanted.getSubPath()).toString())
                     // what the agent writes again at every start must be out of reach of what it starts
-                    .setReadonly(volume.getEmptyDir() == null || Boolean.TRUE.equals(wanted.getReadOnly()))
+                    .setReadonly(isReadOnly(volume, wanted))
                     .build());
         }
         mounts.add(terminationMessage(container, attempt, pod));
@@ -84,6 +110,9 @@ public final class Volumes {
     }
 
     private Path layOut(Volume volume, PodFields fields, References references) {
+        if (volume.getPersistentVolumeClaim() != null) {
+            return claims.mount(fields.pod(), volume.getPersistentVolumeClaim().getClaimName());
+        }
         Path folder = paths.volume(fields.pod().getMetadata().getUid(), volume.getName());
         if (volume.getEmptyDir() != null) {
             layOutEmpty(volume.getEmptyDir(), folder, fields);
@@ -172,6 +201,7 @@ public final class Volumes {
 
     /** Removes all that was laid out for a pod of which nothing runs any more. */
     public void remove(String podUid) {
+        giveBackClaims(podUid);
         synchronized (writing) {
             removeFolder(paths.pod(podUid));
         }

@@ -100,7 +100,20 @@ public record ApplicationSpec(
 
         @JsonPropertyDescription("What the application may connect to; without it everything that lets it in.")
         @Nullable
-        Egress egress) {
+        Egress egress,
+
+        @Size(max = Mounts.MAX_OF_A_KIND)
+        @JsonPropertyDescription("Storage that outlives replica, node and application; for one replica.")
+        List<Mounts.Volume> volumes,
+
+        @Size(max = Mounts.MAX_OF_A_KIND) @JsonPropertyDescription("Files of configuration.")
+        List<Mounts.File> files,
+
+        @Size(max = Mounts.MAX_OF_A_KIND) @JsonPropertyDescription("Keys of Secrets as files.")
+        List<Mounts.Secret> secrets,
+
+        @Size(max = Mounts.MAX_OF_A_KIND) @JsonPropertyDescription("Folders that end with the replica.")
+        List<Mounts.Scratch> scratch) {
     public static final int MAX_REPLICAS = 1000;
     public static final int MAX_CONTAINERS = 32;
     public static final int MAX_ENTRYPOINTS = 64;
@@ -128,6 +141,61 @@ public record ApplicationSpec(
         drainSeconds = Absent.or(drainSeconds, DEFAULT_DRAIN_SECONDS);
         progressDeadlineSeconds = Absent.or(progressDeadlineSeconds, DEFAULT_PROGRESS_DEADLINE_SECONDS);
         automaticRollback = Absent.or(automaticRollback, true);
+        volumes = Absent.list(volumes);
+        files = Absent.list(files);
+        secrets = Absent.list(secrets);
+        scratch = Absent.list(scratch);
+    }
+
+    /**
+     * For programs written against earlier versions.
+     *
+     * @deprecated use {@link #of}
+     */
+    @Deprecated(forRemoval = false)
+    @SuppressWarnings("InlineMeSuggester")
+    public ApplicationSpec(
+            List<ContainerSpec> containers,
+            List<ContainerSpec> initContainers,
+            List<String> imagePullSecrets,
+            Integer replicas,
+            UpdateStrategy updateStrategy,
+            List<Entrypoint> entrypoints,
+            Map<String, String> annotations,
+            Integer terminationGracePeriodSeconds,
+            @Nullable Requirements requirements,
+            @Nullable Placement placement,
+            Priority priority,
+            Boolean stopped,
+            @Nullable String restartNonce,
+            Integer drainSeconds,
+            Integer progressDeadlineSeconds,
+            Boolean automaticRollback,
+            @Nullable Access access,
+            @Nullable Egress egress) {
+        this(
+                containers,
+                initContainers,
+                imagePullSecrets,
+                replicas,
+                updateStrategy,
+                entrypoints,
+                annotations,
+                terminationGracePeriodSeconds,
+                requirements,
+                placement,
+                priority,
+                stopped,
+                restartNonce,
+                drainSeconds,
+                progressDeadlineSeconds,
+                automaticRollback,
+                access,
+                egress,
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of());
     }
 
     /**

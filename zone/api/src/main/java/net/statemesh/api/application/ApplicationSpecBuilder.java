@@ -25,6 +25,10 @@ public final class ApplicationSpecBuilder {
     private boolean automaticRollback = true;
     private @Nullable Access access;
     private @Nullable Egress egress;
+    private List<Mounts.Volume> volumes = List.of();
+    private List<Mounts.File> files = List.of();
+    private List<Mounts.Secret> secrets = List.of();
+    private List<Mounts.Scratch> scratch = List.of();
 
     ApplicationSpecBuilder(List<ContainerSpec> containers) {
         this.containers = containers;
@@ -49,6 +53,10 @@ public final class ApplicationSpecBuilder {
         automaticRollback = spec.automaticRollback();
         access = spec.access();
         egress = spec.egress();
+        volumes = spec.volumes();
+        files = spec.files();
+        secrets = spec.secrets();
+        scratch = spec.scratch();
     }
 
     public ApplicationSpecBuilder containers(List<ContainerSpec> value) {
@@ -141,6 +149,26 @@ public final class ApplicationSpecBuilder {
         return this;
     }
 
+    public ApplicationSpecBuilder volumes(List<Mounts.Volume> value) {
+        volumes = value;
+        return this;
+    }
+
+    public ApplicationSpecBuilder files(List<Mounts.File> value) {
+        files = value;
+        return this;
+    }
+
+    public ApplicationSpecBuilder secrets(List<Mounts.Secret> value) {
+        secrets = value;
+        return this;
+    }
+
+    public ApplicationSpecBuilder scratch(List<Mounts.Scratch> value) {
+        scratch = value;
+        return this;
+    }
+
     public ApplicationSpec build() {
         return new ApplicationSpec(
                 containers,
@@ -160,6 +188,10 @@ public final class ApplicationSpecBuilder {
                 progressDeadlineSeconds,
                 automaticRollback,
                 access,
-                egress);
+                egress,
+                volumes,
+                files,
+                secrets,
+                scratch);
     }
 }

@@ -31,7 +31,20 @@ public final class ApplicationValidation {
         validation.containers(spec);
         validation.entrypoints(spec, zone, owners);
         new PlacementValidation(validation.violations).check("spec.placement", spec.placement());
+        ofReplicas(spec, spec.replicas()).ifPresent(validation.violations::add);
+        new MountValidation(validation.violations).check(name, spec);
         return validation.violations.list();
+    }
+
+    /** Empty when an application with this spec can have so many. */
+    public static Optional<Violation> ofReplicas(ApplicationSpec spec, int replicas) {
+        return spec.volumes().isEmpty() || replicas <= 1
+                ? Optional.empty()
+                : Optional.of(
+                        new Violation(
+                                "spec.replicas",
+                                Integer.toString(replicas),
+                                "0 or 1, because one replica at a time can write a volume; it fails over by itself. For more, deploy an application with a volume of its own for each"));
     }
 
     /** An application whose priority is above what its project may have; empty when it may be so, or nothing is known of the project. */

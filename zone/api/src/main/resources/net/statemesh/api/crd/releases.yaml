@@ -473,6 +473,33 @@ spec:
                       type: "object"
                     maxItems: 64
                     type: "array"
+                  files:
+                    description: "Files of configuration."
+                    items:
+                      properties:
+                        base64:
+                          description: "Or its bytes, where they are not UTF-8."
+                          type: "string"
+                        content:
+                          description: "The file as text."
+                          type: "string"
+                        live:
+                          description: "true: a change appears in running replicas,\
+                            \ all files of the folder at once, and the folder holds\
+                            \ nothing else. Otherwise a change replaces the replicas."
+                          type: "boolean"
+                        mode:
+                          description: "Octal, in quotes; 0644 without it."
+                          pattern: "^0?[0-7]{3}$"
+                          type: "string"
+                        path:
+                          maxLength: 1024
+                          type: "string"
+                      required:
+                      - "path"
+                      type: "object"
+                    maxItems: 32
+                    type: "array"
                   imagePullSecrets:
                     description: "Names of Secrets (kubernetes.io/dockerconfigjson)\
                       \ with registry credentials."
@@ -994,6 +1021,54 @@ spec:
                     description: "Any text; a change restarts every replica."
                     maxLength: 63
                     type: "string"
+                  scratch:
+                    description: "Folders that end with the replica."
+                    items:
+                      properties:
+                        path:
+                          maxLength: 1024
+                          type: "string"
+                        size:
+                          anyOf:
+                          - type: "integer"
+                          - type: "string"
+                          description: "A replica that puts more there is replaced."
+                          pattern: "^\\+?([0-9]+(\\.[0-9]*)?|\\.[0-9]+)([KMGTPE]i|[numkMGTPE]|[eE][+-]?[0-9]+)?$"
+                          x-kubernetes-int-or-string: true
+                      required:
+                      - "path"
+                      - "size"
+                      type: "object"
+                    maxItems: 32
+                    type: "array"
+                  secrets:
+                    description: "Keys of Secrets as files."
+                    items:
+                      properties:
+                        mode:
+                          description: "Octal, in quotes; 0400 without it, which only\
+                            \ root can read."
+                          pattern: "^0?[0-7]{3}$"
+                          type: "string"
+                        path:
+                          maxLength: 1024
+                          type: "string"
+                        secret:
+                          properties:
+                            key:
+                              type: "string"
+                            name:
+                              type: "string"
+                          required:
+                          - "key"
+                          - "name"
+                          type: "object"
+                      required:
+                      - "path"
+                      - "secret"
+                      type: "object"
+                    maxItems: 32
+                    type: "array"
                   stopped:
                     description: "true ends all replicas and keeps the application."
                     type: "boolean"
@@ -1011,6 +1086,41 @@ spec:
                     - "Rolling"
                     - "Simultaneous"
                     type: "string"
+                  volumes:
+                    description: "Storage that outlives replica, node and application;\
+                      \ for one replica."
+                    items:
+                      properties:
+                        name:
+                          description: "With a size, the volume APPLICATION-NAME,\
+                            \ which is made where it is missing; without, the volume\
+                            \ NAME that is there."
+                          maxLength: 63
+                          minLength: 1
+                          pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?$"
+                          type: "string"
+                        path:
+                          maxLength: 1024
+                          type: "string"
+                        size:
+                          anyOf:
+                          - type: "integer"
+                          - type: "string"
+                          description: "At least so large, for example 10Gi; it grows\
+                            \ in use, and never shrinks."
+                          pattern: "^\\+?([0-9]+(\\.[0-9]*)?|\\.[0-9]+)([KMGTPE]i|[numkMGTPE]|[eE][+-]?[0-9]+)?$"
+                          x-kubernetes-int-or-string: true
+                        storageClass:
+                          description: "StorageClass of a new volume; without it the\
+                            \ zone's default."
+                          maxLength: 253
+                          type: "string"
+                      required:
+                      - "name"
+                      - "path"
+                      type: "object"
+                    maxItems: 32
+                    type: "array"
                 required:
                 - "containers"
                 type: "object"

@@ -54,6 +54,7 @@ public final class ApplicationController implements AutoCloseable {
     private final Clock clock;
     private final String actor;
     private final ReplicaActions actions;
+    private final MountWriter mounts;
     private final RandomNames names = new RandomNames();
     private final Refusals refusals = new Refusals(System::nanoTime);
     private final WrittenApplications written = new WrittenApplications();
@@ -105,6 +106,7 @@ public final class ApplicationController implements AutoCloseable {
         this.nodes = nodes;
         this.drainedBy = drainedBy;
         this.actions = new ReplicaActions(client, events, clock);
+        this.mounts = new MountWriter(client, events);
         this.releases = new WrittenReleases(cache);
         this.releaseActions = new ReleaseActions(client, events, releases);
         this.replacements = new Replacements(cache, nodes, events, queue, clock);
@@ -125,6 +127,7 @@ public final class ApplicationController implements AutoCloseable {
         Application application = cache.applications().getIndexer().getByKey(key.toString());
         if (application == null || isDeleting(application) || application.getSpec() == null) {
             refusals.forget(key);
+            mounts.forget(key);
             written.forget(key);
             releases.forget(key);
             replacements.forget(key);
@@ -163,6 +166,7 @@ public final class ApplicationController implements AutoCloseable {
             actions.perform(application, allowed, pods);
         } else {
             List<Action> admitted = replacements.admit(application, seen.pods(), plan.actions());
+            mounts.prepare(seen, admitted);
             String refusal = actions.perform(application, admitted, pods);
             if (!refusal.isEmpty()) {
                 refusals.note(key, application, refusal);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.zone.install;
 
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ServiceAccount;
 import io.fabric8.kubernetes.api.model.ServiceAccountBuilder;
 import io.fabric8.kubernetes.api.model.rbac.ClusterRole;
@@ -16,6 +17,8 @@ import io.fabric8.kubernetes.api.model.rbac.RoleBuilder;
 import java.util.List;
 import net.statemesh.api.ApiGroup;
 import net.statemesh.api.SystemNames;
+import net.statemesh.api.volume.BackupAccess;
+import net.statemesh.api.volume.VolumeNames;
 import net.statemesh.zone.leader.ZoneLease;
 import net.statemesh.zone.plan.project.ProjectObjects;
 
@@ -63,6 +66,9 @@ public final class Roles {
                 rule("", "namespaces", "list", "watch", "create", "patch", "delete"),
                 rule("", "events", "list", "watch", "create", "patch"),
                 rule("", "services", "list", "watch", "create", "update", "delete"),
+                // the files and the volumes of applications
+                rule("", List.of("configmaps", "persistentvolumeclaims"), List.of("get", "create", "update")),
+                rule("", "persistentvolumes", "get"),
                 wall("", "resourcequotas"),
                 // the project's, and one for each application that says who may connect
                 rule("networking.k8s.io", "networkpolicies", "list", "watch", "create", "patch", "delete"),
@@ -130,6 +136,8 @@ public final class Roles {
                 rule(ApiGroup.GROUP, "applications", "get", "list", "watch", "create", "patch", "delete"),
                 rule(ApiGroup.GROUP, "applications/scale", "patch"),
                 rule(ApiGroup.GROUP, "releases", "list"),
+                rule(ApiGroup.GROUP, "volumes", "list", "watch", "patch"),
+                rule("", "persistentvolumeclaims", "list", "create", "patch", "delete"),
                 rule(ApiGroup.GROUP, "histories", "get", "list"),
                 rule("", List.of("secrets", "configmaps"), List.of("get", "list", "create", "patch", "delete")),
                 rule("", "pods", "get", "list", "watch", "delete"),
@@ -141,6 +149,30 @@ public final class Roles {
                 named(rule("", "resourcequotas", "get"), ProjectObjects.NAME),
                 rule("networking.k8s.io", "networkpolicies", "list"),
                 named(rule("networking.k8s.io", "networkpolicies", "get"), ProjectObjects.NAME));
+    }
+
+    /** Of all Secrets, the controller of volumes reads their keys, and in each project what opens its buckets. */
+    static List<HasMetadata> ofVolumeController() {
+        String name = VolumeNames.KEY_NAMESPACE;
+        return List.of(
+                clusterRole(
+                        name,
+                        rule(ApiGroup.GROUP, "volumes", "list", "watch", "create", "delete"),
+                        rule(ApiGroup.GROUP, "volumes/status", "update"),
+                        rule("", "persistentvolumeclaims", "list", "watch", "update"),
+                        rule("", "persistentvolumes", "list", "watch", "create", "update", "delete"),
+                        rule(
+                                "",
+                                List.of("persistentvolumeclaims/status", "persistentvolumes/status"),
+                                List.of("update")),
+                        rule("", List.of("nodes"), FOLLOW),
+                        rule("storage.k8s.io", List.of("storageclasses"), FOLLOW),
+                        named(rule("", "secrets", "get"), BackupAccess.SECRET)),
+                binding(name, VolumeNames.CONTROLLER_GROUP),
+                role(name, name, rule("", "secrets", "get", "create", "delete")),
+                roleBinding(name, name)
+                        .addNewSubject(RBAC, GROUP, VolumeNames.CONTROLLER_GROUP, null)
+                        .build());
     }
 
     static Role zoneReader() {

@@ -5,12 +5,14 @@ import io.fabric8.kubernetes.api.model.Pod;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import net.statemesh.api.Annotations;
 import net.statemesh.api.Labels;
 import net.statemesh.api.application.ApplicationSpec;
 import net.statemesh.api.application.Placement;
 import net.statemesh.api.application.Priority;
 import net.statemesh.api.project.Profile;
+import net.statemesh.api.volume.VolumeNames;
 import net.statemesh.zone.plan.application.Allowance;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param key {@code namespace/name}
  * @param application {@code namespace/name} of what the pod is a replica of
  * @param priority larger goes first
+ * @param copiesOn for each copy of each of its volumes, the node
  */
 public record PodRequest(
         String uid,
@@ -33,8 +36,26 @@ public record PodRequest(
         List<SpreadRule> spread,
         List<NeighbourRule> near,
         List<NeighbourRule> apart,
-        @Nullable Gang gang) {
+        @Nullable Gang gang,
+        List<String> copiesOn) {
     private static final long MILLIS_PER_SECOND = 1000;
+
+    /** Without volumes. */
+    public PodRequest(
+            String uid,
+            String key,
+            Demands demands,
+            String application,
+            Resources resources,
+            int priority,
+            Policy policy,
+            List<String> images,
+            List<SpreadRule> spread,
+            List<NeighbourRule> near,
+            List<NeighbourRule> apart,
+            @Nullable Gang gang) {
+        this(uid, key, demands, application, resources, priority, policy, images, spread, near, apart, gang, List.of());
+    }
 
     public static PodRequest of(Pod pod, Profile profile) {
         PlacementRules rules = PlacementRules.of(pod);
@@ -52,7 +73,10 @@ public record PodRequest(
                 rules.spread(),
                 rules.near(),
                 rules.apart(),
-                gang(pod));
+                gang(pod),
+                Stream.ofNullable(annotations(pod).get(VolumeNames.COPIES_ON))
+                        .flatMap(nodes -> Stream.of(nodes.split(",")))
+                        .toList());
     }
 
     /** What the pod reserves on its node. */

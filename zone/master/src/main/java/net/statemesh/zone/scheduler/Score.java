@@ -30,6 +30,13 @@ record Score(String name, double weight, BiPredicate<PodRequest, NodeState> appl
                     Math.min(1, Math.log1p((double) node.facts().seat().height()) / FULL_HEIGHT_LOG));
     private static final Score IMAGE_LOCALITY =
             new Score("ImageLocality", 1, Score::always, (pod, node, around) -> images(pod, node));
+    /** Reads need no network where a copy is. */
+    private static final Score VOLUME_LOCALITY = new Score(
+            "VolumeLocality",
+            3,
+            (pod, node) -> !pod.copiesOn().isEmpty(),
+            (pod, node, around) -> pod.copiesOn().contains(node.facts().name()) ? 1 : 0);
+
     private static final Score SPREAD_RULES = new Score(
             "SpreadRules",
             4,
@@ -46,12 +53,14 @@ record Score(String name, double weight, BiPredicate<PodRequest, NodeState> appl
                     "Spread", 3, Score::always, (pod, node, around) -> 1.0 / (1 + node.replicasOf(pod.application()))),
             new Score("LeastLoaded", 2, Score::always, (pod, node, around) -> free(pod, node)),
             TOWER_HEIGHT,
+            VOLUME_LOCALITY,
             IMAGE_LOCALITY,
             SPREAD_RULES,
             NEIGHBOURS);
     private static final List<Score> PACKING = List.of(
             new Score("MostLoaded", 4, Score::always, (pod, node, around) -> 1 - free(pod, node)),
             TOWER_HEIGHT,
+            VOLUME_LOCALITY,
             IMAGE_LOCALITY,
             SPREAD_RULES,
             NEIGHBOURS);

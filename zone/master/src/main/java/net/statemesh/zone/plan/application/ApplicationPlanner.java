@@ -16,6 +16,7 @@ import net.statemesh.api.Hostnames;
 import net.statemesh.api.Reason;
 import net.statemesh.api.application.ApplicationSpec;
 import net.statemesh.api.application.ReplicaState;
+import net.statemesh.api.application.UpdateStrategy;
 import net.statemesh.api.node.NodeLife;
 import org.jspecify.annotations.Nullable;
 
@@ -73,10 +74,33 @@ public final class ApplicationPlanner {
         }
         List<Replica> live = replicas.stream().filter(this::countsAsLive).toList();
         int wanted = spec.stopped() ? 0 : spec.replicas();
+        if (!spec.volumes().isEmpty()) {
+            takeTurns(spec, revision, replicas, wanted);
+            return;
+        }
         Rollout rollout = Rollout.next(wanted, spec.updateStrategy(), revision, live, this::isLeaving);
         rollout.removals().forEach(removal -> remove(removal, spec));
         create(rollout.create(), revision);
         endReplaced(replicas, wanted, revision);
+    }
+
+    /**
+     * One replica at a time can have a volume, so the old one ends before the new one comes. That of a dead node is given up at once: should the node
+     * return, the volume is no longer its own.
+     */
+    private void takeTurns(ApplicationSpec spec, String revision, List<Replica> replicas, int wanted) {
+        replicas.stream()
+                .filter(replica -> life(replica) == NodeLife.DEAD)
+                .forEach(replica -> end(replica, Reason.NODE_DEAD));
+        List<Replica> live = replicas.stream().filter(this::countsAsLive).toList();
+        Rollout rollout = Rollout.next(wanted, UpdateStrategy.SIMULTANEOUS, revision, live, _ -> false);
+        rollout.removals()
+                .forEach(removal ->
+                        end(removal.replica(), spec.stopped() ? Reason.APPLICATION_STOPPED : removal.reason()));
+        live.stream().filter(this::isLeaving).forEach(replica -> end(replica, Reason.NODE_DRAINED));
+        if (replicas.stream().noneMatch(replica -> life(replica).reports())) {
+            create(rollout.create(), revision);
+        }
     }
 
     /** Requests in flight come first. */
@@ -185,7 +209,10 @@ public final class ApplicationPlanner {
     private String why(Replica replica, String reason) {
         return switch (reason) {
             case Reason.NODE_GONE -> "its node left the zone";
-            case Reason.NODE_DEAD -> "its node is dead, and others serve in its place";
+            case Reason.NODE_DEAD ->
+                seen.application().getSpec().volumes().isEmpty()
+                        ? "its node is dead, and others serve in its place"
+                        : "its node is dead, and another one gets its volumes";
             case Reason.NODE_LOST -> "its node has not reported for too long";
             case Reason.NEW_REVISION -> "a new revision takes its place";
             case Reason.SCALED_DOWN -> "fewer replicas are wanted";

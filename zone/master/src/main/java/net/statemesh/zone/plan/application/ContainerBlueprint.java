@@ -13,6 +13,7 @@ import io.fabric8.kubernetes.api.model.ProbeBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import io.fabric8.kubernetes.api.model.ResourceRequirementsBuilder;
+import io.fabric8.kubernetes.api.model.VolumeMount;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -39,12 +40,14 @@ final class ContainerBlueprint {
 
     private final String host;
     private final Set<Integer> entrypointPorts;
+    private final List<VolumeMount> mounts;
 
     /**
      * @param host the application's generated host
      * @param entrypointPorts ports that requests are routed to
      */
-    ContainerBlueprint(String host, Set<Integer> entrypointPorts) {
+    ContainerBlueprint(String host, Set<Integer> entrypointPorts, List<VolumeMount> mounts) {
+        this.mounts = mounts;
         this.host = host;
         this.entrypointPorts = entrypointPorts;
     }
@@ -56,6 +59,7 @@ final class ContainerBlueprint {
                 .withCommand(spec.command())
                 .withArgs(spec.args())
                 .withEnv(environment(spec))
+                .withVolumeMounts(mounts)
                 .withResources(resources(spec))
                 .withPorts(spec.ports().stream().map(ContainerBlueprint::port).toList())
                 .withReadinessProbe(readiness(spec))

@@ -87,6 +87,9 @@ final class Diagnosis {
                             + words(waiting.getMessage(), reason),
                     true));
         }
+        if (reason.equals(Reason.VOLUME_NOT_MOUNTED)) {
+            return Optional.of(new Trouble(reason, words(waiting.getMessage(), reason), false));
+        }
         if (START_FAILURES.contains(reason)) {
             String message = words(waiting.getMessage(), reason);
             boolean secret = message.toLowerCase(Locale.ROOT).contains("secret");

@@ -89,8 +89,10 @@ final class PodBlueprint {
         Placement placement = Objects.requireNonNullElse(spec.placement(), Placement.NONE);
         Set<Integer> entrypointPorts =
                 spec.entrypoints().stream().map(Entrypoint::port).collect(Collectors.toSet());
-        ContainerBlueprint containers = new ContainerBlueprint(host, entrypointPorts);
+        MountBlueprint mounts = new MountBlueprint(application, id);
+        ContainerBlueprint containers = new ContainerBlueprint(host, entrypointPorts, mounts.mounts());
         return new PodSpecBuilder()
+                .withVolumes(mounts.volumes())
                 .withSchedulerName(SystemNames.SCHEDULER)
                 .withRestartPolicy("Always")
                 .withTolerations(STAYS)

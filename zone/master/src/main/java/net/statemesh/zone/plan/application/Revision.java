@@ -10,6 +10,7 @@ import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.List;
 import net.statemesh.api.application.ApplicationSpec;
+import net.statemesh.api.application.Mounts;
 import net.statemesh.api.application.Priority;
 
 /**
@@ -44,6 +45,13 @@ final class Revision {
             relevant.add(spec.placement() == null ? "" : spec.placement());
             relevant.add(spec.priority());
         }
+        // a volume grows, and a live file changes, under the replica that runs
+        spec.volumes().forEach(volume -> relevant.add(List.of(volume.claim(""), volume.path())));
+        spec.files()
+                .forEach(file ->
+                        relevant.add(file.live() ? new Mounts.File(file.path(), null, null, file.mode(), true) : file));
+        relevant.addAll(spec.secrets());
+        relevant.addAll(spec.scratch());
         try {
             return letters(sha256(CANONICAL.writeValueAsBytes(relevant)));
         } catch (JsonProcessingException e) {

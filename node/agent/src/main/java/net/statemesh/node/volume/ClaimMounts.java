@@ -1,0 +1,209 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.node.volume;
+
+import io.fabric8.kubernetes.api.model.CSIPersistentVolumeSource;
+import io.fabric8.kubernetes.api.model.PersistentVolume;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.SecretReference;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import net.statemesh.api.error.StateMeshException;
+import net.statemesh.api.volume.VolumeNames;
+import net.statemesh.csi.v1.Csi;
+import net.statemesh.csi.v1.NodeGrpc;
+import net.statemesh.node.NodeErrors;
+import net.statemesh.node.cri.CriChannel;
+import net.statemesh.node.kube.Claims;
+import net.statemesh.node.state.PodPaths;
+import net.statemesh.node.state.PrivateFiles;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Has CSI drivers mount the volumes that pods claim. A volume's folder holds what is needed to undo that: {@code source} (driver and handle),
+ * {@code staged}, and {@code pods/UID/CLAIM} for each pod.
+ */
+final class ClaimMounts {
+    private static final Duration PATIENCE = Duration.ofMinutes(3);
+    private static final int LOCKS = 256;
+
+    private final PodPaths paths;
+    private final Claims api;
+    private final List<Object> locks = Stream.generate(Object::new).limit(LOCKS).toList();
+
+    ClaimMounts(PodPaths paths, Claims api) {
+        this.paths = paths;
+        this.api = api;
+    }
+
+    /** What is mounted and works needs no API: containers restart while the control plane is away. */
+    Path mount(Pod pod, String claim) {
+        String uid = pod.getMetadata().getUid();
+        try {
+            for (Path folder : entries(paths.claimed())) {
+                Path target = ofPod(folder, uid).resolve(claim);
+                if (Files.isDirectory(target) && Mount.isOn(target.toRealPath())) {
+                    return target;
+                }
+            }
+            PersistentVolume volume = volumeOf(pod.getMetadata().getNamespace(), claim);
+            Path folder = paths.claimed().resolve(volume.getMetadata().getName());
+            synchronized (lock(folder)) {
+                return publish(
+                        volume.getSpec().getCsi(),
+                        folder,
+                        PrivateFiles.directory(ofPod(folder, uid)).resolve(claim));
+            }
+        } catch (IOException | KubernetesClientException e) {
+            throw failure("volume '" + claim + "' cannot be mounted yet: ", e);
+        }
+    }
+
+    private PersistentVolume volumeOf(String namespace, String name) throws IOException {
+        PersistentVolumeClaim claim = api.claim(namespace, name)
+                .orElseThrow(() -> new IOException("there is none of this name: statemesh volumes list"));
+        if (claim.getStatus() == null || !"Bound".equals(claim.getStatus().getPhase())) {
+            String why = claim.getMetadata().getAnnotations().getOrDefault(VolumeNames.WAITS_FOR, "");
+            String storageClass = claim.getSpec().getStorageClassName();
+            throw new IOException(
+                    !why.isEmpty()
+                            ? why
+                            : storageClass == null
+                                    ? "it is being made"
+                                    : "its class '" + storageClass + "' has not made it: kubectl get storageclasses");
+        }
+        return api.volume(claim.getSpec().getVolumeName())
+                .filter(volume -> volume.getSpec().getCsi() != null)
+                .orElseThrow(() -> new IOException("its PersistentVolume is gone, or is not one of a CSI driver"));
+    }
+
+    private Path publish(CSIPersistentVolumeSource source, Path folder, Path target) throws IOException {
+        PrivateFiles.replace(
+                folder.resolve("source"),
+                (source.getDriver() + "\n" + source.getVolumeHandle()).getBytes(StandardCharsets.UTF_8));
+        Csi.Capability.Builder capability = Csi.Capability.newBuilder();
+        capability.getMountBuilder().setFsType(Objects.requireNonNullElse(source.getFsType(), ""));
+        capability.getAccessModeBuilder().setMode(Csi.Capability.AccessMode.Mode.SINGLE_NODE_WRITER);
+        String staged = folder.resolve("staged").toString();
+        Map<String, String> secrets = secrets(source.getNodeStageSecretRef());
+        call(folder, (driver, handle) -> {
+            driver.nodeStageVolume(Csi.StageRequest.newBuilder()
+                    .setVolumeId(handle)
+                    .setStagingTargetPath(staged)
+                    .setVolumeCapability(capability)
+                    .putAllSecrets(secrets)
+                    .putAllVolumeContext(source.getVolumeAttributes())
+                    .build());
+            driver.nodePublishVolume(Csi.PublishRequest.newBuilder()
+                    .setVolumeId(handle)
+                    .setStagingTargetPath(staged)
+                    .setTargetPath(target.toString())
+                    .setVolumeCapability(capability)
+                    .putAllVolumeContext(source.getVolumeAttributes())
+                    .build());
+        });
+        return target;
+    }
+
+    private Map<String, String> secrets(@Nullable SecretReference named) throws IOException {
+        if (named == null) {
+            return Map.of();
+        }
+        return api
+                .secret(named.getNamespace(), named.getName())
+                .orElseThrow(() -> new IOException("the Secret " + named.getNamespace() + "/" + named.getName()
+                        + " with its key is gone: put it back, or restore a backup"))
+                .entrySet()
+                .stream()
+                .collect(Collectors.toMap(
+                        Map.Entry::getKey, each -> new String(each.getValue(), StandardCharsets.UTF_8)));
+    }
+
+    /** Can be repeated. Only empty folders are deleted: a volume that is still mounted loses nothing. */
+    void unmount(String podUid) {
+        try {
+            for (Path folder : entries(paths.claimed())) {
+                if (Files.exists(ofPod(folder, podUid))) {
+                    synchronized (lock(folder)) {
+                        unpublish(folder, ofPod(folder, podUid));
+                    }
+                }
+            }
+        } catch (IOException e) {
+            throw failure("a volume cannot be given back yet: ", e);
+        }
+    }
+
+    private void unpublish(Path folder, Path ofPod) throws IOException {
+        for (Path target : entries(ofPod)) {
+            call(folder, (driver, handle) -> driver.nodeUnpublishVolume(at(handle, target)));
+            Files.deleteIfExists(target);
+        }
+        if (!entries(folder.resolve("pods")).equals(List.of(ofPod))) {
+            Files.deleteIfExists(ofPod);
+            return;
+        }
+        call(folder, (driver, handle) -> driver.nodeUnstageVolume(at(handle, folder.resolve("staged"))));
+        for (Path each :
+                List.of(folder.resolve("staged"), folder.resolve("source"), ofPod, folder.resolve("pods"), folder)) {
+            Files.deleteIfExists(each);
+        }
+    }
+
+    /** Without a source, no driver was ever asked. */
+    private void call(Path folder, BiConsumer<NodeGrpc.NodeBlockingStub, String> calls) throws IOException {
+        if (!Files.exists(folder.resolve("source"))) {
+            return;
+        }
+        List<String> source = Files.readAllLines(folder.resolve("source"));
+        try (CriChannel channel = CriChannel.open(PodPaths.PLUGINS.resolve(source.getFirst() + ".sock"))) {
+            calls.accept(NodeGrpc.newBlockingStub(channel.channel()).withDeadlineAfter(PATIENCE), source.getLast());
+        } catch (StatusRuntimeException e) {
+            throw new IOException(
+                    e.getStatus().getCode() == Status.Code.UNAVAILABLE
+                            ? "the driver " + source.getFirst() + " does not answer on this node"
+                            : e.getStatus().getDescription(),
+                    e);
+        }
+    }
+
+    private static Csi.VolumeAtPath at(String handle, Path path) {
+        return Csi.VolumeAtPath.newBuilder()
+                .setVolumeId(handle)
+                .setPath(path.toString())
+                .build();
+    }
+
+    private Object lock(Path folder) {
+        return locks.get(Math.floorMod(folder.hashCode(), LOCKS));
+    }
+
+    private static Path ofPod(Path folder, String uid) {
+        return folder.resolve("pods").resolve(uid);
+    }
+
+    private static List<Path> entries(Path folder) throws IOException {
+        try (Stream<Path> all = Files.list(folder)) {
+            return all.toList();
+        } catch (NoSuchFileException _) {
+            return List.of();
+        }
+    }
+
+    private static StateMeshException failure(String beginning, Exception cause) {
+        return new StateMeshException(NodeErrors.VOLUME, beginning + cause.getMessage(), List.of(), List.of(), cause);
+    }
+}

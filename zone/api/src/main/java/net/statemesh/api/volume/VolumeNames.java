@@ -1,0 +1,44 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.api.volume;
+
+import java.time.Duration;
+import net.statemesh.api.ApiGroup;
+
+/** What master, agent, command line and the controller of volumes agree on. */
+public final class VolumeNames {
+    /** Provisioner and CSI driver. */
+    public static final String DRIVER = "block." + ApiGroup.GROUP;
+
+    /** Holds a Secret with the key of each volume. */
+    public static final String KEY_NAMESPACE = "statemesh-volumes";
+
+    /** The organisation in the controller's certificate. */
+    public static final String CONTROLLER_GROUP = "statemesh:volumes";
+
+    /** Annotation of a new claim: {@code VOLUME#SNAPSHOT}, or {@code URL#BACKUP}; the newest backup for {@code URL#}. */
+    public static final String SOURCE = ApiGroup.GROUP + "/source";
+
+    /** Annotation of a claim, and of a replica that uses it: nodes with a copy, with commas between. */
+    public static final String COPIES_ON = ApiGroup.GROUP + "/copies-on";
+
+    /** Annotation of a claim that is not bound: why. */
+    public static final String WAITS_FOR = ApiGroup.GROUP + "/waits-for";
+
+    /** Annotation of the StorageClass for claims that name none. */
+    public static final String DEFAULT_CLASS = "storageclass.kubernetes.io/is-default-class";
+
+    /** How long a deleted volume can be brought back. */
+    public static final Duration KEPT = Duration.ofDays(7);
+
+    /** Smaller claims get this much: the file system needs it. */
+    public static final long MIN_BYTES = 320L << 20;
+
+    public static final long MAX_BYTES = 4L << 40;
+
+    private VolumeNames() {}
+
+    /** The name of the Volume and of the PersistentVolume that are made for a claim. */
+    public static String idOfClaim(String uid) {
+        return "pvc-" + uid;
+    }
+}

@@ -1,0 +1,151 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.zone.application;
+
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.api.model.VolumeNodeAffinity;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.Resource;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import net.statemesh.api.Quantities;
+import net.statemesh.api.Reason;
+import net.statemesh.api.application.Application;
+import net.statemesh.api.application.ApplicationSpec;
+import net.statemesh.api.application.Mounts;
+import net.statemesh.api.volume.VolumeNames;
+import net.statemesh.zone.cache.ObjectKey;
+import net.statemesh.zone.event.EventRecorder;
+import net.statemesh.zone.plan.application.Action;
+import net.statemesh.zone.plan.application.MountBlueprint;
+import net.statemesh.zone.plan.application.Observation;
+import org.jspecify.annotations.Nullable;
+
+/** Writes the claims and the files of an application: when they change, and before a replica is made that needs them. */
+final class MountWriter {
+    /** A class that waits for the first consumer makes the volume where this says. */
+    private static final String SELECTED_NODE = "volume.kubernetes.io/selected-node";
+
+    /** @param node of the replica; empty while there is none */
+    private record Written(long generation, String node) {}
+
+    private final KubernetesClient client;
+    private final EventRecorder events;
+    private final Map<ObjectKey, Written> written = new ConcurrentHashMap<>();
+
+    MountWriter(KubernetesClient client, EventRecorder events) {
+        this.client = client;
+        this.events = events;
+    }
+
+    /** New replicas are told where their volumes have copies. What the API server refuses is an Event, and the replica says what it waits for. */
+    void prepare(Observation seen, List<Action> actions) {
+        Application application = seen.application();
+        ApplicationSpec spec = application.getSpec();
+        if (!seen.violations().isEmpty()
+                || (spec.volumes().isEmpty() && spec.files().isEmpty())) {
+            return;
+        }
+        String node = seen.pods().stream()
+                .filter(pod -> pod.getMetadata().getDeletionTimestamp() == null
+                        && !pod.getSpec().getVolumes().isEmpty())
+                .map(pod -> pod.getSpec().getNodeName())
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElse("");
+        Written now = new Written(application.getMetadata().getGeneration(), node);
+        List<Pod> made = actions.stream()
+                .flatMap(action -> action instanceof Action.Create create ? Stream.of(create.pod()) : Stream.empty())
+                .toList();
+        if (made.isEmpty() && now.equals(written.get(ObjectKey.of(application)))) {
+            return;
+        }
+        MountBlueprint blueprint = new MountBlueprint(application, seen.id());
+        try {
+            if (!spec.files().isEmpty()) {
+                writeFiles(blueprint, seen.pods());
+            }
+            for (Mounts.Volume volume : spec.volumes()) {
+                writeClaim(blueprint.claim(volume), volume.size(), node)
+                        .ifPresent(claim -> made.forEach(pod -> lead(pod, claim)));
+            }
+        } catch (KubernetesClientException e) {
+            if (!ReplicaActions.REFUSALS.contains(e.getCode()) || e.getStatus() == null) {
+                throw e;
+            }
+            events.record(
+                    application,
+                    EventRecorder.WARNING,
+                    Reason.INVALID,
+                    "the API server refuses its volumes or files: "
+                            + e.getStatus().getMessage());
+        }
+        written.put(ObjectKey.of(application), now);
+    }
+
+    void forget(ObjectKey application) {
+        written.remove(application);
+    }
+
+    private void writeFiles(MountBlueprint blueprint, List<Pod> replicas) {
+        Resource<ConfigMap> first = client.resource(blueprint.files(Map.of(), replicas));
+        ConfigMap present = first.get();
+        if (present == null) {
+            first.create();
+            return;
+        }
+        Map<String, String> content =
+                blueprint.files(present.getBinaryData(), replicas).getBinaryData();
+        if (!content.equals(present.getBinaryData())) {
+            client.resource(present.edit().withBinaryData(content).build()).update();
+        }
+    }
+
+    /** The claim, if it was there. Only one that got nothing yet may ask for less than before. */
+    private Optional<PersistentVolumeClaim> writeClaim(
+            PersistentVolumeClaim wanted, @Nullable Quantity size, String node) {
+        PersistentVolumeClaim present = client.resource(wanted).get();
+        if (present == null) {
+            if (size != null) {
+                client.resource(wanted).create();
+            }
+            return Optional.empty();
+        }
+        PersistentVolumeClaim changed = present.edit().build();
+        boolean isOpen = present.getSpec().getVolumeName() == null;
+        long moreBytes = Quantities.bytes(size)
+                - Quantities.bytes(
+                        present.getSpec().getResources().getRequests().get("storage"));
+        if (size != null && (moreBytes > 0 || (moreBytes < 0 && isOpen))) {
+            changed.getSpec().setResources(wanted.getSpec().getResources());
+        }
+        if (isOpen && !node.isEmpty()) {
+            changed.getMetadata().getAnnotations().putIfAbsent(SELECTED_NODE, node);
+        }
+        return Optional.of(
+                changed.equals(present) ? present : client.resource(changed).update());
+    }
+
+    /** Towards the copies of StateMesh's own volumes, and to where those of others can be reached at all. */
+    private void lead(Pod pod, PersistentVolumeClaim claim) {
+        String copiesOn = claim.getMetadata().getAnnotations().get(VolumeNames.COPIES_ON);
+        if (copiesOn != null) {
+            pod.getMetadata()
+                    .getAnnotations()
+                    .merge(VolumeNames.COPIES_ON, copiesOn, (some, more) -> some + "," + more);
+            return;
+        }
+        Optional.ofNullable(claim.getSpec().getVolumeName())
+                .map(name -> client.persistentVolumes().withName(name).get())
+                .map(volume -> volume.getSpec().getNodeAffinity())
+                .map(VolumeNodeAffinity::getRequired)
+                .ifPresent(reach -> pod.setSpec(MountBlueprint.confined(pod.getSpec(), reach.getNodeSelectorTerms())));
+    }
+}
