@@ -42,6 +42,7 @@
     <module>storage/csi</module>
     <module>storage/service</module>
     <module>tests/storage-cluster</module>
+    <module>storage/volumes</module>
     <module>node/datapath</module>
     <module>node/agent</module>
     <module>zone/master</module>

@@ -1,0 +1,120 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.volumes;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.PersistentVolume;
+import io.fabric8.kubernetes.api.model.PersistentVolumeBuilder;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Quantity;
+import java.util.Map;
+import java.util.Optional;
+import net.statemesh.api.Quantities;
+import net.statemesh.api.volume.VolumeNames;
+import net.statemesh.block.catalog.VolumeState;
+import net.statemesh.storage.mount.CsiDriver;
+
+/** Says in Kubernetes' own words which volume a claim has, so that any kubelet can mount it. */
+record Binding(ZoneObjects objects) {
+    private static final String STORAGE = "storage";
+    private static final String BOUND = "Bound";
+
+    void bind(PersistentVolumeClaim claim, VolumeState state) {
+        Map<String, Quantity> capacity = Map.of(STORAGE, Quantities.ofBytes(state.sizeBytes()));
+        String className = objects.classOf(claim)
+                .map(found -> found.getMetadata().getName())
+                .orElse(claim.getSpec().getStorageClassName());
+        Optional<PersistentVolume> present = objects.persistent(state.id());
+        PersistentVolume wanted = present.orElseGet(() -> blank(state.id()))
+                .edit()
+                .editSpec()
+                .withCapacity(capacity)
+                .withAccessModes(claim.getSpec().getAccessModes())
+                .withStorageClassName(className)
+                .withNewClaimRef()
+                .withApiVersion("v1")
+                .withKind(claim.getKind())
+                .withNamespace(claim.getMetadata().getNamespace())
+                .withName(claim.getMetadata().getName())
+                .withUid(claim.getMetadata().getUid())
+                .endClaimRef()
+                .endSpec()
+                .build();
+        setPhase(present.isEmpty() ? objects.client.resource(wanted).create() : update(present.get(), wanted), BOUND);
+
+        PersistentVolumeClaim named = update(
+                claim,
+                claim.edit()
+                        .editMetadata()
+                        .addToAnnotations(
+                                VolumeNames.COPIES_ON,
+                                String.join(",", state.copies().placed()))
+                        .removeFromAnnotations(VolumeNames.WAITS_FOR)
+                        .endMetadata()
+                        .editSpec()
+                        .withVolumeName(state.id())
+                        .withStorageClassName(className)
+                        .endSpec()
+                        .build());
+        updateStatus(
+                named,
+                named.edit()
+                        .editOrNewStatus()
+                        .withPhase(BOUND)
+                        .withCapacity(capacity)
+                        .withAccessModes(claim.getSpec().getAccessModes())
+                        .endStatus()
+                        .build());
+    }
+
+    /** For whoever waits to mount it. */
+    void explain(PersistentVolumeClaim claim, String why) {
+        update(
+                claim,
+                claim.edit()
+                        .editMetadata()
+                        .addToAnnotations(VolumeNames.WAITS_FOR, why)
+                        .endMetadata()
+                        .build());
+    }
+
+    void release(String volume) {
+        objects.persistent(volume).ifPresent(present -> setPhase(present, "Released"));
+    }
+
+    /** Retained: when its data go is not for Kubernetes to say. */
+    private static PersistentVolume blank(String volume) {
+        return new PersistentVolumeBuilder()
+                .withNewMetadata()
+                .withName(volume)
+                .endMetadata()
+                .withNewSpec()
+                .withPersistentVolumeReclaimPolicy("Retain")
+                .withVolumeMode("Filesystem")
+                .withNewCsi()
+                .withDriver(CsiDriver.NAME)
+                .withVolumeHandle(volume)
+                .withFsType("xfs")
+                .withNewNodeStageSecretRef(volume, VolumeNames.KEY_NAMESPACE)
+                .endCsi()
+                .endSpec()
+                .build();
+    }
+
+    private void setPhase(PersistentVolume volume, String phase) {
+        updateStatus(
+                volume,
+                volume.edit().editOrNewStatus().withPhase(phase).endStatus().build());
+    }
+
+    private <T extends HasMetadata> T update(T present, T wanted) {
+        return wanted.equals(present)
+                ? present
+                : objects.client.resource(wanted).update();
+    }
+
+    private <T extends HasMetadata> void updateStatus(T present, T wanted) {
+        if (!wanted.equals(present)) {
+            objects.client.resource(wanted).updateStatus();
+        }
+    }
+}

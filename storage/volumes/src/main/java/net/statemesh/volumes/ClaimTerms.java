@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.volumes;
+
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaimSpec;
+import io.fabric8.kubernetes.api.model.storage.StorageClass;
+import java.io.IOException;
+import java.util.List;
+import net.statemesh.api.Quantities;
+import net.statemesh.api.volume.VolumeNames;
+import net.statemesh.block.catalog.VolumeState;
+import net.statemesh.block.store.Geometry;
+
+/** What a claim and its class ask for. An IOException says what cannot be given. */
+record ClaimTerms(long sizeBytes, int copies, boolean fast) {
+    private static final List<String> MODES = List.of("ReadWriteOnce", "ReadWriteOncePod");
+
+    static ClaimTerms of(PersistentVolumeClaim claim, StorageClass storageClass) throws IOException {
+        PersistentVolumeClaimSpec spec = claim.getSpec();
+        require(
+                MODES.containsAll(spec.getAccessModes()),
+                "spec.accessModes",
+                spec.getAccessModes(),
+                String.join(" or ", MODES) + ": one node at a time writes a volume");
+        require(!"Block".equals(spec.getVolumeMode()), "spec.volumeMode", "Block", "Filesystem");
+        require(
+                spec.getDataSource() == null && spec.getDataSourceRef() == null,
+                "spec.dataSource",
+                "set",
+                "none: use statemesh volumes restore");
+        String copies = storageClass.getParameters().getOrDefault("copies", "3");
+        String disks = storageClass.getParameters().getOrDefault("disks", "any");
+        require(List.of("2", "3").contains(copies), "the parameter copies of its class", copies, "2 or 3");
+        require(List.of("any", "fast").contains(disks), "the parameter disks of its class", disks, "any or fast");
+        return new ClaimTerms(sizeOf(claim), Integer.parseInt(copies), disks.equals("fast"));
+    }
+
+    /** In whole extents. */
+    static long sizeOf(PersistentVolumeClaim claim) throws IOException {
+        return rounded(
+                Quantities.bytes(claim.getSpec().getResources().getRequests().get("storage")));
+    }
+
+    static long rounded(long bytes) throws IOException {
+        require(
+                bytes <= VolumeState.MAX_BYTES,
+                "its size",
+                Quantities.ofBytes(bytes),
+                "up to " + Quantities.ofBytes(VolumeState.MAX_BYTES));
+        return (long) Geometry.STANDARD.extentsIn(Math.max(bytes, VolumeNames.MIN_BYTES))
+                * Geometry.STANDARD.extentBytes();
+    }
+
+    private static void require(boolean holds, String field, Object value, String accepted) throws IOException {
+        if (!holds) {
+            throw new IOException(field + " is '" + value + "': accepted is " + accepted);
+        }
+    }
+}

@@ -1,0 +1,56 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.volumes;
+
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import net.statemesh.api.Labels;
+import net.statemesh.api.volume.Volume;
+import net.statemesh.api.volume.VolumeNames;
+
+/** Which volume each claim means. A claim only ever gets one of its own project. */
+final class ClaimedVolumes {
+    private ClaimedVolumes() {}
+
+    /** By {@code project/volume}; of two claims that name one volume, the one that has it keeps it. */
+    static Map<String, PersistentVolumeClaim> of(List<PersistentVolumeClaim> claims, List<Volume> volumes) {
+        Map<String, PersistentVolumeClaim> claimed = new HashMap<>();
+        claims.stream()
+                .sorted(Comparator.comparing(
+                                (PersistentVolumeClaim claim) -> claim.getSpec().getVolumeName() == null)
+                        .thenComparing(claim -> claim.getStatus() == null
+                                || !"Bound".equals(claim.getStatus().getPhase()))
+                        .thenComparing(claim -> claim.getMetadata().getCreationTimestamp()))
+                .forEach(claim -> {
+                    String project = claim.getMetadata().getNamespace() + "/";
+                    String id = Optional.ofNullable(claim.getSpec().getVolumeName())
+                            .or(() -> volumes.stream()
+                                    .filter(volume -> wasTakenFrom(claim, volume))
+                                    .map(volume -> volume.getMetadata().getName())
+                                    .filter(each -> !claimed.containsKey(project + each))
+                                    .findFirst())
+                            .orElse(newId(claim));
+                    claimed.putIfAbsent(project + id, claim);
+                });
+        return claimed;
+    }
+
+    static String newId(PersistentVolumeClaim claim) {
+        return VolumeNames.idOfClaim(claim.getMetadata().getUid());
+    }
+
+    /** An application whose claim was deleted behind its back gets its data again, not an empty disk. {@code volumes delete} takes the label away. */
+    private static boolean wasTakenFrom(PersistentVolumeClaim claim, Volume volume) {
+        String application = claim.getMetadata().getLabels().get(Labels.APPLICATION);
+        return application != null
+                && application.equals(volume.getMetadata().getLabels().get(Labels.APPLICATION))
+                && volume.getMetadata()
+                        .getNamespace()
+                        .equals(claim.getMetadata().getNamespace())
+                && volume.getStatus() != null
+                && volume.getStatus().claim().equals(claim.getMetadata().getName());
+    }
+}

@@ -1,0 +1,201 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.volumes;
+
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.informers.cache.Cache;
+import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import net.statemesh.api.Labels;
+import net.statemesh.api.volume.Volume;
+import net.statemesh.api.volume.VolumeNames;
+import net.statemesh.api.volume.VolumeSpec;
+import net.statemesh.block.catalog.CopyPlacement;
+import net.statemesh.block.catalog.VolumeState;
+import net.statemesh.daemon.Daemon;
+import net.statemesh.machine.DnsNames;
+import net.statemesh.machine.Parts;
+import net.statemesh.storage.catalog.CatalogClient;
+import net.statemesh.storage.catalog.Question;
+import net.statemesh.storage.catalog.View;
+import net.statemesh.storage.wire.Transport;
+import net.statemesh.volumes.backup.Backups;
+import net.statemesh.volumes.backup.Bucket;
+import net.statemesh.volumes.source.FillServer;
+import net.statemesh.volumes.source.Storage;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
+
+/** Looks at all volumes again and again, each in a thread of its own: one whose bucket is slow holds up no other. */
+public final class VolumeController implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(VolumeController.class);
+    private static final Duration LOOKS = Duration.ofMillis(300);
+    private static final Duration AFTER_FAILURE = Duration.ofSeconds(5);
+
+    /** Nodes that wake and voters that elect are no news. */
+    private static final Duration CATALOG_PATIENCE = Duration.ofSeconds(45);
+
+    private final Parts parts = new Parts();
+    private final Reconciliation.Means means;
+    private final Map<String, Thread> running = new ConcurrentHashMap<>();
+    private final Map<String, Instant> orphanedAt = new HashMap<>();
+
+    private long surveyedAtNanos = System.nanoTime();
+
+    public VolumeController(VolumesConfig config, KubernetesClient client, Bucket.Opener buckets, Clock clock)
+            throws IOException {
+
+        Transport transport = parts.keep(new Transport(config.credentials()));
+        Storage storage = new Storage(transport, new CatalogClient(transport, config.voters()), new FillServer());
+        transport.listen(config.address(), storage.fills());
+        ZoneObjects objects = parts.keep(new ZoneObjects(client));
+        means = new Reconciliation.Means(
+                objects,
+                storage,
+                new Sources(objects, storage, buckets),
+                parts.keep(new Backups(storage, clock)),
+                clock,
+                config.nodes());
+        parts.keep(() -> running.values().forEach(Thread::interrupt));
+        parts.keep(Daemon.start("volumes", Set.of(IOException.class, KubernetesClientException.class), this::turn));
+    }
+
+    private Duration turn() throws IOException, InterruptedException {
+        ZoneObjects objects = means.objects();
+
+        if (!objects.areKnown()) {
+            return LOOKS;
+        }
+        running.values().removeIf(thread -> !thread.isAlive());
+        Optional<View> zone = survey();
+        List<Volume> volumes = objects.volumes();
+        Map<String, PersistentVolumeClaim> claims = ClaimedVolumes.of(objects.claims(), volumes);
+        claims.forEach((key, claim) -> begin(key, () -> describe(claim, key.substring(key.indexOf('/') + 1), zone)));
+        if (zone.isPresent()) {
+            CopyPlacement placement =
+                    new CopyPlacement(zone.get().hosts(), zone.get().volumes());
+            for (Volume volume : volumes) {
+                begin(
+                        volume.getMetadata().getName(),
+                        () -> new Reconciliation(means, volume, claims.get(Cache.metaNamespaceKeyFunc(volume)))
+                                .run(zone.get(), placement));
+            }
+            clearOrphans(zone.get(), volumes);
+        }
+        return LOOKS;
+    }
+
+    private Optional<View> survey() throws InterruptedException {
+        try {
+            View zone = means.storage()
+                    .catalog()
+                    .await(new Question.Survey(means.objects().standings()));
+
+            surveyedAtNanos = System.nanoTime();
+            return Optional.of(zone);
+        } catch (IOException e) {
+            if (System.nanoTime() - surveyedAtNanos > CATALOG_PATIENCE.toNanos()) {
+                means.objects()
+                        .volumes()
+                        .forEach(volume -> new Reconciliation(means, volume, null)
+                                .withoutCatalog(e.getMessage() + ". Bring them back"));
+            }
+            return Optional.empty();
+        }
+    }
+
+    /** Gives a claim its Volume: a new one, or anew when somebody has deleted only the object. */
+    private boolean describe(PersistentVolumeClaim claim, String id, Optional<View> zone) {
+        ObjectMeta meta = claim.getMetadata();
+        if (zone.isEmpty() || means.objects().volume(meta.getNamespace(), id).isPresent()) {
+            return true;
+        }
+        boolean isBound = means.objects()
+                .persistent(id)
+                .map(found -> found.getSpec().getClaimRef())
+                .filter(owner -> meta.getUid().equals(owner.getUid()))
+                .isPresent();
+        if (!isBound && !id.equals(ClaimedVolumes.newId(claim))) {
+            new Binding(means.objects())
+                    .explain(claim, "spec.volumeName is '" + id + "': accepted is a deleted volume of this project");
+            return false;
+        }
+        Volume volume = new Volume();
+        volume.setMetadata(new ObjectMetaBuilder()
+                .withNamespace(meta.getNamespace())
+                .withName(id)
+                .addToLabels(Labels.APPLICATION, meta.getLabels().get(Labels.APPLICATION))
+                .build());
+        List<String> snapshots = zone.get().find(id).stream()
+                .flatMap(state -> state.snapshots().all().stream())
+                .map(VolumeState.Snapshot::name)
+                .filter(DnsNames::isLabel)
+                .toList();
+        volume.setSpec(new VolumeSpec(snapshots, null, false));
+        means.objects().client.resource(volume).create();
+        return true;
+    }
+
+    /** Volumes of deleted projects get their week, too; a restart of the controller begins it anew. */
+    private void clearOrphans(View zone, List<Volume> volumes) throws IOException, InterruptedException {
+        Set<String> orphans =
+                zone.volumes().stream().map(VolumeState::id).collect(Collectors.toCollection(HashSet::new));
+        volumes.forEach(volume -> orphans.remove(volume.getMetadata().getName()));
+        orphanedAt.keySet().retainAll(orphans);
+        Instant now = means.clock().instant();
+        for (String id : orphans) {
+            if (Backups.isTrial(id)
+                    ? means.backups().isIdle()
+                    : now.isAfter(orphanedAt.computeIfAbsent(id, _ -> now).plus(VolumeNames.KEPT))) {
+                means.destroy(id);
+                LOG.info("event=volume-destroyed volume={} why=\"no Volume names it\"", id);
+            }
+        }
+    }
+
+    /** Unless the last one of this name still runs, or rests after a failure. */
+    private void begin(String name, Callable<Boolean> work) {
+        running.computeIfAbsent(
+                name,
+                _ -> Thread.startVirtualThread(() -> {
+                    try {
+                        Thread.sleep(attempt(name, work) ? Duration.ZERO : AFTER_FAILURE);
+                    } catch (InterruptedException e) {
+                        LOG.trace("event=closed volume={}", name, e);
+                    }
+                }));
+    }
+
+    private static boolean attempt(String name, Callable<Boolean> work) {
+        try {
+            return work.call();
+        } catch (Exception e) {
+            boolean wasOutdated = e instanceof KubernetesClientException refusal
+                    && refusal.getCode() == HttpURLConnection.HTTP_CONFLICT;
+            LOG.atLevel(wasOutdated ? Level.DEBUG : Level.WARN)
+                    .log("event=not-reconciled volume={} cause=\"{}\"", name, e.toString());
+            return wasOutdated;
+        }
+    }
+
+    @Override
+    public void close() {
+        parts.close();
+    }
+}

@@ -1,0 +1,148 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.volumes;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import net.statemesh.api.Quantities;
+import net.statemesh.api.volume.VolumeStatus;
+import net.statemesh.api.volume.VolumeStatus.Phase;
+import net.statemesh.block.catalog.CopyPlacement;
+import net.statemesh.block.catalog.VolumeState;
+import net.statemesh.block.head.HeadStatus;
+import net.statemesh.storage.catalog.NodeReport;
+import net.statemesh.storage.catalog.View;
+import net.statemesh.volumes.backup.Backups;
+import org.jspecify.annotations.Nullable;
+
+/** From what catalog and nodes say of a volume to what its owner reads. Pure. */
+record VolumeHealth(VolumeState state, View zone, CopyPlacement placement) {
+    private static final int FULL_PERCENT = 95;
+
+    /** What is used changes all the time; the API hears of steps. */
+    private static final int STEPS = 256;
+
+    /** @param complaint of the controller; empty for none */
+    VolumeStatus status(
+            String claim, String complaint, String source, String deletedAt, VolumeStatus.@Nullable Backup backup) {
+        List<VolumeStatus.Snapshot> snapshots = state.snapshots().all().stream()
+                .filter(each -> each.wasTaken() && !Backups.isTool(each.name()))
+                .map(each -> new VolumeStatus.Snapshot(each.name(), time(each.takenAtMillis()), each.sizeBytes()))
+                .toList();
+        String message = Stream.of(complaint, trouble(), fullness(claim))
+                .filter(text -> !text.isEmpty())
+                .collect(Collectors.joining(". "));
+        return new VolumeStatus(
+                claim,
+                deletedAt.isEmpty() ? phase() : Phase.DELETED,
+                message,
+                state.sizeBytes(),
+                most(NodeReport::copies),
+                most(NodeReport::filesBytes),
+                usedOn(),
+                state.copies().wanted(),
+                copies(),
+                snapshots,
+                state.filling() ? source : "",
+                time(state.scrubbedAtMillis()),
+                deletedAt,
+                backup);
+    }
+
+    String usedOn() {
+        return head().filter(HeadStatus::writer).isPresent() ? state.term().head() : "";
+    }
+
+    private Phase phase() {
+        long whole = copies().stream().filter(VolumeStatus.Copy::whole).count();
+        if (state.copies().inStep().isEmpty()) {
+            return Phase.PENDING;
+        }
+        if (whole < 2 && head().filter(HeadStatus::serving).isEmpty()) {
+            return Phase.UNAVAILABLE;
+        }
+        return whole < state.copies().wanted() ? Phase.DEGRADED : state.filling() ? Phase.FILLING : Phase.HEALTHY;
+    }
+
+    private String trouble() {
+        List<String> facts = new ArrayList<>();
+        copies().stream()
+                .filter(copy -> !copy.whole())
+                .forEach(copy -> facts.add("the copy on " + copy.node() + " is " + copy.state()));
+        facts.addAll(placement.refusals(state).stream().limit(5).toList());
+        String known = String.join("; ", facts);
+        return switch (phase()) {
+            case PENDING ->
+                state.copies().placed().isEmpty()
+                                && !facts.isEmpty()
+                                && zone.hosts().size()
+                                                - placement.refusals(state).size()
+                                        < 2
+                        ? "it needs room on two nodes: " + known + ". Ask for less, or add a node"
+                        : "";
+            case UNAVAILABLE ->
+                "reads and writes wait for two copies: " + known
+                        + ". Bring those nodes back, or make room on their disks";
+            case DEGRADED ->
+                "it serves with a copy less: " + known + ". A copy that returns catches up; after "
+                        + Duration.ofMillis(CopyPlacement.PATIENCE_MILLIS).toMinutes()
+                        + " minutes another node with room gets one";
+            case HEALTHY, FILLING, DELETED -> "";
+        };
+    }
+
+    private String fullness(String claim) {
+        long percent = 100 * most(NodeReport::filesBytes) / state.sizeBytes();
+        return percent < FULL_PERCENT
+                ? ""
+                : "it is " + percent + " % full: statemesh volumes resize " + claim + " "
+                        + Quantities.ofBytes(2 * state.sizeBytes());
+    }
+
+    private List<VolumeStatus.Copy> copies() {
+        return state.copies().placed().stream().sorted().map(this::copy).toList();
+    }
+
+    private VolumeStatus.Copy copy(String node) {
+        NodeReport report = zone.reports().get(node);
+        if (report == null) {
+            return new VolumeStatus.Copy(node, false, "missing, its node does not answer", 0);
+        }
+        Optional<String> trouble = head().map(head -> head.troubles().get(node));
+        boolean isWhole = trouble.isEmpty() && state.copies().inStep().containsKey(node);
+        String words = isWhole
+                ? state.copies().leaving().contains(node) ? "in step, and moves away" : "in step"
+                : trouble.map(why -> "failing, " + why)
+                        .or(() -> head().filter(head -> head.joining().contains(node))
+                                .map(head -> "being rebuilt, " + head.rebuiltPercent() + " %"))
+                        .orElse("behind");
+        return new VolumeStatus.Copy(node, isWhole, words, report.syncMicros());
+    }
+
+    private Optional<HeadStatus> head() {
+        return Optional.ofNullable(zone.reports().get(state.term().head()))
+                .map(report -> report.heads().get(state.id()));
+    }
+
+    private long most(Function<NodeReport, Map<String, Long>> figure) {
+        long step = state.sizeBytes() / STEPS;
+        return step
+                * Math.ceilDiv(
+                        zone.reports().values().stream()
+                                .mapToLong(report -> figure.apply(report).getOrDefault(state.id(), 0L))
+                                .max()
+                                .orElse(0),
+                        step);
+    }
+
+    private static String time(long millis) {
+        return Instant.ofEpochMilli(millis).truncatedTo(ChronoUnit.SECONDS).toString();
+    }
+}

@@ -1,0 +1,140 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.volumes;
+
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.PersistentVolume;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.storage.StorageClass;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.Informable;
+import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import net.statemesh.api.ConditionTypes;
+import net.statemesh.api.Labels;
+import net.statemesh.api.StatusConditions;
+import net.statemesh.api.node.NodeUse;
+import net.statemesh.api.node.Seat;
+import net.statemesh.api.volume.Volume;
+import net.statemesh.api.volume.VolumeNames;
+import net.statemesh.api.volume.VolumeStatus;
+import net.statemesh.block.catalog.Host;
+import net.statemesh.storage.catalog.Question;
+
+/** What the controller reads of the Kubernetes API. */
+final class ZoneObjects implements AutoCloseable {
+    final KubernetesClient client;
+
+    private final List<SharedIndexInformer<?>> informers = new ArrayList<>();
+    private final SharedIndexInformer<PersistentVolumeClaim> claims;
+    private final SharedIndexInformer<PersistentVolume> persistent;
+    private final SharedIndexInformer<StorageClass> classes;
+    private final SharedIndexInformer<Volume> volumes;
+    private final SharedIndexInformer<Node> nodes;
+
+    ZoneObjects(KubernetesClient client) {
+        this.client = client;
+        claims = follow(client.persistentVolumeClaims().inAnyNamespace());
+        persistent = follow(client.persistentVolumes());
+        classes = follow(client.resources(StorageClass.class));
+        volumes = follow(client.resources(Volume.class).inAnyNamespace());
+        nodes = follow(client.nodes());
+    }
+
+    private <T> SharedIndexInformer<T> follow(Informable<T> resources) {
+        SharedIndexInformer<T> informer = resources.runnableInformer(0).exceptionHandler((_, _) -> true);
+        informers.add(informer);
+        informer.start();
+        return informer;
+    }
+
+    boolean areKnown() {
+        return informers.stream().allMatch(SharedIndexInformer::hasSynced);
+    }
+
+    /** Those that are StateMesh's to serve. One that is bound stays so when its class is deleted. */
+    List<PersistentVolumeClaim> claims() {
+        return claims.getStore().list().stream()
+                .filter(claim -> classOf(claim).isPresent()
+                        || volume(
+                                        claim.getMetadata().getNamespace(),
+                                        String.valueOf(claim.getSpec().getVolumeName()))
+                                .isPresent())
+                .toList();
+    }
+
+    Optional<StorageClass> classOf(PersistentVolumeClaim claim) {
+        String named = claim.getSpec().getStorageClassName();
+        return classes.getStore().list().stream()
+                .filter(each -> named == null
+                        ? "true".equals(each.getMetadata().getAnnotations().get(VolumeNames.DEFAULT_CLASS))
+                        : each.getMetadata().getName().equals(named))
+                .filter(each -> each.getProvisioner().equals(VolumeNames.DRIVER))
+                .findFirst();
+    }
+
+    List<Volume> volumes() {
+        return volumes.getStore().list();
+    }
+
+    Optional<Volume> volume(String project, String id) {
+        return Optional.ofNullable(volumes.getStore().getByKey(project + "/" + id));
+    }
+
+    Optional<PersistentVolume> persistent(String id) {
+        return Optional.ofNullable(persistent.getStore().getByKey(id));
+    }
+
+    /** Whether a volume is still being filled from a source whose text fits. */
+    boolean isSource(Predicate<String> fits) {
+        return volumes().stream()
+                .map(Volume::getStatus)
+                .filter(Objects::nonNull)
+                .map(VolumeStatus::source)
+                .anyMatch(fits);
+    }
+
+    Map<String, Question.Standing> standings() {
+        return nodes.getStore().list().stream()
+                .collect(Collectors.toMap(
+                        node -> node.getMetadata().getName(),
+                        node -> new Question.Standing(
+                                node.getMetadata()
+                                        .getLabels()
+                                        .getOrDefault(
+                                                Labels.OPERATOR,
+                                                node.getMetadata().getName()),
+                                use(node))));
+    }
+
+    private static Host.Use use(Node node) {
+        Seat.State seat = StatusConditions.of(node, ConditionTypes.ELECTED)
+                .flatMap(elected -> Seat.State.ofReason(elected.getReason()))
+                .orElse(Seat.State.NO_ELECTIONS);
+        NodeUse wanted = NodeUse.of(node);
+        if (seat.isExpelled() || wanted.stage() == NodeUse.Stage.DRAINING || wanted.stage() == NodeUse.Stage.DRAINED) {
+            return Host.Use.LEAVING;
+        }
+        return seat.takesWork() && wanted.isOpen() ? Host.Use.OPEN : Host.Use.CLOSED;
+    }
+
+    Optional<byte[]> secret(String namespace, String name, String key) {
+        return Optional.ofNullable(
+                        client.secrets().inNamespace(namespace).withName(name).get())
+                .map(Secret::getData)
+                .map(data -> data.get(key))
+                .map(Base64.getDecoder()::decode);
+    }
+
+    @Override
+    public void close() {
+        informers.forEach(SharedIndexInformer::stop);
+    }
+}

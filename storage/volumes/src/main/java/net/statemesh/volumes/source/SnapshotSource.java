@@ -1,0 +1,120 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.volumes.source;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.List;
+import java.util.function.BiPredicate;
+import net.statemesh.block.catalog.VolumeState;
+import net.statemesh.block.catalog.VolumeState.Snapshot;
+import net.statemesh.block.copy.Answer;
+import net.statemesh.block.copy.Call;
+import net.statemesh.block.copy.Request;
+import net.statemesh.block.store.Blocks;
+import net.statemesh.block.store.Geometry;
+import net.statemesh.storage.catalog.CatalogClient;
+import net.statemesh.storage.head.VolumeKey;
+import net.statemesh.storage.wire.Caller;
+import net.statemesh.storage.wire.CopyCodec;
+import net.statemesh.storage.wire.Transport;
+
+/** A snapshot, read from whichever copy in step answers. That needs no head, and disturbs none. */
+public final class SnapshotSource implements Source {
+    private static final Geometry GEOMETRY = Geometry.STANDARD;
+    private static final Duration PATIENCE = Duration.ofSeconds(10);
+
+    private record Holder(Caller caller, long identity) {}
+
+    private final Snapshot snapshot;
+    private final String key;
+    private final List<Holder> holders;
+    private final long[] digests;
+    private final BitSet extents = new BitSet();
+    private volatile int preferred;
+
+    public SnapshotSource(Transport transport, CatalogClient catalog, VolumeState volume, Snapshot snapshot, String key)
+            throws IOException, InterruptedException {
+        this.snapshot = snapshot;
+        this.key = key;
+        holders = volume.copies().inStep().entrySet().stream()
+                .map(copy -> new Holder(
+                        new Caller(transport, catalog.endpoint(copy.getKey()), volume.id(), PATIENCE), copy.getValue()))
+                .toList();
+        digests = new long[GEOMETRY.extentsIn(snapshot.sizeBytes())];
+        try {
+            for (int first = 0; first < digests.length; first += Request.MAX_EXTENTS) {
+                list(first, Math.min(Request.MAX_EXTENTS, digests.length - first));
+            }
+        } catch (IOException | InterruptedException e) {
+            close();
+            throw e;
+        }
+    }
+
+    private void list(int first, int count) throws IOException, InterruptedException {
+        ask(new Request.ListDigests(snapshot.id(), first, count), (holder, answer) -> {
+            if (!(answer instanceof Answer.Digests page) || page.identity() != holder.identity) {
+                return false;
+            }
+            for (int i = 0; i < count; i++) {
+                digests[first + i] = page.at(i);
+                extents.set(first + i, page.at(i) != Blocks.EMPTY);
+            }
+            return Arrays.stream(page.values()).noneMatch(digest -> digest == Blocks.DAMAGED);
+        });
+    }
+
+    /** The same in all snapshots of the volume for as long as the extent is not written. */
+    public long digest(int extent) {
+        return digests[extent];
+    }
+
+    @Override
+    public long sizeBytes() {
+        return snapshot.sizeBytes();
+    }
+
+    @Override
+    public BitSet extents() {
+        return extents;
+    }
+
+    @Override
+    public byte[] read(int extent) throws IOException, InterruptedException {
+        byte[] clear = new byte[GEOMETRY.extentBytes()];
+        long first = GEOMETRY.firstBlockOf(extent);
+        ask(
+                new Request.Read(snapshot.id(), first, GEOMETRY.extentBlocks()),
+                (_, answer) -> answer instanceof Answer.Data(Blocks blocks)
+                        && Blocks.digest(blocks.seals()) == digests[extent]
+                        && new VolumeKey(key).open(first, blocks, clear, 0));
+        return clear;
+    }
+
+    private void ask(Request request, BiPredicate<Holder, Answer> accept) throws IOException, InterruptedException {
+        IOException failure = new IOException("no copy gives the snapshot '" + snapshot.name() + "' whole");
+        int start = preferred;
+        for (int i = 0; i < holders.size(); i++) {
+            Holder holder = holders.get((start + i) % holders.size());
+            try {
+                if (accept.test(
+                        holder,
+                        Caller.await(holder.caller.ask(
+                                out -> CopyCodec.write(out, Call.ofReader(request)), CopyCodec::readAnswer)))) {
+                    preferred = holders.indexOf(holder);
+                    return;
+                }
+            } catch (IOException e) {
+                failure.addSuppressed(e);
+            }
+        }
+        throw failure;
+    }
+
+    @Override
+    public void close() {
+        holders.forEach(holder -> holder.caller.close());
+    }
+}
