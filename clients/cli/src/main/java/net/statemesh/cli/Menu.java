@@ -43,6 +43,7 @@ import net.statemesh.cli.projects.DeleteProject;
 import net.statemesh.cli.projects.ListProjects;
 import net.statemesh.cli.projects.UseProject;
 import net.statemesh.cli.vdf.VdfCommands;
+import net.statemesh.cli.volumes.VolumeCommands;
 
 /** Which commands there are. */
 final class Menu {
@@ -109,6 +110,7 @@ final class Menu {
     private static List<CommandEntry> own() {
         List<CommandEntry> own = new ArrayList<>(List.of(
                 APPS,
+                VolumeCommands.group(),
                 PROJECTS,
                 NODES,
                 leaf("towers", "List the Time Towers of the zone, and who is elected.", ListTowers::new),

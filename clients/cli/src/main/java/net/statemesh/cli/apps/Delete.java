@@ -12,6 +12,7 @@ import net.statemesh.cli.WaitOptions;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.client.ApiPaths;
 import net.statemesh.cli.client.ClientErrors;
+import net.statemesh.cli.volumes.ProjectVolumes;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -37,6 +38,9 @@ public final class Delete implements Callable<Integer> {
 
     @Option(names = "--ignore-missing", description = "What is not there is as good as deleted.")
     private boolean ignoreMissing;
+
+    @Option(names = "--volumes", description = "Delete their volumes, too; otherwise these stay with their data.")
+    private boolean withVolumes;
 
     @Mixin
     private final Confirmation confirmation = new Confirmation();
@@ -68,6 +72,7 @@ public final class Delete implements Callable<Integer> {
                     rollout.awaitGone(application.name(), wait.timeout());
                 }
                 session.console().done("deleted  " + application.name());
+                clearAfter(application, applications);
             }
         }
         return 0;
@@ -88,10 +93,29 @@ public final class Delete implements Callable<Integer> {
         return doomed;
     }
 
-    private static String question(List<ApplicationView> doomed, String project) {
+    private void clearAfter(ApplicationView application, Applications applications) {
+        if (application.object().path("spec").findValue("secret") != null) {
+            new GivenSecrets(applications, application.name()).deleteAll();
+        }
+        ProjectVolumes volumes = new ProjectVolumes(applications.api(), applications.project());
+        for (String name : ProjectVolumes.namedBy(application.object())) {
+            if (withVolumes && volumes.users(name).stream().allMatch(application.name()::equals)) {
+                volumes.all().stream()
+                        .filter(volume -> !volume.isDeleted() && volume.name().equals(name))
+                        .forEach(volume -> session.console().done(volumes.delete(volume, false)));
+            } else {
+                session.console()
+                        .progress("  kept  volume " + name + " with its data; to delete it: statemesh volumes delete "
+                                + name);
+            }
+        }
+    }
+
+    private String question(List<ApplicationView> doomed, String project) {
         List<String> parts = doomed.stream()
                 .map(app -> "'" + app.name() + "' (" + Words.count(app.readyReplicas(), "ready replica") + ")")
                 .toList();
-        return "Delete " + String.join(", ", parts) + " in project '" + project + "'?";
+        return "Delete " + String.join(", ", parts) + " in project '" + project
+                + (withVolumes ? "', volumes included?" : "'?");
     }
 }

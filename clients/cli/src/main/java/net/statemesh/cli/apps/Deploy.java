@@ -2,7 +2,9 @@
 package net.statemesh.cli.apps;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import net.statemesh.api.error.StateMeshException;
@@ -30,6 +32,15 @@ public final class Deploy implements Callable<Integer> {
 
     @ArgGroup
     private Source source = new Source();
+
+    @Option(
+            names = {"-f", "--file"},
+            paramLabel = "FILE",
+            description = {
+                "Manifest with one or more Applications, YAML or JSON; - reads standard input.",
+                "Or FILE:PATH[:MODE][:live], a file for the containers; a change replaces the replicas unless it is live. Repeatable."
+            })
+    private List<String> files = new ArrayList<>();
 
     @Mixin
     private final DeployFlags flags = new DeployFlags();
@@ -79,13 +90,6 @@ public final class Deploy implements Callable<Integer> {
         @Option(names = "--path", paramLabel = "DIR", description = "Folder with web pages or a Dockerfile.")
         @Nullable
         Path path;
-
-        @Option(
-                names = {"-f", "--file"},
-                paramLabel = "FILE",
-                description = "Manifest with one or more Applications, YAML or JSON; - reads standard input.")
-        @Nullable
-        Path file;
     }
 
     public Deploy(Session session) {
@@ -94,6 +98,18 @@ public final class Deploy implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        flags.mounts.files = files.stream()
+                .filter(text -> text.matches("[^:]+:/(?!/).*") && !Files.exists(Path.of(text)))
+                .toList();
+        List<Path> manifests = files.stream()
+                .filter(text -> !flags.mounts.files.contains(text))
+                .map(Path::of)
+                .toList();
+        if (manifests.size() > 1 || (!manifests.isEmpty() && (source.image != null || source.path != null))) {
+            throw usage(
+                    "--image, --path and one manifest (-f) are mutually exclusive.",
+                    "for a file in the containers: --file " + manifests.getLast() + ":/PATH");
+        }
         try (ApiClient api = session.api()) {
             Deployment deployment = new Deployment(
                     new Applications(api, project.name(session)),
@@ -101,7 +117,7 @@ public final class Deploy implements Callable<Integer> {
                     session.firstAnswer(),
                     new Deployment.Mode(onlyNew, dryRun, wait.wanted(), wait.timeout()));
             List<Deployment.Outcome> outcomes =
-                    source.file == null ? one(deployment) : several(deployment, source.file);
+                    manifests.isEmpty() ? one(deployment) : several(deployment, manifests.getFirst());
             new DeployReport(session.console(), output.format(), dryRun).print(outcomes);
         }
         return 0;

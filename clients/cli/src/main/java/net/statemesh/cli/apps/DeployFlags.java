@@ -52,8 +52,12 @@ final class DeployFlags {
     @Mixin
     final SiteFlags site = new SiteFlags();
 
+    @Mixin
+    final MountFlags mounts = new MountFlags();
+
     boolean isEmpty() {
         return port == null
+                && mounts.isEmpty()
                 && replicas == null
                 && cpu == null
                 && memory == null

@@ -24,6 +24,7 @@ import net.statemesh.cli.client.ClientErrors;
 import net.statemesh.cli.manifest.Schema;
 import net.statemesh.cli.output.Console;
 import net.statemesh.cli.url.FirstAnswer;
+import net.statemesh.cli.volumes.ProjectVolumes;
 import net.statemesh.images.StaticSite;
 import org.jspecify.annotations.Nullable;
 
@@ -87,14 +88,20 @@ final class Deployment {
                     .or(() -> before.map(object ->
                             Statuses.spec(object).containers().getFirst().image()))
                     .orElseThrow(() -> needsSource(name));
-            ApplicationSpec spec = SpecChange.apply(name, before.map(Statuses::spec), image, flags);
+            GivenSecrets secrets = new GivenSecrets(applications, name);
+            ApplicationSpec spec = flags.mounts.change(
+                    SpecChange.apply(name, before.map(Statuses::spec), image, flags), secrets::place);
             ObjectNode manifest = manifest(name, Statuses.tree(spec));
             before.ifPresent(object -> manifest.withObject("/metadata")
                     .put(
                             "resourceVersion",
                             object.at("/metadata/resourceVersion").asText()));
             try {
-                return roll(List.of(ready(name, before, manifest))).getFirst();
+                Ready ready = ready(name, before, manifest);
+                if (!mode.dryRun()) {
+                    secrets.write();
+                }
+                return roll(List.of(ready)).getFirst();
             } catch (StateMeshException e) {
                 if (before.isEmpty()
                         || attempt == MAX_ATTEMPTS
@@ -177,6 +184,8 @@ final class Deployment {
         List<Violation> violations = new ArrayList<>(Schema.ofApplications().check(spec));
         if (violations.isEmpty()) {
             violations.addAll(ApplicationValidation.check(name, Statuses.spec(manifest), zone(), HostOwners.UNKNOWN));
+            violations.addAll(new ProjectVolumes(applications.api(), applications.project())
+                    .check(name, Statuses.spec(manifest).volumes()));
         }
         if (!violations.isEmpty()) {
             throw new StateMeshException(

@@ -82,7 +82,7 @@ record Plan(Kind kind, List<String> changes) {
                 flatten(path + "[" + key + "]", node.get(i), into);
             }
         } else {
-            into.put(path, node.asText());
+            into.put(path, node.asText().replace("\r", "\\r").replace("\n", "\\n"));
         }
     }
 

@@ -6,6 +6,7 @@ import java.util.List;
 import net.statemesh.api.application.ApplicationSpec;
 import net.statemesh.api.application.Phase;
 import net.statemesh.api.error.StateMeshException;
+import net.statemesh.api.validation.ApplicationValidation;
 import net.statemesh.cli.CliErrors;
 import net.statemesh.cli.Session;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +35,14 @@ public final class Scale extends ChangeVerb {
     @Override
     ObjectNode patchOf(ApplicationView application) {
         int replicas = replicas();
+        ApplicationValidation.ofReplicas(Statuses.spec(application.object()), replicas)
+                .ifPresent(violation -> {
+                    throw new StateMeshException(
+                            CliErrors.USAGE,
+                            "REPLICAS is '" + replicas + "': accepted is " + violation.accepted() + ".",
+                            List.of(),
+                            List.of());
+                });
         int now = application.object().at("/spec/replicas").asInt(1);
         return now == replicas ? object() : object().put("replicas", replicas);
     }

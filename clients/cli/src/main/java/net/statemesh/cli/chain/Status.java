@@ -10,6 +10,7 @@ import java.util.concurrent.Callable;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.output.Ages;
 import net.statemesh.cli.output.Documents;
+import net.statemesh.cli.output.Facts;
 import net.statemesh.cli.output.OutputOption;
 import net.statemesh.client.ChainClient;
 import picocli.CommandLine.Command;

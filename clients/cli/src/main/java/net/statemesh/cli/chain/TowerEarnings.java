@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.math.BigInteger;
 import java.time.Duration;
 import net.statemesh.cli.Session;
+import net.statemesh.cli.output.Facts;
 import net.statemesh.client.Amounts;
 import net.statemesh.contracts.Tower;
 import picocli.CommandLine.Command;

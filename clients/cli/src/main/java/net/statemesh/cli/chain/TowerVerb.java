@@ -9,6 +9,7 @@ import java.util.concurrent.Callable;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.output.Documents;
+import net.statemesh.cli.output.Facts;
 import net.statemesh.cli.output.OutputOption;
 import net.statemesh.client.ChainState;
 import net.statemesh.client.TowerRegistry;

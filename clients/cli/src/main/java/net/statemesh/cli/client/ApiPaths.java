@@ -85,6 +85,24 @@ public final class ApiPaths {
         return CORE + "/pods?fieldSelector=" + encode("spec.nodeName=" + node);
     }
 
+    /** Of all projects for an empty name. */
+    public static String claims(String project) {
+        return "/api/v1" + within(project) + "/persistentvolumeclaims";
+    }
+
+    /** Of all projects for an empty name. */
+    public static String volumes(String project) {
+        return "/apis/" + ApiGroup.API_VERSION + within(project) + "/volumes";
+    }
+
+    public static String secrets(String project) {
+        return "/api/v1" + within(project) + "/secrets";
+    }
+
+    private static String within(String project) {
+        return project.isEmpty() ? "" : "/namespaces/" + encode(project);
+    }
+
     /** The ConfigMap that describes the zone. */
     public static String zoneSettings() {
         return CORE + "/namespaces/" + SystemNames.NAMESPACE + "/configmaps/" + SystemNames.ZONE_CONFIG_MAP;

@@ -12,6 +12,9 @@ import net.statemesh.cli.WaitOptions;
 import net.statemesh.cli.ZoneContext;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.client.ApiPaths;
+import net.statemesh.cli.volumes.ProjectVolumes;
+import net.statemesh.cli.volumes.VolumeErrors;
+import net.statemesh.cli.volumes.VolumeView;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -46,6 +49,18 @@ public final class DeleteProject implements Callable<Integer> {
         try (ApiClient api = session.api()) {
             if (api.find(ApiPaths.project(name)).isEmpty()) {
                 throw ProjectLookup.unknown(api, name);
+            }
+            List<String> volumes = new ProjectVolumes(api, name)
+                    .all().stream()
+                            .filter(volume -> volume.isOwn() && !volume.isDeleted())
+                            .map(VolumeView::name)
+                            .toList();
+            if (!volumes.isEmpty()) {
+                throw new StateMeshException(
+                        VolumeErrors.IN_USE,
+                        "Project '" + name + "' still has volumes.",
+                        volumes,
+                        List.of("statemesh volumes delete " + volumes.getFirst() + " --project " + name));
             }
             int applications = api.list(ApiPaths.applications(name)).size();
             if (!confirmation.given(session, "Delete project '" + name + "' with " + applications + " applications?")) {

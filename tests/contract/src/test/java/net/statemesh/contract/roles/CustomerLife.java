@@ -2,7 +2,10 @@
 package net.statemesh.contract.roles;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -10,6 +13,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import net.statemesh.api.error.StateMeshException;
+import net.statemesh.cli.client.ApiClient;
+import net.statemesh.cli.client.ApiPaths;
+import net.statemesh.cli.client.Kubeconfig;
 import net.statemesh.contract.StateMeshCommand;
 import net.statemesh.machine.SystemProgram;
 
@@ -33,6 +40,7 @@ final class CustomerLife {
     void run() {
         applications();
         replicas();
+        volumes();
         configuration();
         walls();
     }
@@ -69,6 +77,22 @@ final class CustomerLife {
         kubectl("get", "pods", "--watch", "--request-timeout=1s");
         kubectl("delete", pod);
         type("delete", "played-mine", "--yes");
+    }
+
+    /** No storage serves these claims: the owner asks for what the verbs of {@code volumes} would. */
+    private void volumes() {
+        type("deploy", "played-db", "--image", "db:1", "--volume", "data:/data:1Gi");
+        type("volumes", "list");
+        String claims = "/api/v1/namespaces/" + MasterLife.PROJECT + "/persistentvolumeclaims";
+        try (ApiClient api = new ApiClient(Kubeconfig.read(home.resolve("kubeconfig")))) {
+            JsonNode nothing = JsonNodeFactory.instance.objectNode();
+            api.mergePatch(claims + "/played-db-data", nothing);
+            assertThatThrownBy(() -> api.create(claims, nothing)).isInstanceOf(StateMeshException.class);
+            assertThatThrownBy(() -> api.mergePatch(ApiPaths.volumes(MasterLife.PROJECT) + "/played", nothing))
+                    .isInstanceOf(StateMeshException.class);
+        }
+        kubectl("get", "volumes", "--watch", "--request-timeout=1s");
+        type("delete", "played-db", "--volumes", "--yes");
     }
 
     /** Applications name Secrets and ConfigMaps, which people make and change with kubectl. */

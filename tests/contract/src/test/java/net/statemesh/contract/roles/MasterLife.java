@@ -76,6 +76,7 @@ final class MasterLife {
         wallsComeBack();
         applications();
         new PlayedNetwork(zone, PROJECT).run();
+        new PlayedVolumes(zone, PROJECT).run();
         rollbacks();
         manyReleases();
         preemption();

@@ -1,0 +1,74 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.cli.volumes;
+
+import java.util.List;
+import net.statemesh.api.volume.VolumeNames;
+import net.statemesh.cli.Confirmation;
+import net.statemesh.cli.Session;
+import net.statemesh.cli.output.Console;
+import net.statemesh.cli.output.Sizes;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code volumes delete}. */
+final class DeleteVolume extends VolumeVerb {
+    @Parameters(paramLabel = "NAME", description = "Name or id of the volume.")
+    private String name = "";
+
+    @Option(names = "--snapshot", paramLabel = "SNAPSHOT", description = "Delete only this snapshot of it, for good.")
+    private @Nullable String snapshot;
+
+    @Option(names = "--purge", description = "Destroy its data and its key now; only a backup brings it back.")
+    private boolean purge;
+
+    @Mixin
+    private final Confirmation confirmation = new Confirmation();
+
+    DeleteVolume(Session session) {
+        super(session);
+    }
+
+    @Override
+    void run(ProjectVolumes volumes, Console console) {
+        if (snapshot != null) {
+            deleteSnapshot(volumes, snapshot);
+            return;
+        }
+        VolumeView volume = volumes.find(name);
+        List<String> users = volume.isDeleted() ? List.of() : volumes.users(volume.name());
+        if (!users.isEmpty()) {
+            throw VolumeErrors.of(
+                    VolumeErrors.IN_USE,
+                    "The application '" + users.getFirst() + "' has the volume '" + name + "'.",
+                    "statemesh apps deploy " + users.getFirst() + " --unmount PATH",
+                    "statemesh apps delete " + users.getFirst() + " --volumes");
+        }
+        String consequence = purge || !volume.isOwn()
+                ? " for good?"
+                : "? It can be brought back for " + VolumeNames.KEPT.toDays() + " days.";
+        if (confirmation.given(
+                session,
+                "Delete the volume '" + volume.name() + "' (" + Sizes.binary(volume.sizeBytes()) + ")" + consequence)) {
+            console.done(volumes.delete(volume, purge));
+        }
+    }
+
+    private void deleteSnapshot(ProjectVolumes volumes, String which) {
+        if (!volumes.findOwn(name).wantedSnapshots().contains(which)) {
+            throw VolumeErrors.of(
+                    VolumeErrors.UNKNOWN,
+                    "'" + name + "' has no snapshot '" + which + "'.",
+                    "statemesh volumes info " + name);
+        }
+        if (confirmation.given(session, "Delete the snapshot '" + which + "' of '" + name + "' for good?")) {
+            volumes.changeSpec(
+                    name,
+                    (volume, spec) -> volume.wantedSnapshots().stream()
+                            .filter(each -> !each.equals(which))
+                            .forEach(spec.putArray("snapshots")::add));
+            session.console().done("deleted  snapshot " + name + "/" + which);
+        }
+    }
+}

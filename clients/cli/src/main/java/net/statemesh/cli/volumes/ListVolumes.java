@@ -1,0 +1,55 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.cli.volumes;
+
+import java.time.Instant;
+import java.util.List;
+import net.statemesh.cli.Session;
+import net.statemesh.cli.output.Ages;
+import net.statemesh.cli.output.Console;
+import net.statemesh.cli.output.Listing;
+import net.statemesh.cli.output.Listing.Column;
+import net.statemesh.cli.output.OutputOption;
+import net.statemesh.cli.output.Sizes;
+import picocli.CommandLine.Mixin;
+
+/** {@code volumes list}. */
+final class ListVolumes extends VolumeVerb {
+    @Mixin
+    private final OutputOption output = new OutputOption();
+
+    ListVolumes(Session session) {
+        super(session);
+    }
+
+    @Override
+    void run(ProjectVolumes volumes, Console console) {
+        Instant now = Instant.now();
+        new Listing<VolumeView>(
+                        List.of(
+                                Column.of("NAME", VolumeView::name),
+                                Column.of("PHASE", VolumeView::phase),
+                                Column.of("SIZE", volume -> Sizes.binary(volume.sizeBytes())),
+                                Column.of("COPIES", VolumeView::copies),
+                                Column.of(
+                                        "USED ON",
+                                        volume -> volume.text("/usedOn").isEmpty() ? "-" : volume.text("/usedOn")),
+                                Column.of(
+                                        "SNAPSHOTS",
+                                        volume -> Integer.toString(
+                                                volume.takenSnapshots().size())),
+                                Column.of(
+                                        "RESTORE PROVEN",
+                                        volume -> volume.provenAt().isEmpty()
+                                                ? "-"
+                                                : Ages.since(volume.provenAt(), now) + " ago"),
+                                Column.of("AGE", volume -> Ages.since(volume.created(), now)),
+                                Column.wide("ID", VolumeView::id)),
+                        VolumeView::name,
+                        VolumeView::document)
+                .print(
+                        volumes.all(),
+                        output.format(),
+                        console,
+                        "No volumes. Next: statemesh apps deploy NAME --volume data:/data:10Gi");
+    }
+}

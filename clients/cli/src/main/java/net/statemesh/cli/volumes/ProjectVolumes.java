@@ -1,0 +1,212 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.cli.volumes;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import net.statemesh.api.Labels;
+import net.statemesh.api.application.Mounts;
+import net.statemesh.api.error.StateMeshException;
+import net.statemesh.api.validation.Violation;
+import net.statemesh.api.volume.VolumeNames;
+import net.statemesh.cli.client.ApiClient;
+import net.statemesh.cli.client.ApiPaths;
+import net.statemesh.cli.client.ClientErrors;
+import net.statemesh.cli.client.ObjectStates;
+
+/** The volumes of a project, through the API. */
+public record ProjectVolumes(ApiClient api, String project) {
+    private static final int MAX_ATTEMPTS = 10;
+
+    public static List<VolumeView> ofAllProjects(ApiClient api) {
+        return new ProjectVolumes(api, "").all();
+    }
+
+    /** By name; of one name, the one that is not deleted first, then the newest. */
+    public List<VolumeView> all() {
+        Map<String, JsonNode> volumes = new HashMap<>();
+        items(ApiPaths.volumes(project))
+                .forEach(volume ->
+                        volumes.put(key(volume, volume.at("/metadata/name").asText()), volume));
+        List<VolumeView> all = new ArrayList<>();
+        items(ApiPaths.claims(project))
+                .forEach(claim -> all.add(new VolumeView(
+                        claim,
+                        Objects.requireNonNullElse(
+                                volumes.remove(key(claim, idOf(claim))), MissingNode.getInstance()))));
+        volumes.values().forEach(volume -> all.add(new VolumeView(MissingNode.getInstance(), volume)));
+        all.sort(Comparator.comparing(VolumeView::project)
+                .thenComparing(VolumeView::name)
+                .thenComparing(VolumeView::isDeleted)
+                .thenComparing(VolumeView::created, Comparator.reverseOrder()));
+        return all;
+    }
+
+    /** A zone of an earlier version has neither kind. */
+    private Stream<JsonNode> items(String path) {
+        return api.find(path).stream().flatMap(list -> list.path("items").valueStream());
+    }
+
+    private static String key(JsonNode inProject, String id) {
+        return inProject.at("/metadata/namespace").asText() + "/" + id;
+    }
+
+    static String idOf(JsonNode claim) {
+        return claim.at("/spec/volumeName")
+                .asText(VolumeNames.idOfClaim(claim.at("/metadata/uid").asText()));
+    }
+
+    /** By name or id. */
+    VolumeView find(String name) {
+        List<VolumeView> all = all();
+        return all.stream()
+                .filter(volume -> volume.name().equals(name)
+                        || (!name.isEmpty() && volume.id().equals(name)))
+                .findFirst()
+                .orElseThrow(() -> new StateMeshException(
+                        VolumeErrors.UNKNOWN,
+                        "Project '" + project + "' has no volume '" + name + "'.",
+                        all.isEmpty()
+                                ? List.of()
+                                : List.of("it has "
+                                        + String.join(
+                                                ", ",
+                                                all.stream()
+                                                        .map(VolumeView::name)
+                                                        .distinct()
+                                                        .limit(20)
+                                                        .toList())),
+                        List.of("statemesh volumes list")));
+    }
+
+    /** One that is StateMesh's own, and not deleted. */
+    VolumeView findOwn(String name) {
+        VolumeView found = find(name);
+        if (found.isDeleted()) {
+            throw VolumeErrors.of(
+                    VolumeErrors.UNKNOWN, "The volume '" + name + "' is deleted.", "statemesh volumes restore " + name);
+        }
+        if (!found.isOwn()) {
+            throw VolumeErrors.of(
+                    VolumeErrors.REFUSED,
+                    "The volume '" + name + "' is not made yet, or not by StateMesh's own storage.",
+                    "statemesh volumes info " + name);
+        }
+        return found;
+    }
+
+    /** On top of what is there at that moment. */
+    void changeSpec(String name, BiConsumer<VolumeView, ObjectNode> change) {
+        for (int attempt = 1; ; attempt++) {
+            VolumeView now = findOwn(name);
+            ObjectNode patch = JsonNodeFactory.instance.objectNode();
+            patch.putObject("metadata").set("resourceVersion", now.volume().at("/metadata/resourceVersion"));
+            change.accept(now, patch.putObject("spec"));
+            try {
+                api.mergePatch(ApiPaths.volumes(project) + "/" + now.id(), patch);
+                return;
+            } catch (StateMeshException e) {
+                if (attempt == MAX_ATTEMPTS || !e.code().equals(ClientErrors.CONFLICT)) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    /** @param doing completes "The volume is not … after 5 s" */
+    VolumeView await(JsonNode claim, Duration timeout, String doing, Predicate<VolumeView> reached) {
+        String name = claim.at("/metadata/name").asText();
+        return new ObjectStates(api, ApiPaths.volumes(project), idOf(claim))
+                .await(
+                        timeout,
+                        volume -> volume.filter(found -> found.has("status"))
+                                .map(found -> new VolumeView(claim, found))
+                                .filter(reached))
+                .orElseThrow(() -> VolumeErrors.of(
+                        VolumeErrors.TIMEOUT,
+                        "The volume '" + name + "' is not " + doing + " after " + timeout.toSeconds()
+                                + " s; the zone goes on with it.",
+                        "statemesh volumes info " + name));
+    }
+
+    /** What only the zone's other objects show: a volume that is not there, or is another application's. */
+    public List<Violation> check(String application, List<Mounts.Volume> wanted) {
+        List<Violation> violations = new ArrayList<>();
+        for (int i = 0; i < wanted.size(); i++) {
+            String field = "spec.volumes[" + i + "].name";
+            String name = wanted.get(i).claim(application);
+            if (wanted.get(i).size() == null
+                    && all().stream()
+                            .noneMatch(volume ->
+                                    !volume.isDeleted() && volume.name().equals(name))) {
+                violations.add(new Violation(
+                        field,
+                        name,
+                        "a volume of 'statemesh volumes list'; a new one needs a size, as in " + name + ":"
+                                + wanted.get(i).path() + ":10Gi"));
+            }
+            users(name).stream()
+                    .filter(user -> !user.equals(application))
+                    .forEach(user -> violations.add(new Violation(
+                            field,
+                            name,
+                            "a volume that is free; the application '" + user
+                                    + "' has it. A snapshot can be restored as a second one")));
+        }
+        return violations;
+    }
+
+    /** Applications that name it, stopped ones too. */
+    public List<String> users(String name) {
+        return api.list(ApiPaths.applications(project)).stream()
+                .filter(application -> namedBy(application).contains(name))
+                .map(application -> application.at("/metadata/name").asText())
+                .toList();
+    }
+
+    public static List<String> namedBy(JsonNode application) {
+        return application
+                .at("/spec/volumes")
+                .valueStream()
+                .map(volume -> new ObjectMapper()
+                        .convertValue(volume, Mounts.Volume.class)
+                        .claim(application.at("/metadata/name").asText()))
+                .toList();
+    }
+
+    /** What became of it, for people. */
+    public String delete(VolumeView volume, boolean purge) {
+        if (volume.isOwn()) {
+            ObjectNode patch = JsonNodeFactory.instance.objectNode();
+            patch.putObject("metadata")
+                    .putObject("labels")
+                    .putNull(Labels.APPLICATION); // or its application would get it back
+            patch.putObject("spec").put("purge", purge);
+            api.mergePatch(ApiPaths.volumes(project) + "/" + volume.id(), patch);
+        }
+        if (!volume.isDeleted()) {
+            api.delete(claimPath(volume.name()));
+        }
+        boolean isKept = !purge && !volume.status().path("copies").isEmpty();
+        return "deleted  volume " + volume.name()
+                + (isKept
+                        ? "; for " + VolumeNames.KEPT.toDays() + " days: statemesh volumes restore " + volume.name()
+                        : "");
+    }
+
+    String claimPath(String name) {
+        return ApiPaths.claims(project) + "/" + name;
+    }
+}

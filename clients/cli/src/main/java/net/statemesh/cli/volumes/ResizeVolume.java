@@ -1,0 +1,65 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.cli.volumes;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import net.statemesh.api.Quantities;
+import net.statemesh.api.volume.VolumeStatus;
+import net.statemesh.cli.CliErrors;
+import net.statemesh.cli.Session;
+import net.statemesh.cli.WaitOptions;
+import net.statemesh.cli.output.Console;
+import net.statemesh.cli.output.Sizes;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** {@code volumes resize}. */
+final class ResizeVolume extends VolumeVerb {
+    @Parameters(index = "0", paramLabel = "NAME", description = "Name of the volume.")
+    private String name = "";
+
+    @Parameters(index = "1", paramLabel = "SIZE", description = "The new size: 20Gi.")
+    private String size = "";
+
+    @Mixin
+    private final WaitOptions wait = new WaitOptions();
+
+    ResizeVolume(Session session) {
+        super(session);
+    }
+
+    @Override
+    void run(ProjectVolumes volumes, Console console) {
+        long bytes = Quantities.bytes(TypedSize.of("SIZE", size));
+        VolumeView before = volumes.findOwn(name);
+        if (bytes < before.sizeBytes() - (1 << 20)) {
+            throw VolumeErrors.of(
+                    CliErrors.USAGE,
+                    "SIZE is '" + size + "': accepted is " + Sizes.binary(before.sizeBytes())
+                            + " or more; a volume does not shrink.",
+                    "copy its files to a smaller one");
+        }
+        request(volumes, before, bytes);
+        if (wait.wanted()) {
+            String refusal = VolumeStatus.cannotGrowTo(bytes);
+            VolumeView after = volumes.await(
+                    before.claim(),
+                    wait.timeout(),
+                    "larger",
+                    volume -> volume.sizeBytes() >= bytes || volume.trouble().startsWith(refusal));
+            if (after.sizeBytes() < bytes) {
+                request(volumes, before, after.sizeBytes());
+                throw VolumeErrors.of(
+                        VolumeErrors.REFUSED, "The volume '" + name + "' stays as it is: " + after.trouble() + ".");
+            }
+            console.done("resized  " + name + " to " + Sizes.binary(after.sizeBytes()));
+        }
+    }
+
+    private static void request(ProjectVolumes volumes, VolumeView volume, long bytes) {
+        ObjectNode patch = JsonNodeFactory.instance.objectNode();
+        patch.withObject("/spec/resources/requests")
+                .put("storage", Quantities.ofBytes(bytes).toString());
+        volumes.api().mergePatch(volumes.claimPath(volume.name()), patch);
+    }
+}

@@ -1,0 +1,65 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.cli.volumes;
+
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.stream.Stream;
+import net.statemesh.api.volume.VolumeSpec;
+import net.statemesh.cli.Session;
+import net.statemesh.cli.WaitOptions;
+import net.statemesh.cli.output.Console;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** {@code volumes snapshot}. */
+final class TakeSnapshot extends VolumeVerb {
+    private static final DateTimeFormatter TIME =
+            DateTimeFormatter.ofPattern("uuuuMMdd-HHmmss").withZone(ZoneOffset.UTC);
+
+    @Parameters(index = "0", paramLabel = "NAME", description = "Name of the volume.")
+    private String name = "";
+
+    @Parameters(index = "1", arity = "0..1", paramLabel = "SNAPSHOT", description = "Its name; else date and time.")
+    private String snapshot = TIME.format(Instant.now());
+
+    @Mixin
+    private final WaitOptions wait = new WaitOptions();
+
+    TakeSnapshot(Session session) {
+        super(session);
+    }
+
+    @Override
+    void run(ProjectVolumes volumes, Console console) {
+        volumes.changeSpec(name, (volume, spec) -> {
+            String remove = "statemesh volumes delete " + name + " --snapshot ";
+            if (volume.wantedSnapshots().contains(snapshot)
+                    || volume.takenSnapshots().contains(snapshot)) {
+                throw VolumeErrors.of(
+                        VolumeErrors.IN_USE,
+                        "'" + name + "' has a snapshot '" + snapshot + "' already.",
+                        "another name",
+                        remove + snapshot);
+            }
+            if (volume.wantedSnapshots().size() >= VolumeSpec.MAX_SNAPSHOTS) {
+                throw VolumeErrors.of(
+                        VolumeErrors.REFUSED,
+                        "'" + name + "' has " + VolumeSpec.MAX_SNAPSHOTS + " snapshots, which is the most.",
+                        remove + volume.wantedSnapshots().getFirst());
+            }
+            Stream.concat(volume.wantedSnapshots().stream(), Stream.of(label("SNAPSHOT", snapshot)))
+                    .forEach(spec.putArray("snapshots")::add);
+        });
+        if (wait.wanted()) {
+            volumes.await(
+                    volumes.find(name).claim(),
+                    wait.timeout(),
+                    "snapshotted",
+                    volume -> volume.takenSnapshots().contains(snapshot));
+            console.done("snapshot of " + name + "; to use it: statemesh volumes restore NEW --snapshot " + name + "/"
+                    + snapshot);
+        }
+        console.result(snapshot);
+    }
+}

@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.cli.volumes;
+
+import io.fabric8.kubernetes.api.model.Quantity;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import net.statemesh.api.Quantities;
+import net.statemesh.api.volume.VolumeNames;
+import net.statemesh.cli.CliErrors;
+
+/** Sizes of storage as people type them. */
+public final class TypedSize {
+    private static final Pattern FORM =
+            Pattern.compile("(\\d{1,9}(?:\\.\\d{1,3})?) ?([MGT])(i?)B?", Pattern.CASE_INSENSITIVE);
+
+    private TypedSize() {}
+
+    /** A bare number is refused: nobody means ten bytes. */
+    public static Quantity of(String what, String text) {
+        Matcher parts = FORM.matcher(text);
+        Quantity size = new Quantity(
+                parts.matches()
+                        ? parts.group(1)
+                                + parts.group(2).toUpperCase(Locale.ROOT)
+                                + parts.group(3).toLowerCase(Locale.ROOT)
+                        : "0");
+        if (Quantities.bytes(size) == 0 || Quantities.bytes(size) > VolumeNames.MAX_BYTES) {
+            throw VolumeErrors.of(
+                    CliErrors.USAGE,
+                    what + " is '" + text + "': accepted is a size with its unit, up to 4Ti: 500Mi, 10Gi.");
+        }
+        return size;
+    }
+}

@@ -1,0 +1,25 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.cli.volumes;
+
+import java.util.List;
+import net.statemesh.api.error.ErrorCode;
+import net.statemesh.api.error.ErrorKind;
+import net.statemesh.api.error.StateMeshException;
+
+/** What can go wrong with a volume. */
+public final class VolumeErrors {
+    /** There is no such volume or snapshot. */
+    public static final ErrorCode UNKNOWN = new ErrorCode("SM-VOLUME-001", ErrorKind.USER);
+    /** An application or a pod still uses the volume, or its name is taken. */
+    public static final ErrorCode IN_USE = new ErrorCode("SM-VOLUME-002", ErrorKind.USER);
+    /** The zone or the bucket cannot do it: no room, a wrong key or passphrase, a class of somebody else. */
+    public static final ErrorCode REFUSED = new ErrorCode("SM-VOLUME-003", ErrorKind.USER);
+    /** It was not done within the time given; the zone goes on with it. */
+    public static final ErrorCode TIMEOUT = new ErrorCode("SM-VOLUME-004", ErrorKind.TIMEOUT);
+
+    private VolumeErrors() {}
+
+    static StateMeshException of(ErrorCode code, String sentence, String... next) {
+        return new StateMeshException(code, sentence, List.of(), List.of(next));
+    }
+}
