@@ -19,6 +19,10 @@
     </dependency>
     <dependency>
       <groupId>net.statemesh</groupId>
+      <artifactId>volumes</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>net.statemesh</groupId>
       <artifactId>validator</artifactId>
     </dependency>
     <dependency>

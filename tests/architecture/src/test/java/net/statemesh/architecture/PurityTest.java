@@ -14,6 +14,7 @@ class PurityTest {
     private static final String[] PURE_ROOMS = {
         "net.statemesh.vdf..",
         "net.statemesh.dns..",
+        "net.statemesh.block..",
         "net.statemesh.datapath.policy..",
         "net.statemesh.evm..",
         "net.statemesh.contracts..",

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;
 import net.statemesh.cli.output.Console;
+import net.statemesh.launcher.status.VolumeSummary;
 import net.statemesh.launcher.status.ZoneStatus;
 import net.statemesh.launcher.status.ZoneStatus.ComponentStatus;
 
@@ -35,6 +36,9 @@ final class StatusPage {
                 + status.nodes().stream().filter(ZoneStatus.NodeStatus::ready).count()
                 + " of " + status.nodes().size() + " · memory of all processes: " + mebibytes(status.memoryBytes())
                 + certificates(status));
+        for (VolumeSummary volume : status.volumes()) {
+            console.result("volume " + volume.line() + (volume.trouble().isEmpty() ? "" : "\n  ! " + volume.trouble()));
+        }
         status.problems().forEach(problem -> console.result("  ! " + problem));
     }
 

@@ -61,6 +61,11 @@ final class ZoneFindings {
                         firewall(new NetworkPlan(zone.network(), zone.nodes().size())));
             }
         }
+        status.volumes()
+                .forEach(volume -> findings.add(
+                        volume.trouble().isEmpty()
+                                ? Finding.good("volume", volume.line())
+                                : Finding.warning("volume", volume.line(), volume.trouble())));
         findings.addAll(certificates());
         findings.add(secrets());
         return findings;

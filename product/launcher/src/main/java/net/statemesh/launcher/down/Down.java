@@ -83,7 +83,7 @@ public final class Down {
             if (left.isEmpty()) {
                 return swept;
             }
-            left.forEach(Termination::kill);
+            Termination.killAll(left);
             swept += left.size();
         }
         throw new StateMeshException(

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.launcher.folder;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
@@ -108,6 +109,21 @@ public record ZoneFolder(Path root) {
     /** What the supervisor knows about a component. */
     public Path componentRecord(String component) {
         return run().resolve(component + ".json");
+    }
+
+    /** Where it exists, the component is only there for volumes. */
+    public Path forVolumes(String component) {
+        return run().resolve(component + ".for-volumes");
+    }
+
+    /** Exists from the zone's first claim on. */
+    public Path volumesWanted() {
+        return run().resolve("volumes-wanted");
+    }
+
+    /** Then it is neither started nor missed: a zone without volumes pays nothing for them. */
+    public boolean isAsleep(String component) {
+        return Files.exists(forVolumes(component)) && !Files.exists(volumesWanted());
     }
 
     /** While it exists, the supervisor does not start the component: its node has no power. */

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.launcher.process;
 
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
@@ -21,6 +22,12 @@ public final class Termination {
     public static boolean kill(ProcessIdentity process) {
         signal(process, true);
         return endsWithin(process, KILL_WAIT_MILLIS);
+    }
+
+    /** All are signalled before any is waited for: one that waits for a volume ends only with the process that serves it. */
+    public static void killAll(List<ProcessIdentity> processes) {
+        processes.forEach(process -> signal(process, true));
+        processes.forEach(Termination::kill);
     }
 
     private static void signal(ProcessIdentity process, boolean forcibly) {

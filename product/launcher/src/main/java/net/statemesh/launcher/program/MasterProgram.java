@@ -15,6 +15,7 @@ import net.statemesh.api.ZoneSettings;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.client.ApiPaths;
+import net.statemesh.daemon.Daemon;
 import net.statemesh.identity.Identity;
 import net.statemesh.identity.Subject;
 import net.statemesh.identity.Usage;
@@ -40,6 +41,7 @@ import net.statemesh.node.network.ZoneRanges;
 import net.statemesh.zone.Master;
 import net.statemesh.zone.MasterConfig;
 import net.statemesh.zone.install.PublicAuthority;
+import net.statemesh.zone.install.VolumeManifests;
 import net.statemesh.zone.install.ZoneInstaller;
 
 /** API server, controllers and scheduler in one process; the last two are ordinary clients of the first. */
@@ -114,6 +116,8 @@ public final class MasterProgram implements Program {
                             new MasterConfig(MASTER, CANDIDATE, health(file))
                                     .asOnlyScheduler()
                                     .following(new ChainNodeSets()));
+                    Daemon _ = VolumesProgram.alarm(
+                            url, new ZoneFolder(pki.resolve("..").normalize()));
                     RegistryClearing _ = RegistryClearing.start(
                             client, file.zone().registry(), new ZoneFolder(pki.resolve("..")).registryImages())) {
                 server.metrics().add(master.figures());
@@ -153,7 +157,7 @@ public final class MasterProgram implements Program {
 
     private static void install(String server, Path pki, MasterFile file) {
         try (KubernetesClient administrator = RoleClient.of(server, pki, ZoneIdentity.ADMIN.name())) {
-            new ZoneInstaller(administrator).install(file.zone());
+            new ZoneInstaller(administrator, VolumeManifests.all()).install(file.zone());
             new PublicAuthority(administrator)
                     .ensure(
                             file.zone(),

@@ -34,6 +34,8 @@ public final class Programs {
     public static final List<Program> SUPERVISED = List.of(
             new MasterProgram(),
             new RegistryProgram(),
+            new VolumesProgram(),
+            new StorageProgram(),
             new ContainerdProgram(),
             new AgentProgram(),
             new IngressProgram(),
@@ -74,6 +76,7 @@ public final class Programs {
     static Map<String, URI> metrics(Site site) {
         Map<String, URI> all = new LinkedHashMap<>();
         onThisMachine().forEach(program -> all.putAll(program.metrics(site)));
+        all.keySet().removeIf(site.folder()::isAsleep);
         return all;
     }
 

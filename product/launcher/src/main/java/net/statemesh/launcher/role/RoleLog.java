@@ -18,6 +18,8 @@ public final class RoleLog {
             io.netty.bootstrap.Bootstrap.level = SEVERE
             io.grpc.level = WARNING
             io.fabric8.level = WARNING
+            # a voter that is away is told by our own lines
+            org.apache.ratis.level = SEVERE
             # an API server that is away is told by our own lines, once; and we know that our resources are v1alpha1
             io.fabric8.kubernetes.client.informers.level = SEVERE
             io.fabric8.kubernetes.client.dsl.internal.level = SEVERE

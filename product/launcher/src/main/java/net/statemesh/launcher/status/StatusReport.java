@@ -12,8 +12,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.client.Kubeconfig;
+import net.statemesh.cli.volumes.ProjectVolumes;
 import net.statemesh.identity.PemFiles;
 import net.statemesh.launcher.LauncherErrors;
 import net.statemesh.launcher.component.Component;
@@ -26,6 +28,7 @@ import net.statemesh.launcher.process.ProcessTable;
 import net.statemesh.launcher.program.AgentProgram;
 import net.statemesh.launcher.program.MasterProgram;
 import net.statemesh.launcher.program.Programs;
+import net.statemesh.launcher.program.StorageProgram;
 import net.statemesh.launcher.program.TowerProgram;
 import net.statemesh.launcher.program.ValidatorProgram;
 import net.statemesh.launcher.status.ZoneStatus.ComponentStatus;
@@ -56,9 +59,11 @@ public final class StatusReport {
             problems.addAll(ValidatorProgram.troubles(new Site(folder, zone)));
         }
         List<NodeStatus> nodes = runs ? nodes(zone, problems) : List.of();
-        problems.addAll(TowerProgram.troubles(
-                new Site(folder, zone),
-                nodes.stream().filter(NodeStatus::ready).map(NodeStatus::name).toList()));
+        List<String> reachable =
+                nodes.stream().filter(NodeStatus::ready).map(NodeStatus::name).toList();
+        problems.addAll(TowerProgram.troubles(new Site(folder, zone), reachable));
+        problems.addAll(StorageProgram.troubles(new Site(folder, zone), reachable));
+        List<VolumeSummary> volumes = nodes.isEmpty() ? List.of() : volumes(problems);
         return new ZoneStatus(
                 zone.name(),
                 problems.isEmpty(),
@@ -70,13 +75,28 @@ public final class StatusReport {
                 certificatesExpire().map(Instant::toString).orElse(""),
                 components,
                 nodes,
-                problems);
+                problems,
+                volumes);
+    }
+
+    private List<VolumeSummary> volumes(List<String> problems) {
+        try (ApiClient api = new ApiClient(Kubeconfig.read(folder.kubeconfig()), PATIENCE)) {
+            return ProjectVolumes.ofAllProjects(api).stream()
+                    .filter(volume -> !volume.isDeleted())
+                    .map(VolumeSummary::of)
+                    .toList();
+        } catch (StateMeshException e) {
+            problems.add("volumes: " + e.sentence());
+            return List.of();
+        }
     }
 
     private List<ComponentStatus> components(ZoneRecord zone, List<String> problems) throws IOException {
         List<ComponentStatus> all = new ArrayList<>(List.of(component(SupervisorProcess.NAME, problems)));
         for (Component component : Programs.components(new Site(folder, zone))) {
-            all.add(component(component.name(), problems));
+            if (!folder.isAsleep(component.name())) {
+                all.add(component(component.name(), problems));
+            }
         }
         if (all.stream().allMatch(one -> one.state().equals("stopped"))) {
             problems.clear();

@@ -24,7 +24,36 @@ public record ZoneStatus(
         String certificatesExpire,
         List<ComponentStatus> components,
         List<NodeStatus> nodes,
-        List<String> problems) {
+        List<String> problems,
+        List<VolumeSummary> volumes) {
+    /** Of a zone without volumes. */
+    public ZoneStatus(
+            String zone,
+            boolean ready,
+            String folder,
+            String api,
+            int httpsPort,
+            int httpPort,
+            long memoryBytes,
+            String certificatesExpire,
+            List<ComponentStatus> components,
+            List<NodeStatus> nodes,
+            List<String> problems) {
+        this(
+                zone,
+                ready,
+                folder,
+                api,
+                httpsPort,
+                httpPort,
+                memoryBytes,
+                certificatesExpire,
+                components,
+                nodes,
+                problems,
+                List.of());
+    }
+
     public ZoneStatus {
         components = List.copyOf(components);
         nodes = List.copyOf(nodes);

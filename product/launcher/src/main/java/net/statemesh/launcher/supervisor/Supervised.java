@@ -46,6 +46,10 @@ final class Supervised {
         return spec.name();
     }
 
+    boolean isAsleep() {
+        return folder.isAsleep(spec.name());
+    }
+
     /** As it is now; from any thread. */
     ComponentRecord record() {
         return record;
@@ -87,7 +91,7 @@ final class Supervised {
     }
 
     private void startWhenNeedsAreMet() {
-        if (Files.exists(folder.powerOff(spec.name()))) {
+        if (Files.exists(folder.powerOff(spec.name())) || isAsleep()) {
             pause = RestartPause.FRESH;
             later(POWER_POLL_MILLIS, this::startWhenNeedsAreMet);
         } else if (spec.needs().stream().allMatch(Listening::at)) {

@@ -15,7 +15,7 @@ record SupervisorFigures(List<Supervised> components) implements MeterBinder {
             Gauge.builder(
                             "statemesh.component.up",
                             component,
-                            each -> each.record().isAlive() ? 1 : 0)
+                            each -> each.record().isAlive() ? 1 : each.isAsleep() ? Double.NaN : 0)
                     .tag("component", component.name())
                     .description("Whether the process runs")
                     .register(registry);

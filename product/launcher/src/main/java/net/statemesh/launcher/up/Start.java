@@ -55,8 +55,10 @@ final class Start {
         try (ApiClient api = new ApiClient(Kubeconfig.read(folder.kubeconfig()), ANSWER_TIMEOUT)) {
             for (Program program : Programs.SUPERVISED) {
                 for (Component component : program.components(site)) {
-                    readiness.await(component.name(), () -> component.missing(api));
-                    component.whenReady();
+                    if (!folder.isAsleep(component.name())) {
+                        readiness.await(component.name(), () -> component.missing(api));
+                        component.whenReady();
+                    }
                 }
                 program.progress(site, path -> HomePath.shorten(Path.of(path), home))
                         .ifPresent(line -> progress.done(line.title(), line.detail()));

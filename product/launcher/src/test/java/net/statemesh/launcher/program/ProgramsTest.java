@@ -63,12 +63,16 @@ class ProgramsTest {
                 .containsExactly(
                         "master",
                         "registry",
+                        "volume-controller",
+                        "storage-node-1",
+                        "storage-node-2",
                         "containerd-node-1",
                         "containerd-node-2",
                         "agent-node-1",
                         "agent-node-2",
                         "ingress");
-        assertThat(Programs.onNode("node-2")).containsExactly("containerd-node-2", "agent-node-2", "tower-node-2");
+        assertThat(Programs.onNode("node-2"))
+                .containsExactly("storage-node-2", "containerd-node-2", "agent-node-2", "tower-node-2");
     }
 
     /** A name that is not among them is an application's. */
@@ -93,6 +97,18 @@ class ProgramsTest {
         assertThat(wanted).contains("master", "agent", "ingress");
         assertThat(wanted)
                 .allSatisfy(role -> assertThat(JVM.resolve(role + ".args")).exists());
+    }
+
+    @Test
+    void storageSleepsUntilTheFirstClaimAndNeverAgain() throws IOException {
+        assertThat(Programs.components(site))
+                .map(Component::name)
+                .filteredOn(site.folder()::isAsleep)
+                .containsExactly("volume-controller", "storage-node-1", "storage-node-2");
+
+        Files.createFile(site.folder().volumesWanted());
+        Programs.writeFiles(site);
+        assertThat(Programs.metrics(site)).containsKeys("volume-controller", "storage-node-1");
     }
 
     @Test

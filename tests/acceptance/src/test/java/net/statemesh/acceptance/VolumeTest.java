@@ -1,0 +1,32 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.acceptance;
+
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+
+/** A zone of its own: these take nodes away, and stop it. */
+@Tag("acceptance")
+@Order(1)
+class VolumeTest extends ZoneSubjects<EmbeddedZone> {
+    @Override
+    EmbeddedZone start() {
+        return EmbeddedZone.start();
+    }
+
+    @Nested
+    @ZoneLocks.Alone
+    class OfFiles extends VolumeLife {
+        OfFiles() {
+            super(zone());
+        }
+    }
+
+    @Nested
+    @ZoneLocks.Alone
+    class OfDatabases extends LastingDatabase {
+        OfDatabases() {
+            super(zone());
+        }
+    }
+}
