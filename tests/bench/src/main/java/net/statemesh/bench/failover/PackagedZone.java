@@ -2,6 +2,7 @@
 package net.statemesh.bench.failover;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -26,6 +27,19 @@ final class PackagedZone implements LossyZone {
                 Integer.toString(FreePorts.one()),
                 "-o",
                 "json");
+    }
+
+    Product product() {
+        return product;
+    }
+
+    /** With SIGKILL; the supervisor starts it again. */
+    void killProcess(String component) throws IOException {
+        long pid = new ObjectMapper()
+                .readTree(product.folder().resolve("run/" + component + ".json").toFile())
+                .path("pid")
+                .asLong();
+        ProcessHandle.of(pid).orElseThrow().destroyForcibly();
     }
 
     /** The example application is there already. */

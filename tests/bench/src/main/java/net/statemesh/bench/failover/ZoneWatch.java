@@ -13,12 +13,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import net.statemesh.api.ConditionTypes;
 import net.statemesh.api.Labels;
 import net.statemesh.api.StatusConditions;
+import net.statemesh.api.volume.Volume;
+import net.statemesh.api.volume.VolumeStatus;
 
 /** Nodes and replicas as anybody who watches the API sees them, and when. */
 final class ZoneWatch implements AutoCloseable {
@@ -76,6 +80,16 @@ final class ZoneWatch implements AutoCloseable {
             wait(leftMillis);
         }
         return Instant.now();
+    }
+
+    Optional<Pod> newest() {
+        return pods.values().stream()
+                .max(Comparator.comparing(pod -> pod.getMetadata().getCreationTimestamp()));
+    }
+
+    boolean areVolumesHealthy() {
+        return client.resources(Volume.class).inAnyNamespace().list().getItems().stream()
+                .allMatch(volume -> volume.getStatus().phase() == VolumeStatus.Phase.HEALTHY);
     }
 
     boolean isDead(String name) {
