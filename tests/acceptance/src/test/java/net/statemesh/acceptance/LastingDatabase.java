@@ -13,6 +13,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** PostgreSQL on a volume. */
 @Timeout(1200)
 abstract class LastingDatabase extends ZoneSubject<EmbeddedZone> {
+    private static final String SUMS = "busybox sha256sum /data/waited-*";
+
     private int rows;
 
     LastingDatabase(EmbeddedZone zone) {
@@ -35,6 +37,10 @@ abstract class LastingDatabase extends ZoneSubject<EmbeddedZone> {
         String first = awaitReady("db", 1).getFirst();
         List<String> containers = Replicas.containers(zone, "db");
         zone.kill("storage-" + first);
+        // many writes wait at once; another node reads them, which has none of them in its cache
+        String sums = shell(
+                "for i in 1 2 3 4 5 6 7 8; do busybox dd if=/dev/urandom of=/data/waited-$i bs=64k count=4 conv=fsync & done; wait; "
+                        + SUMS);
         checkAndAddRow();
         assertThat(Replicas.containers(zone, "db")).isEqualTo(containers);
 
@@ -42,6 +48,7 @@ abstract class LastingDatabase extends ZoneSubject<EmbeddedZone> {
         awaitPhase("Healthy");
         zone.killNode(first);
         checkAndAddRow();
+        assertThat(shell(SUMS)).isEqualTo(sums);
         awaitPhase("Degraded");
         assertThat(zone.statemesh("doctor").out()).contains("2/3 copies", "the copy on " + first + " is missing");
         zone.startNode(first);
@@ -58,12 +65,11 @@ abstract class LastingDatabase extends ZoneSubject<EmbeddedZone> {
         await().untilAsserted(() -> assertThat(zone.folder().resolve("nodes/" + second + "/agent/claimed"))
                 .isEmptyDirectory());
 
-        ok("apps", "exec", "db", "--", "sh", "-c", "echo unsynced >/data/note");
+        shell("echo unsynced >/data/note");
         ok("down");
         zone.up();
         checkAndAddRow();
-        assertThat(ok("apps", "exec", "db", "--", "busybox", "cat", "/data/note"))
-                .isEqualTo("unsynced\n");
+        assertThat(shell("busybox cat /data/note")).isEqualTo("unsynced\n");
         ok("apps", "delete", "db", "--volumes", "--yes");
     }
 
@@ -75,6 +81,10 @@ abstract class LastingDatabase extends ZoneSubject<EmbeddedZone> {
 
     private void awaitPhase(String phase) {
         await().untilAsserted(() -> assertThat(ok("volumes", "info", "db-data")).contains("· " + phase));
+    }
+
+    private String shell(String script) {
+        return ok("apps", "exec", "db", "--", "sh", "-c", script);
     }
 
     private String sql(String statement) {

@@ -31,6 +31,7 @@ abstract class VolumeLife extends ZoneSubject<EmbeddedZone> {
         assertThat(result.err().replaceAll("\\s+", " ")).contains(words);
     }
 
+    /** longhorn/longhorn#7: a snapshot lacked what was not synced. #8796: a clone could not be mounted beside its source. */
     @Test
     void volumeGrowsIsClonedAndComesBackAfterItWasDeleted() {
         ok("apps", "deploy", "notes", "--image", image(), "--volume", "data:/data:400Mi");

@@ -23,7 +23,8 @@ public record RequiredPackage(String name, List<String> programs, List<String> f
             of("catatonit", "catatonit"),
             of("iproute2", "ip"),
             of("util-linux", "nsenter", "unshare", "setsid"),
-            of("qemu-system-common", "qemu-storage-daemon"),
+            of("qemu-utils", "qemu-nbd"),
+            of("libnbd-bin", "nbdfuse"),
             of("xfsprogs", "mkfs.xfs", "xfs_growfs"),
             of("mount", "mount", "umount"));
 

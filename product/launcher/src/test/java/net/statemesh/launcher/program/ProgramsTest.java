@@ -146,7 +146,7 @@ class ProgramsTest {
                     .isInstanceOfSatisfying(
                             StateMeshException.class,
                             refusal -> assertThat(refusal.evidence())
-                                    .hasSize(8)
+                                    .hasSize(10)
                                     .contains("accepted: run agent --config FILE"));
         }
     }

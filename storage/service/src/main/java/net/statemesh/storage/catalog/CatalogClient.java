@@ -27,6 +27,8 @@ public final class CatalogClient {
 
     private static final Duration PATIENCE = Duration.ofSeconds(3);
 
+    private static final Duration INSISTENCE = Duration.ofMinutes(2);
+    private static final Duration PAUSE = Duration.ofMillis(200);
     private static final long LEADER_MILLIS = 1_000;
 
     private final List<Caller> voters;
@@ -63,8 +65,23 @@ public final class CatalogClient {
         return Caller.await(ask(question));
     }
 
+    /** Asks again while the voters start or elect. */
+    public View insist(Question question) throws IOException, InterruptedException {
+        long deadlineNanos = System.nanoTime() + INSISTENCE.toNanos();
+        while (true) {
+            try {
+                return await(question);
+            } catch (IOException e) {
+                if (System.nanoTime() - deadlineNanos > 0) {
+                    throw e;
+                }
+                Thread.sleep(PAUSE);
+            }
+        }
+    }
+
     public Optional<VolumeState> decide(Command command) throws IOException, InterruptedException {
-        return await(new Question.Decide(command)).find(command.volume());
+        return insist(new Question.Decide(command)).find(command.volume());
     }
 
     /** The one that is still silent may be the leader that has died: it is not waited for long. */

@@ -11,13 +11,21 @@ import net.statemesh.block.store.Geometry;
 import net.statemesh.storage.nbd.NbdServer;
 
 /**
- * Makes a block device of an NBD socket: QEMU's storage daemon shows the export as a file, and a loop device lies on that. Neither needs a kernel module
- * that a node could lack, and both outlive the storage service: while it restarts, requests wait.
+ * Makes a block device of an NBD socket: qemu-nbd relays it, and sends again what a restart of the storage service has cut off; nbdfuse shows that as a
+ * file; a loop device lies on the file. All three outlive the service. QEMU's own export as a file must not take their place: see ADR 44.
  *
  * @param folder in memory, root's alone
  */
 record Device(Path folder) {
     private static final Duration RECONNECTS_FOR = Duration.ofDays(365);
+    private static final Duration STARTING = Duration.ofSeconds(20);
+    private static final Duration LOOKS = Duration.ofMillis(5);
+
+    private static final String RELAY = "relay";
+    private static final String RELAY_PID = "relay.pid";
+    private static final String FUSE = "fuse";
+    private static final String FUSE_PID = "fuse.pid";
+    private static final String FUSE_LOG = "fuse.log";
 
     /** What is done with a device while it is held; it goes by itself when nothing uses it any more. */
     @FunctionalInterface
@@ -30,25 +38,41 @@ record Device(Path folder) {
     }
 
     private Path file() {
-        return folder.resolve("disk");
-    }
-
-    private Path pidFile() {
-        return folder.resolve("qemu.pid");
+        return folder.resolve(FUSE).resolve("disk");
     }
 
     void connect() throws IOException, InterruptedException {
-        Files.write(file(), new byte[0]);
         Tools.run(
-                "qemu-storage-daemon",
-                "--daemonize",
+                "qemu-nbd",
+                "--fork",
+                "--pid-file",
+                folder.resolve(RELAY_PID),
+                "--socket",
+                folder.resolve(RELAY),
+                "--discard=unmap",
+                "--image-opts",
+                "driver=nbd,export=%s,reconnect-delay=%d,server.type=unix,server.path=%s"
+                        .formatted(NbdServer.GROWING, RECONNECTS_FOR.toSeconds(), socket()));
+        Files.createDirectories(folder.resolve(FUSE));
+        Tools.run(
+                "sh",
+                "-c",
+                "exec setsid --fork \"$@\" >\"$0\" 2>&1",
+                folder.resolve(FUSE_LOG),
+                "nbdfuse",
                 "--pidfile",
-                pidFile(),
-                "--blockdev",
-                "driver=nbd,node-name=volume,discard=unmap,export=%s,reconnect-delay=%d,server.type=unix,server.path=%s"
-                        .formatted(NbdServer.GROWING, RECONNECTS_FOR.toSeconds(), socket()),
-                "--export",
-                "type=fuse,id=file,node-name=volume,writable=on,allow-other=off,mountpoint=" + file());
+                folder.resolve(FUSE_PID),
+                file(),
+                "--unix",
+                folder.resolve(RELAY));
+        long deadlineNanos = System.nanoTime() + STARTING.toNanos();
+        while (!isConnected()) {
+            if (System.nanoTime() - deadlineNanos > 0) {
+                throw new IOException("nbdfuse failed: "
+                        + Files.readString(folder.resolve(FUSE_LOG)).strip());
+            }
+            Thread.sleep(LOOKS);
+        }
     }
 
     void hold(long sizeBytes, Use use) throws IOException, InterruptedException {
@@ -71,31 +95,32 @@ record Device(Path folder) {
 
     /** Whatever waits gets an error, and nothing more is written. */
     void cut() throws IOException {
-        daemon().ifPresent(ProcessHandle::destroyForcibly);
+        process(RELAY_PID).ifPresent(ProcessHandle::destroyForcibly);
+        process(FUSE_PID).ifPresent(ProcessHandle::destroyForcibly);
     }
 
     boolean isConnected() throws IOException {
-        return daemon().isPresent();
+        return process(FUSE_PID).isPresent() && process(RELAY_PID).isPresent();
     }
 
-    private Optional<ProcessHandle> daemon() throws IOException {
-        String pid = Files.exists(pidFile()) ? Files.readString(pidFile()).strip() : "";
+    private Optional<ProcessHandle> process(String pidFile) throws IOException {
+        Path file = folder.resolve(pidFile);
+        String pid = Files.exists(file) ? Files.readString(file).strip() : "";
         return pid.isEmpty()
                 ? Optional.empty()
                 : ProcessHandle.of(Long.parseLong(pid))
-                        .filter(process -> process.info()
-                                .commandLine()
-                                .orElse("")
-                                .contains(pidFile().toString()));
+                        .filter(process ->
+                                process.info().commandLine().orElse("").contains(file.toString()));
     }
 
     void remove() throws IOException, InterruptedException {
         cut();
-        if (Tools.isMounted(file())) {
-            Tools.run("umount", "--lazy", file());
+        if (Tools.isMounted(folder.resolve(FUSE))) {
+            Tools.run("umount", "--lazy", folder.resolve(FUSE));
         }
-        for (Path each : List.of(file(), pidFile(), socket())) {
-            Files.deleteIfExists(each);
+        for (String each : List.of(RELAY, RELAY_PID, FUSE, FUSE_PID, FUSE_LOG)) {
+            Files.deleteIfExists(folder.resolve(each));
         }
+        Files.deleteIfExists(socket());
     }
 }

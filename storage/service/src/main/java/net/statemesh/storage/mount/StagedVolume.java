@@ -73,13 +73,15 @@ final class StagedVolume implements AutoCloseable {
     }
 
     void stage(String key, Path point) throws IOException, InterruptedException {
-        if (Files.exists(noteFile()) && device.isConnected() && Tools.isMounted(point)) {
+        // a file system that has shut down is no folder any more
+        if (Files.exists(noteFile()) && device.isConnected() && Files.isDirectory(point) && Tools.isMounted(point)) {
             return;
         }
         unstage(point);
         try {
             mount(new Note(key, new SecureRandom().nextLong() | 1, point));
         } catch (IOException | InterruptedException | RuntimeException e) {
+            LOG.warn("event=not-mounted volume={} cause=\"{}\"", id, e.getMessage());
             unstage(point);
             throw e;
         }

@@ -11,7 +11,7 @@ import net.statemesh.storage.wire.Transport;
 /** The zone's storage services, as the controller reaches them. */
 public record Storage(Transport transport, CatalogClient catalog, FillServer fills) {
     public Optional<VolumeState> find(String volume) throws IOException, InterruptedException {
-        return catalog.await(new Question.LookUp(volume)).find(volume);
+        return catalog.insist(new Question.LookUp(volume)).find(volume);
     }
 
     /** Empty unless the volume has this snapshot, and it was taken. */

@@ -87,6 +87,7 @@ final class CustomerLife {
         try (ApiClient api = new ApiClient(Kubeconfig.read(home.resolve("kubeconfig")))) {
             JsonNode nothing = JsonNodeFactory.instance.objectNode();
             api.mergePatch(claims + "/played-db-data", nothing);
+            api.get(claims + "/played-db-data");
             assertThatThrownBy(() -> api.create(claims, nothing)).isInstanceOf(StateMeshException.class);
             assertThatThrownBy(() -> api.mergePatch(ApiPaths.volumes(MasterLife.PROJECT) + "/played", nothing))
                     .isInstanceOf(StateMeshException.class);

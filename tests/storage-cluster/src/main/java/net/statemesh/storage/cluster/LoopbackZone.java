@@ -17,7 +17,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import net.statemesh.block.catalog.Command;
 import net.statemesh.block.catalog.VolumeState;
-import net.statemesh.block.head.Head;
 import net.statemesh.identity.AlternativeNames;
 import net.statemesh.identity.CertificateAuthority;
 import net.statemesh.identity.Subject;
@@ -132,17 +131,7 @@ public final class LoopbackZone implements AutoCloseable {
 
     /** As the controller, and once the voters have a leader. */
     public View ask(Question question) throws IOException, InterruptedException {
-        long deadlineNanos = System.nanoTime() + PATIENCE.toNanos();
-        while (true) {
-            try {
-                return catalog.await(question);
-            } catch (IOException e) {
-                if (System.nanoTime() - deadlineNanos > 0) {
-                    throw e;
-                }
-                Thread.sleep(Head.TICK_MILLIS);
-            }
-        }
+        return catalog.insist(question);
     }
 
     public VolumeState state(String volume) throws IOException, InterruptedException {

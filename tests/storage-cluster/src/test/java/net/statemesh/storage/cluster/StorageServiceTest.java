@@ -10,12 +10,10 @@ import java.io.IOException;
 import java.net.UnixDomainSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
-import java.nio.channels.FileChannel;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -85,8 +83,8 @@ class StorageServiceTest {
                 .until(() -> survey(Map.of("node-4", Host.Use.CLOSED)).reports().size() == 4);
         zone.create(id, SIZE, 3, key);
         volume = zone.attach(4, id, key);
-        awaitInStep(1, 2, 3);
         change(0, SIZE);
+        awaitInStep(1, 2, 3);
     }
 
     @AfterEach
@@ -218,12 +216,15 @@ class StorageServiceTest {
     /** LINBIT/drbd#145: copies that differed, and both counted as whole. */
     @Test
     void damageIsNeverShownAndIsMendedFromAnotherCopy() throws Exception {
-        try (FileChannel data = FileChannel.open(file(3, "data"), StandardOpenOption.WRITE)) {
-            data.write(ByteBuffer.allocate(16), 3 * MIB + 5);
-        }
+        byte[] rotten = Files.readAllBytes(file(3, "data"));
+        IntStream.iterate(5, at -> at < rotten.length, at -> at + MIB).forEach(at -> rotten[at]++);
+        Files.write(file(3, "data"), rotten);
 
         assertWholeOn(3);
-        eventually().until(() -> Files.size(file(3, "data")) == SIZE + MIB);
+        eventually().until(() -> {
+            assertThat(Arrays.mismatch(read(volume, 0, SIZE), content)).isNegative();
+            return !Arrays.equals(Files.readAllBytes(file(3, "data")), rotten);
+        });
     }
 
     /** longhorn/longhorn#10718: one full disk failed the volume. */
@@ -254,7 +255,7 @@ class StorageServiceTest {
         zone.start(1);
         waiting.join();
         zone.start(2);
-        awaitInStep(1, 2, 3);
+        eventually().until(() -> zone.state(id).copies().inStep().size() == 3);
         assertWholeOn(2);
     }
 
@@ -282,7 +283,8 @@ class StorageServiceTest {
                 Transport kubelet = new Transport(zone.credentials(new Subject("system:node:node-4")))) {
             assertThat(ask(node, open)).isEqualTo(Answer.Plain.FENCED);
             assertThatThrownBy(() -> ask(kubelet, open)).isInstanceOf(IOException.class);
-            assertThatThrownBy(() -> new CatalogClient(node, zone.voters()).decide(new Command.Remove(id)))
+            assertThatThrownBy(() ->
+                            new CatalogClient(node, zone.voters()).await(new Question.Decide(new Command.Remove(id))))
                     .isInstanceOf(IOException.class);
         }
         assertWholeOn(1);

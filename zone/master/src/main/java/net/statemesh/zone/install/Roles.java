@@ -137,7 +137,7 @@ public final class Roles {
                 rule(ApiGroup.GROUP, "applications/scale", "patch"),
                 rule(ApiGroup.GROUP, "releases", "list"),
                 rule(ApiGroup.GROUP, "volumes", "list", "watch", "patch"),
-                rule("", "persistentvolumeclaims", "list", "create", "patch", "delete"),
+                rule("", "persistentvolumeclaims", "get", "list", "create", "patch", "delete"),
                 rule(ApiGroup.GROUP, "histories", "get", "list"),
                 rule("", List.of("secrets", "configmaps"), List.of("get", "list", "create", "patch", "delete")),
                 rule("", "pods", "get", "list", "watch", "delete"),
