@@ -154,9 +154,10 @@ final class Link {
         if (now() - heardAtMillis >= SILENCE_MILLIS) {
             return "it does not answer";
         }
-        return (!isOpen || !pending.isEmpty()) && now() - progressAtMillis >= STUCK_MILLIS
-                ? "its disk does not answer"
-                : "";
+        if (now() - progressAtMillis < STUCK_MILLIS) {
+            return "";
+        }
+        return !isOpen ? "it is not ready" : pending.isEmpty() ? "" : "its disk does not answer";
     }
 
     /** Counts so much silence less against the copy, or more. */

@@ -49,8 +49,9 @@ public final class VolumeFaults implements Benchmark {
             rows.awaitCommit();
             await(
                     "the load",
-                    () -> rows.ask("select pg_stat_file('/data/fio.log', true) is not distinct from null")
-                            .equals("f"));
+                    () -> rows.ask(
+                                    "select count(*) from pg_stat_activity where application_name = 'pgbench' and backend_type = 'client backend'")
+                            .equals("2"));
             Map<Fault, List<Long>> gaps = new EnumMap<>(Fault.class);
             for (int round = 0; round < ROUNDS; round++) {
                 Fault fault = Fault.values()[round % Fault.values().length];

@@ -121,7 +121,7 @@ public final class Roles {
                 // get and watch are for the nodes: nobody lets others do what he may not do himself
                 rule("", "secrets", "get", "list", "watch", "create", "patch", "delete"),
                 named(rule("", "secrets", "update"), SystemNames.HEALTH_SECRET),
-                named(rule("", "configmaps", "get", "create", "patch"), SystemNames.NODE_SET_CONFIG_MAP),
+                named(rule("", "configmaps", "patch"), SystemNames.NODE_SET_CONFIG_MAP),
                 rule("", "serviceaccounts", "create", "patch", "delete"),
                 rule(RBAC, List.of("roles", "rolebindings"), List.of("create", "patch", "delete")));
     }
