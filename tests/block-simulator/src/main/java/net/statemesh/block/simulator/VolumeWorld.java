@@ -13,6 +13,7 @@ import net.statemesh.block.catalog.CopyPlacement;
 import net.statemesh.block.catalog.Host;
 import net.statemesh.block.catalog.VolumeState;
 import net.statemesh.block.head.Head;
+import net.statemesh.block.store.DiskException;
 import net.statemesh.block.store.Geometry;
 import net.statemesh.simulator.Agenda;
 import net.statemesh.simulator.Network;
@@ -76,7 +77,7 @@ public final class VolumeWorld {
             world.live();
             return new Outcome.Held(world.judge.answers() + " answers in "
                     + world.volume().term().epoch() + " epochs, " + world.agenda.steps() + " steps");
-        } catch (Violation e) {
+        } catch (Violation | DiskException e) {
             return new Outcome.Violated("at " + world.agenda.nowMillis() + " ms " + e.getMessage());
         }
     }
