@@ -83,21 +83,26 @@ public final class VolumeController implements AutoCloseable {
             return LOOKS;
         }
         running.values().removeIf(thread -> !thread.isAlive());
-        Optional<View> zone = survey();
+        View zone = survey().orElse(null);
+        if (zone == null) {
+            return LOOKS;
+        }
         List<Volume> volumes = objects.volumes();
         Map<String, PersistentVolumeClaim> claims = ClaimedVolumes.of(objects.claims(), volumes);
-        claims.forEach((key, claim) -> begin(key, () -> describe(claim, key.substring(key.indexOf('/') + 1), zone)));
-        if (zone.isPresent()) {
-            CopyPlacement placement =
-                    new CopyPlacement(zone.get().hosts(), zone.get().volumes());
-            for (Volume volume : volumes) {
-                begin(
-                        volume.getMetadata().getName(),
-                        () -> new Reconciliation(means, volume, claims.get(Cache.metaNamespaceKeyFunc(volume)))
-                                .run(zone.get(), placement));
+        claims.forEach((key, claim) -> {
+            String id = key.substring(key.indexOf('/') + 1);
+            if (objects.volume(claim.getMetadata().getNamespace(), id).isEmpty()) {
+                begin(key, () -> describe(claim, id, zone));
             }
-            clearOrphans(zone.get(), volumes);
+        });
+        CopyPlacement placement = new CopyPlacement(zone.hosts(), zone.volumes());
+        for (Volume volume : volumes) {
+            begin(
+                    volume.getMetadata().getName(),
+                    () -> new Reconciliation(means, volume, claims.get(Cache.metaNamespaceKeyFunc(volume)))
+                            .run(zone, placement));
         }
+        clearOrphans(zone, volumes);
         return LOOKS;
     }
 
@@ -121,11 +126,8 @@ public final class VolumeController implements AutoCloseable {
     }
 
     /** Gives a claim its Volume: a new one, or anew when somebody has deleted only the object. */
-    private boolean describe(PersistentVolumeClaim claim, String id, Optional<View> zone) {
+    private boolean describe(PersistentVolumeClaim claim, String id, View zone) {
         ObjectMeta meta = claim.getMetadata();
-        if (zone.isEmpty() || means.objects().volume(meta.getNamespace(), id).isPresent()) {
-            return true;
-        }
         boolean isBound = means.objects()
                 .persistent(id)
                 .map(found -> found.getSpec().getClaimRef())
@@ -142,7 +144,7 @@ public final class VolumeController implements AutoCloseable {
                 .withName(id)
                 .addToLabels(Labels.APPLICATION, meta.getLabels().get(Labels.APPLICATION))
                 .build());
-        List<String> snapshots = zone.get().find(id).stream()
+        List<String> snapshots = zone.find(id).stream()
                 .flatMap(state -> state.snapshots().all().stream())
                 .map(VolumeState.Snapshot::name)
                 .filter(DnsNames::isLabel)

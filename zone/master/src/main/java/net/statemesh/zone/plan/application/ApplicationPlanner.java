@@ -75,7 +75,7 @@ public final class ApplicationPlanner {
         List<Replica> live = replicas.stream().filter(this::countsAsLive).toList();
         int wanted = spec.stopped() ? 0 : spec.replicas();
         if (!spec.volumes().isEmpty()) {
-            takeTurns(spec, revision, replicas, wanted);
+            takeTurns(spec, revision, replicas, live, wanted);
             return;
         }
         Rollout rollout = Rollout.next(wanted, spec.updateStrategy(), revision, live, this::isLeaving);
@@ -88,11 +88,11 @@ public final class ApplicationPlanner {
      * One replica at a time can have a volume, so the old one ends before the new one comes. That of a dead node is given up at once: should the node
      * return, the volume is no longer its own.
      */
-    private void takeTurns(ApplicationSpec spec, String revision, List<Replica> replicas, int wanted) {
+    private void takeTurns(
+            ApplicationSpec spec, String revision, List<Replica> replicas, List<Replica> live, int wanted) {
         replicas.stream()
                 .filter(replica -> life(replica) == NodeLife.DEAD)
                 .forEach(replica -> end(replica, Reason.NODE_DEAD));
-        List<Replica> live = replicas.stream().filter(this::countsAsLive).toList();
         Rollout rollout = Rollout.next(wanted, UpdateStrategy.SIMULTANEOUS, revision, live, _ -> false);
         rollout.removals()
                 .forEach(removal ->
