@@ -8,6 +8,7 @@ import io.fabric8.kubernetes.api.model.Probe;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import net.statemesh.api.Reason;
@@ -83,6 +84,7 @@ final class PodActions {
     }
 
     private UnaryOperator<PodMemory> createSandbox(Action.CreateSandbox action, Target target) throws ActionFailed {
+        CompletableFuture<?> mounted = node.volumes().mountClaimsAhead(target.pod());
         try {
             if (action.replacedId() != null) {
                 runtime.stopSandbox(action.replacedId());
@@ -95,6 +97,8 @@ final class PodActions {
         } catch (StateMeshException e) {
             node.events().warning(target.pod(), Failure.SANDBOX, e.sentence());
             throw new ActionFailed(Failure.SANDBOX, e.sentence(), e);
+        } finally {
+            mounted.join(); // nothing may be mounted after the pod has given its volumes back
         }
     }
 

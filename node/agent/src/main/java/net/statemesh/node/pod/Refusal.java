@@ -8,7 +8,6 @@ import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.SecurityContext;
 import io.fabric8.kubernetes.api.model.Sysctl;
 import io.fabric8.kubernetes.api.model.Volume;
-import io.fabric8.kubernetes.api.model.VolumeMount;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -72,9 +71,7 @@ record Refusal(String reason, String message) {
                         allContainers(spec)
                                 .flatMap(c -> container(c, trusted).stream())
                                 .findFirst(),
-                        allContainers(spec)
-                                .flatMap(c -> mounts(c, spec.getVolumes()).stream())
-                                .findFirst())
+                        allContainers(spec).flatMap(c -> mounts(c).stream()).findFirst())
                 .flatMap(Optional::stream)
                 .findFirst();
     }
@@ -90,28 +87,14 @@ record Refusal(String reason, String message) {
         return Stream.concat(spec.getInitContainers().stream(), spec.getContainers().stream());
     }
 
-    /** A container could put a link where the node would follow a path within a volume that containers write. */
-    private static Optional<Refusal> mounts(Container container, List<Volume> volumes) {
+    private static Optional<Refusal> mounts(Container container) {
         return container.getVolumeMounts().stream()
-                .flatMap(mount -> mount(container, mount, volumes).stream())
-                .findFirst();
-    }
-
-    private static Optional<Refusal> mount(Container container, VolumeMount mount, List<Volume> volumes) {
-        String field = "spec.containers[" + container.getName() + "].volumeMounts[" + mount.getName() + "]";
-        if (isSet(mount.getSubPathExpr())) {
-            return Optional.of(new Refusal(
-                    "SubPathUnsupported",
-                    field + ".subPathExpr is " + mount.getSubPathExpr() + "; accepted: none. Use subPath."));
-        }
-        boolean writable = volumes.stream()
-                .anyMatch(volume -> volume.getName().equals(mount.getName()) && Volumes.isWritable(volume));
-        return writable && isSet(mount.getSubPath())
-                ? Optional.of(new Refusal(
+                .filter(mount -> isSet(mount.getSubPathExpr()))
+                .findFirst()
+                .map(mount -> new Refusal(
                         "SubPathUnsupported",
-                        field + ".subPath is " + mount.getSubPath()
-                                + "; accepted for an emptyDir or a claim: none. Mount the whole volume."))
-                : Optional.empty();
+                        "spec.containers[" + container.getName() + "].volumeMounts[" + mount.getName()
+                                + "].subPathExpr is " + mount.getSubPathExpr() + "; accepted: none. Use subPath."));
     }
 
     private static boolean isSet(@Nullable String text) {

@@ -40,6 +40,11 @@ public record PodPaths(Path stateDirectory) {
         return stateDirectory.resolve("claimed");
     }
 
+    /** Where parts of a pod's volumes are mounted. */
+    public Path subPaths(String podUid) {
+        return claimed().resolveSibling("subpaths").resolve(podUid);
+    }
+
     /** One folder per pod, named as the kubelet names them. */
     public Path logs() {
         return stateDirectory.resolve("logs");

@@ -13,7 +13,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import net.statemesh.api.error.StateMeshException;
@@ -24,7 +26,6 @@ import net.statemesh.node.cri.wire.Mount;
 import net.statemesh.node.kube.Claims;
 import net.statemesh.node.state.PodPaths;
 import net.statemesh.node.state.PrivateFiles;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -64,8 +65,20 @@ public final class Volumes {
         return volume.getEmptyDir() != null || volume.getPersistentVolumeClaim() != null;
     }
 
+    /** While the sandbox is made. It never fails: the start of a container tries again, and says why not. */
+    public CompletableFuture<?> mountClaimsAhead(Pod pod) {
+        return CompletableFuture.allOf(pod.getSpec().getVolumes().stream()
+                        .map(Volume::getPersistentVolumeClaim)
+                        .filter(Objects::nonNull)
+                        .map(claim -> CompletableFuture.runAsync(
+                                () -> claims.mount(pod, claim.getClaimName()), Thread::startVirtualThread))
+                        .toArray(CompletableFuture<?>[]::new))
+                .handle((_, failure) -> failure == null);
+    }
+
     /** Of a pod of which nothing runs any more, so that others can have them. */
     public void giveBackClaims(String podUid) {
+        new SubPaths(paths.subPaths(podUid)).unmountAll();
         claims.unmount(podUid);
     }
 
@@ -93,10 +106,17 @@ public final class Volumes {
         List<Mount> mounts = new ArrayList<>();
         for (VolumeMount wanted : container.getVolumeMounts()) {
             Volume volume = named(pod, wanted.getName());
-            Path source = layOut(volume, fields, references);
+            Path whole = layOut(volume, fields, references);
+            String subPath = Objects.requireNonNullElse(wanted.getSubPath(), "");
+            Path source = subPath.isEmpty()
+                    ? whole
+                    : isWritable(volume)
+                            ? new SubPaths(paths.subPaths(pod.getMetadata().getUid()))
+                                    .mount(container.getName() + "." + mounts.size(), whole, subPath)
+                            : below(whole, subPath);
             mounts.add(Mount.newBuilder()
                     .setContainerPath(wanted.getMountPath())
-                    .setHostPath(below(source, wanted.getSubPath()).toString())
+                    .setHostPath(source.toString())
                     // what the agent writes again at every start must be out of reach of what it starts
                     .setReadonly(isReadOnly(volume, wanted))
                     .build());
@@ -241,11 +261,8 @@ public final class Volumes {
                 .build();
     }
 
-    /** A path within a volume that only the agent writes; {@link Refusal} lets no pod ask for one within any other. */
-    private static Path below(Path volume, @Nullable String subPath) {
-        if (subPath == null || subPath.isEmpty()) {
-            return volume;
-        }
+    /** A path within a volume that only the agent writes. */
+    private static Path below(Path volume, String subPath) {
         Path wanted = volume.resolve(subPath).normalize();
         if (!wanted.startsWith(volume) || wanted.equals(volume)) {
             throw refused(subPath);

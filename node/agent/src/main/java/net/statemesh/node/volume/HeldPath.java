@@ -1,0 +1,56 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.node.volume;
+
+import java.io.IOException;
+import java.lang.foreign.Arena;
+import java.lang.foreign.FunctionDescriptor;
+import java.lang.foreign.Linker;
+import java.lang.foreign.ValueLayout;
+import java.lang.invoke.MethodHandle;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** A file or folder held by a descriptor: it stays the same one, whatever is renamed or linked meanwhile. */
+@SuppressWarnings("restricted") // the signatures are those of the manual
+final class HeldPath implements AutoCloseable {
+    /** O_PATH, O_CLOEXEC and O_NOFOLLOW, the last of which differs by architecture. */
+    private static final int FLAGS =
+            010000000 | 02000000 | ("aarch64".equals(System.getProperty("os.arch")) ? 0100000 : 0400000);
+
+    private static final Linker LIBC = Linker.nativeLinker();
+    private static final MethodHandle OPEN = LIBC.downcallHandle(
+            LIBC.defaultLookup().findOrThrow("open"),
+            FunctionDescriptor.of(ValueLayout.JAVA_INT, ValueLayout.ADDRESS, ValueLayout.JAVA_INT));
+    private static final MethodHandle CLOSE = LIBC.downcallHandle(
+            LIBC.defaultLookup().findOrThrow("close"), FunctionDescriptor.ofVoid(ValueLayout.JAVA_INT));
+
+    private final int descriptor;
+
+    /** IOException where its last name is a link, or anything else than a file or a folder. */
+    HeldPath(Path path) throws IOException {
+        try (Arena arena = Arena.ofConfined()) {
+            descriptor = (int) OPEN.invokeExact(arena.allocateFrom(path.toString()), FLAGS);
+        } catch (Throwable e) {
+            throw new AssertionError("a call into libc throws nothing", e);
+        }
+        if (!Files.isDirectory(path()) && !Files.isRegularFile(path())) {
+            close();
+            throw new IOException(
+                    "'" + path.getFileName() + "' is neither a file nor a folder; links are not followed");
+        }
+    }
+
+    /** Leads to it, also for other processes of root. */
+    Path path() {
+        return Path.of("/proc/" + ProcessHandle.current().pid() + "/fd/" + descriptor);
+    }
+
+    @Override
+    public void close() {
+        try {
+            CLOSE.invokeExact(descriptor);
+        } catch (Throwable e) {
+            throw new AssertionError("a call into libc throws nothing", e);
+        }
+    }
+}
