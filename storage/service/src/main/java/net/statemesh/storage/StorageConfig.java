@@ -13,7 +13,7 @@ import net.statemesh.storage.wire.Credentials;
  * @param reservedBytes of that disk are never taken for volumes
  * @param runFolder in memory, for sockets and the keys of mounted volumes
  * @param pluginFolder where the kubelet looks for sockets
- * @param voters the same for all nodes, and for ever
+ * @param voters the same for all nodes
  */
 public record StorageConfig(
         String node,

@@ -12,12 +12,14 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Optional;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
+import net.statemesh.block.catalog.VolumeState;
 import net.statemesh.block.copy.Answer;
 import net.statemesh.block.copy.Call;
 import net.statemesh.daemon.Daemon;
@@ -25,6 +27,7 @@ import net.statemesh.machine.AtomicFile;
 import net.statemesh.machine.Parts;
 import net.statemesh.storage.catalog.CatalogClient;
 import net.statemesh.storage.catalog.CatalogServer;
+import net.statemesh.storage.catalog.Directory;
 import net.statemesh.storage.catalog.NodeReport;
 import net.statemesh.storage.catalog.Question;
 import net.statemesh.storage.catalog.View;
@@ -33,6 +36,7 @@ import net.statemesh.storage.disk.Libc;
 import net.statemesh.storage.head.Heads;
 import net.statemesh.storage.head.Neighbourhood;
 import net.statemesh.storage.mount.CsiDriver;
+import net.statemesh.storage.mount.NodeMachine;
 import net.statemesh.storage.wire.CopyCodec;
 import net.statemesh.storage.wire.Credentials;
 import net.statemesh.storage.wire.Endpoint;
@@ -52,13 +56,22 @@ public final class StorageService implements AutoCloseable, MeterBinder {
     private final Semaphore outdated = new Semaphore(0);
     private final CatalogClient catalog;
     private final Copies copies;
-    private final Optional<CatalogServer> voter;
+    private final Supplier<Directory> directory;
+    private final CatalogServer voter;
     private final Heads heads;
     private final CsiDriver driver;
     private volatile String complaint = "";
+    private volatile boolean hasCaughtUp;
     private volatile long answeredAtMillis = Libc.bootMillis();
 
+    /** Of a zone on one machine, whose voters never change. */
     public StorageService(StorageConfig config) throws IOException {
+        this(config, () -> Directory.ofFounders(config.voters(), config.controllerAddress()), NodeMachine.VIRTUAL);
+    }
+
+    /** @param directory asked often for the latest */
+    public StorageService(StorageConfig config, Supplier<Directory> directory, NodeMachine machine) throws IOException {
+        this.directory = directory;
         this.config = config;
         try {
             lockFolder();
@@ -66,28 +79,24 @@ public final class StorageService implements AutoCloseable, MeterBinder {
             catalog = new CatalogClient(transport, config.voters());
             copies = parts.keep(
                     new Copies(config.folder().resolve("copies"), config.reservedBytes(), outdated::release));
-            voter = config.voters().stream()
-                    .filter(each -> each.node().equals(config.node()))
-                    .findFirst()
-                    .map(self -> parts.keep(new CatalogServer(
-                            config.folder().resolve("catalog"),
-                            self,
-                            config.voters(),
-                            config.credentials(),
-                            Libc::bootMillis)));
+            voter = parts.keep(new CatalogServer(
+                    config.folder().resolve("catalog"),
+                    config.node(),
+                    directory,
+                    config.credentials(),
+                    Libc::bootMillis));
             transport.listen(
                     config.address(),
-                    (line, peer, topic) -> topic.equals(CatalogClient.TOPIC)
-                            ? voter.orElseThrow().open(line, peer)
-                            : toCopy(line, peer, topic));
+                    (line, peer, topic) ->
+                            topic.equals(CatalogClient.TOPIC) ? voter.open(line, peer) : toCopy(line, peer, topic));
             heads = parts.keep(new Heads(new Neighbourhood(
                     config.node(),
                     transport,
                     catalog,
                     copies,
                     new Endpoint(Credentials.CONTROLLER, config.controllerAddress()))));
-            driver = parts.keep(
-                    new CsiDriver(config.node(), config.pluginFolder(), config.runFolder(), heads, transport.loop()));
+            driver = parts.keep(new CsiDriver(
+                    config.node(), config.pluginFolder(), config.runFolder(), heads, transport.loop(), machine));
             parts.keep(Daemon.start("report", Set.of(IOException.class), this::turn));
         } catch (IOException | RuntimeException e) {
             parts.close();
@@ -114,6 +123,11 @@ public final class StorageService implements AutoCloseable, MeterBinder {
         return complaint;
     }
 
+    /** Whether all its copies have been in step since it started: then an upgrade may take the next node. */
+    public boolean hasCaughtUp() {
+        return hasCaughtUp;
+    }
+
     private Line.Receiver toCopy(Line line, String peer, String volume) {
         BiConsumer<Call, Consumer<Answer>> copy = copies.open(peer, volume);
         return (id, body) ->
@@ -133,6 +147,7 @@ public final class StorageService implements AutoCloseable, MeterBinder {
 
     private void report() throws IOException, InterruptedException {
         outdated.drainPermits();
+        catalog.follow(directory.get());
         NodeReport report = new NodeReport(
                 config.address(),
                 copies.measureFreeBytes(),
@@ -141,7 +156,7 @@ public final class StorageService implements AutoCloseable, MeterBinder {
                 copies.failing(),
                 heads.statuses(),
                 driver.filesBytes(),
-                voter.filter(CatalogServer::hasEmptyLog).isPresent());
+                voter.hasEmptyLog());
         View view;
         try {
             view = catalog.await(new Question.Report(report));
@@ -153,9 +168,16 @@ public final class StorageService implements AutoCloseable, MeterBinder {
         }
         answeredAtMillis = Libc.bootMillis();
         requireSameCatalog(view.foundedAtMillis());
-        copies.keep(view.volumes().stream()
+        List<VolumeState> here = view.volumes().stream()
                 .filter(volume -> volume.copies().placed().contains(config.node()))
-                .toList());
+                .toList();
+        copies.keep(here);
+        if (here.stream()
+                .map(VolumeState::copies)
+                .allMatch(all ->
+                        all.inStep().containsKey(config.node()) || all.leaving().contains(config.node()))) {
+            hasCaughtUp = true;
+        }
         heads.learn(view, report.heads().keySet());
         complaint = "";
     }

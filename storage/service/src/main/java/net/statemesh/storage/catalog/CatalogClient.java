@@ -5,6 +5,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,6 +17,7 @@ import java.util.stream.Collectors;
 import net.statemesh.block.catalog.Command;
 import net.statemesh.block.catalog.VolumeState;
 import net.statemesh.storage.wire.Caller;
+import net.statemesh.storage.wire.Credentials;
 import net.statemesh.storage.wire.Endpoint;
 import net.statemesh.storage.wire.Json;
 import net.statemesh.storage.wire.Transport;
@@ -31,16 +33,35 @@ public final class CatalogClient {
     private static final Duration PAUSE = Duration.ofMillis(200);
     private static final long LEADER_MILLIS = 1_000;
 
-    private final List<Caller> voters;
-    private final String names;
+    private final Transport transport;
+    private final Map<Voter, Caller> callers = new ConcurrentHashMap<>();
     private final Map<String, String> addresses = new ConcurrentHashMap<>();
 
     public CatalogClient(Transport transport, List<Voter> all) {
-        all.forEach(voter -> addresses.put(voter.node(), voter.address()));
-        voters = all.stream()
-                .map(voter -> new Caller(transport, new Endpoint(voter.node(), voter.address()), TOPIC, PATIENCE))
-                .toList();
-        names = all.stream().map(Voter::node).collect(Collectors.joining(", "));
+        this.transport = transport;
+        turnTo(all);
+    }
+
+    public void follow(Directory directory) {
+        addresses.put(Credentials.CONTROLLER, directory.controllerAddress());
+        turnTo(directory.all());
+    }
+
+    private synchronized void turnTo(List<Voter> all) {
+        for (Voter voter : all) {
+            addresses.put(voter.node(), voter.address());
+            callers.computeIfAbsent(
+                    voter, _ -> new Caller(transport, new Endpoint(voter.node(), voter.address()), TOPIC, PATIENCE));
+        }
+        Map<Voter, Caller> former = new HashMap<>(callers);
+        all.forEach(former::remove);
+        callers.keySet().removeAll(former.keySet());
+        former.values().forEach(Caller::close);
+    }
+
+    /** Where it has moved to, if it has. */
+    public Endpoint latest(Endpoint known) {
+        return new Endpoint(known.name(), addresses.getOrDefault(known.name(), known.address()));
     }
 
     /** As the catalog said last. */
@@ -54,7 +75,7 @@ public final class CatalogClient {
         byte[] json = Json.bytes(question);
         CompletableFuture<View> first = new CompletableFuture<>();
         AtomicInteger notLeading = new AtomicInteger();
-        CompletableFuture.allOf(voters.stream()
+        CompletableFuture.allOf(callers.values().stream()
                         .map(voter -> voter.ask(out -> out.writeBytes(json), in -> hear(in, first, notLeading)))
                         .toArray(CompletableFuture<?>[]::new))
                 .whenComplete((_, _) -> giveUp(first));
@@ -86,7 +107,7 @@ public final class CatalogClient {
 
     /** The one that is still silent may be the leader that has died: it is not waited for long. */
     private boolean hear(ByteBuf in, CompletableFuture<View> first, AtomicInteger notLeading) {
-        if (!in.isReadable() && notLeading.incrementAndGet() > voters.size() / 2) {
+        if (!in.isReadable() && notLeading.incrementAndGet() > callers.size() / 2) {
             CompletableFuture.delayedExecutor(LEADER_MILLIS, TimeUnit.MILLISECONDS, Runnable::run)
                     .execute(() -> giveUp(first));
         }
@@ -95,6 +116,7 @@ public final class CatalogClient {
 
     private void giveUp(CompletableFuture<View> first) {
         if (!first.isDone()) {
+            String names = callers.keySet().stream().map(Voter::node).sorted().collect(Collectors.joining(", "));
             first.completeExceptionally(
                     new IOException("the catalog of volumes does not answer: it needs most of " + names));
         }

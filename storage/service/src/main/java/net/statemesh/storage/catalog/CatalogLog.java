@@ -5,7 +5,9 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import net.statemesh.block.catalog.Command;
@@ -24,8 +26,10 @@ import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.protocol.SetConfigurationRequest;
 import org.apache.ratis.protocol.TransferLeadershipRequest;
 import org.apache.ratis.server.DivisionInfo;
+import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.server.storage.RaftStorage;
@@ -50,23 +54,22 @@ final class CatalogLog implements AutoCloseable {
     private final RaftServer server;
     private final DivisionInfo info;
 
-    CatalogLog(Path folder, Voter self, List<Voter> voters, Credentials credentials) throws IOException {
+    private final List<Voter> known;
+    private CompletableFuture<?> change = CompletableFuture.completedFuture(true);
+
+    CatalogLog(Path folder, Voter self, Directory directory, Credentials credentials) throws IOException {
+        known = directory.all();
         Parameters parameters = new Parameters();
         GrpcConfigKeys.TLS.setConf(
                 parameters,
                 new GrpcTlsConfig(
                         credentials.keyManager(),
-                        credentials.trusting(voters.stream().map(Voter::node).toList()::contains),
+                        credentials.trusting(node -> directory.find(node).isPresent()),
                         true));
-        List<RaftPeer> peers = voters.stream()
-                .map(voter -> RaftPeer.newBuilder()
-                        .setId(voter.node())
-                        .setAddress(voter.raftAddress())
-                        .build())
-                .toList();
+
         server = RaftServer.newBuilder()
                 .setServerId(RaftPeerId.valueOf(self.node()))
-                .setGroup(RaftGroup.valueOf(GROUP, peers))
+                .setGroup(RaftGroup.valueOf(GROUP, peers(directory.founding() ? directory.voters() : List.of())))
                 .setStateMachine(machine)
                 .setOption(RaftStorage.StartupOption.RECOVER)
                 .setProperties(settings(folder, Transport.socket(self.raftAddress())))
@@ -74,12 +77,23 @@ final class CatalogLog implements AutoCloseable {
                 .build();
         ExitUtils.disableSystemExit(); // the copies and heads of this process do not depend on its vote
         try {
+            // Ratis keeps the first address that it is told of a peer; those in the log may be outdated
+            server.getServerRpc().addRaftPeers(peers(known));
             server.start();
             info = server.getDivision(GROUP).getInfo();
         } catch (IOException | RuntimeException e) {
             server.close();
             throw e;
         }
+    }
+
+    private static List<RaftPeer> peers(List<Voter> voters) {
+        return voters.stream()
+                .map(voter -> RaftPeer.newBuilder()
+                        .setId(voter.node())
+                        .setAddress(voter.raftAddress())
+                        .build())
+                .toList();
     }
 
     private static RaftProperties settings(Path folder, InetSocketAddress address) {
@@ -98,6 +112,38 @@ final class CatalogLog implements AutoCloseable {
         GrpcConfigKeys.Server.setHost(settings, address.getHostString());
         GrpcConfigKeys.Server.setPort(settings, address.getPort());
         return settings;
+    }
+
+    /** Whether it speaks to just these, at these addresses. */
+    boolean fits(Directory directory) {
+        return Set.copyOf(known).equals(Set.copyOf(directory.all()));
+    }
+
+    /** As the log has them; none until a change of them is committed. */
+    List<String> voters() throws IOException {
+        RaftServer.Division division = server.getDivision(GROUP);
+        RaftConfiguration present = division.getRaftConf();
+        boolean isSettled = present.getPreviousPeers().isEmpty()
+                && present.getLogEntryIndex() <= division.getRaftLog().getLastCommittedIndex();
+        return isSettled
+                ? present.getCurrentPeers().stream()
+                        .map(peer -> peer.getId().toString())
+                        .sorted()
+                        .toList()
+                : List.of();
+    }
+
+    /** Only from the voters that it was planned for, so that a leader with an outdated directory undoes nothing. */
+    void beginChange(Directory directory) throws IOException {
+        boolean isDue = !directory.next().equals(directory.voters())
+                && voters().equals(directory.voters().stream()
+                        .map(Voter::node)
+                        .sorted()
+                        .toList());
+        if (isDue && change.isDone()) {
+            change = server.setConfigurationAsync(new SetConfigurationRequest(
+                    client, server.getId(), GROUP, calls.incrementAndGet(), peers(directory.next())));
+        }
     }
 
     boolean isEmpty() {

@@ -9,10 +9,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.concurrent.Semaphore;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import net.statemesh.block.catalog.Catalog;
 import net.statemesh.block.catalog.Command;
 import net.statemesh.block.catalog.CopyPlacement;
@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A voter. While it leads, it answers questions and places copies. */
+/** A voter, for as long as the directory says so. While it leads, it answers questions and places copies. */
 public final class CatalogServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(CatalogServer.class);
     private static final Duration PLANS = Duration.ofMillis(500);
@@ -38,10 +38,13 @@ public final class CatalogServer implements AutoCloseable {
 
     private static final int MAX_QUESTIONS_PER_LINE = 256;
 
-    private final Callable<CatalogLog> opener;
-    private final List<Voter> voters;
-    private final Roster roster;
+    private final Path folder;
+    private final String node;
+    private final Supplier<Directory> directory;
+    private final Credentials credentials;
+    private final LongSupplier clockMillis;
     private final Daemon planner;
+    private volatile Roster roster;
     private volatile @Nullable CatalogLog log;
     private boolean isClosed;
     private int turnsLed;
@@ -49,8 +52,20 @@ public final class CatalogServer implements AutoCloseable {
 
     public CatalogServer(
             Path folder, Voter self, List<Voter> voters, Credentials credentials, LongSupplier clockMillis) {
-        opener = () -> new CatalogLog(folder, self, voters, credentials);
-        this.voters = voters;
+        this(folder, self.node(), () -> Directory.ofFounders(voters, ""), credentials, clockMillis);
+    }
+
+    public CatalogServer(
+            Path folder,
+            String node,
+            Supplier<Directory> directory,
+            Credentials credentials,
+            LongSupplier clockMillis) {
+        this.folder = folder;
+        this.node = node;
+        this.directory = directory;
+        this.credentials = credentials;
+        this.clockMillis = clockMillis;
         roster = new Roster(clockMillis);
         planner = Daemon.start("catalog", Set.of(IOException.class), this::turn);
     }
@@ -92,6 +107,7 @@ public final class CatalogServer implements AutoCloseable {
     }
 
     private void hear(String peer, Question question) {
+        require(peer.equals(Credentials.CONTROLLER) || !roster.isGone(peer), question);
         if (question instanceof Question.Report(NodeReport report)) {
             roster.hear(peer, report);
         } else if (question instanceof Question.Survey(Map<String, Question.Standing> nodes)) {
@@ -116,14 +132,17 @@ public final class CatalogServer implements AutoCloseable {
                         peer,
                         volume -> volume.copies().placed().contains(peer)
                                 || report.heads().containsKey(volume.id()));
-            case Question.Survey _ ->
-                new View(
+            case Question.Survey _ -> {
+                List<String> voters = current.voters();
+                yield new View(
                         content.foundedAtMillis(),
                         content.volumes(),
                         roster.addresses(content.volumes()),
                         List.of(),
-                        roster.hosts(content.volumes()),
-                        roster.reports());
+                        roster.hosts(content.volumes(), voters),
+                        roster.reports(),
+                        voters);
+            }
         };
     }
 
@@ -163,12 +182,20 @@ public final class CatalogServer implements AutoCloseable {
         return new View(content.foundedAtMillis(), volumes, roster.addresses(volumes), unattended, List.of(), Map.of());
     }
 
-    private Duration turn() throws Exception {
-        CatalogLog current = alive();
+    private Duration turn() throws IOException, InterruptedException {
+        Directory wanted = directory.get();
+        Optional<Voter> self = wanted.find(node);
+        if (self.isEmpty()) {
+            closeLog();
+            roster = new Roster(clockMillis); // nobody reports here: that is no silence
+            return PLANS;
+        }
+        CatalogLog current = alive(self.get(), wanted);
         turnsLed = current.leads() ? turnsLed + 1 : 0;
         if (turnsLed > TURNS_BEFORE_PLANS) {
+            current.beginChange(wanted);
             List<VolumeState> volumes = current.read().volumes();
-            CopyPlacement placement = new CopyPlacement(roster.hosts(volumes), volumes);
+            CopyPlacement placement = new CopyPlacement(roster.hosts(volumes, List.of()), volumes);
             for (Command.Place place : volumes.stream()
                     .flatMap(volume -> placement.plan(volume).stream())
                     .toList()) {
@@ -177,7 +204,7 @@ public final class CatalogServer implements AutoCloseable {
             }
         }
         boolean isOneEmpty = turnsLed > 0
-                && voters.stream()
+                && wanted.voters().stream()
                         .map(Voter::node)
                         .map(roster.reports()::get)
                         .anyMatch(report -> report != null && report.emptyLog());
@@ -189,20 +216,20 @@ public final class CatalogServer implements AutoCloseable {
         return PLANS;
     }
 
-    private synchronized CatalogLog alive() throws Exception {
+    private synchronized CatalogLog alive(Voter self, Directory wanted) throws IOException, InterruptedException {
         if (isClosed) {
             throw new InterruptedException();
         }
         CatalogLog current = log;
-        if (current == null || !current.isAlive()) {
+        if (current == null || !current.isAlive() || !current.fits(wanted)) {
             closeLog();
-            current = opener.call();
+            current = new CatalogLog(folder, self, wanted, credentials);
             log = current;
         }
         return current;
     }
 
-    private void closeLog() throws IOException {
+    private synchronized void closeLog() throws IOException {
         CatalogLog old = log;
         log = null;
         if (old != null) {

@@ -41,10 +41,16 @@ final class Roster {
         standings = Map.copyOf(all);
     }
 
-    /** Of these volumes, and whoever else has reported. */
-    synchronized List<Host> hosts(List<VolumeState> all) {
+    /** Whether the zone has this node no more: its certificate is of no use then. */
+    synchronized boolean isGone(String node) {
+        return !standings.isEmpty() && !standings.containsKey(node);
+    }
+
+    /** Of these volumes, the voters, and whoever else has reported. */
+    synchronized List<Host> hosts(List<VolumeState> all, List<String> voters) {
+        nodes.keySet().removeIf(this::isGone);
         attended.keySet().retainAll(all.stream().map(VolumeState::id).collect(Collectors.toSet()));
-        return Stream.concat(nodes.keySet().stream(), placed(all))
+        return Stream.concat(Stream.concat(nodes.keySet().stream(), voters.stream()), placed(all))
                 .distinct()
                 .sorted()
                 .map(this::host)
@@ -94,7 +100,8 @@ final class Roster {
 
     private Host host(String node) {
         NodeReport report = heard(node).report;
-        Question.Standing standing = standings.getOrDefault(node, new Question.Standing(node, Host.Use.OPEN));
+        Question.Standing standing = standings.getOrDefault(
+                node, new Question.Standing(node, isGone(node) ? Host.Use.LEAVING : Host.Use.OPEN));
         return new Host(
                 node,
                 standing.operator(),

@@ -45,6 +45,11 @@ public final class AttachedVolume implements AutoCloseable {
         }
     }
 
+    /** Never for one that ends before. */
+    public void whenReady(Runnable work) {
+        var _ = tenure.ready.thenRun(work);
+    }
+
     /** It may block, and write to the volume. */
     public void beforeSnapshots(Runnable flush) {
         tenure.beforeSnapshots(flush);

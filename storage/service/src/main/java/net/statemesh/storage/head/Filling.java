@@ -37,7 +37,7 @@ final class Filling {
 
     Filling(Tenure tenure, Neighbourhood around, String volume) {
         this.tenure = tenure;
-        source = new Caller(around.transport(), around.controller(), volume, PATIENCE);
+        source = new Caller(around.transport(), () -> around.catalog().latest(around.controller()), volume, PATIENCE);
     }
 
     /** Completes in the tenure's thread when the extent may be used. */

@@ -39,7 +39,12 @@ public final class CsiDriver implements AutoCloseable {
      * @param runFolder in memory: it holds keys
      */
     public CsiDriver(String node, Path plugins, Path runFolder, Heads heads, EventLoop loop) throws IOException {
-        volumes = new NodeService(node, runFolder, heads);
+        this(node, plugins, runFolder, heads, loop, NodeMachine.VIRTUAL);
+    }
+
+    public CsiDriver(String node, Path plugins, Path runFolder, Heads heads, EventLoop loop, NodeMachine machine)
+            throws IOException {
+        volumes = new NodeService(node, runFolder, heads, machine);
         Path socket = Files.createDirectories(plugins).resolve(NAME + ".sock");
         server = NettyServerBuilder.forAddress(new DomainSocketAddress(socket.toFile()))
                 .channelType(EpollServerDomainSocketChannel.class)

@@ -2,125 +2,29 @@
 package net.statemesh.storage.mount;
 
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.time.Duration;
-import java.util.List;
-import java.util.Optional;
-import net.statemesh.block.store.Geometry;
-import net.statemesh.storage.nbd.NbdServer;
+import net.statemesh.storage.head.AttachedVolume;
 
-/**
- * Makes a block device of an NBD socket: qemu-nbd relays it, and sends again what a restart of the storage service has cut off; nbdfuse shows that as a
- * file; a loop device lies on the file. All three outlive the service. QEMU's own export as a file must not take their place: see ADR 44.
- *
- * @param folder in memory, root's alone
- */
-record Device(Path folder) {
-    private static final Duration RECONNECTS_FOR = Duration.ofDays(365);
-    private static final Duration STARTING = Duration.ofSeconds(20);
-    private static final Duration LOOKS = Duration.ofMillis(5);
-
-    private static final String RELAY = "relay";
-    private static final String RELAY_PID = "relay.pid";
-    private static final String FUSE = "fuse";
-    private static final String FUSE_PID = "fuse.pid";
-    private static final String FUSE_LOG = "fuse.log";
-
-    /** What is done with a device while it is held; it goes by itself when nothing uses it any more. */
+/** A volume as the kernel sees it, with the largest size that one can have. It outlives the storage service: requests wait for the next one. */
+sealed interface Device permits RelayedDevice, UblkDevice {
+    /** What is done with a block device. */
     @FunctionalInterface
     interface Use {
         void of(String device) throws IOException, InterruptedException;
     }
 
-    Path socket() {
-        return folder.resolve("nbd");
-    }
+    /** Makes it for a volume that is ready; this process serves it until the result is closed. */
+    AutoCloseable connect(AttachedVolume volume) throws IOException, InterruptedException;
 
-    private Path file() {
-        return folder.resolve(FUSE).resolve("disk");
-    }
+    /** The same for one that the process before has made, and a volume that need not be ready yet. */
+    AutoCloseable resume(AttachedVolume volume) throws IOException, InterruptedException;
 
-    void connect() throws IOException, InterruptedException {
-        Tools.run(
-                "qemu-nbd",
-                "--fork",
-                "--pid-file",
-                folder.resolve(RELAY_PID),
-                "--socket",
-                folder.resolve(RELAY),
-                "--discard=unmap",
-                "--image-opts",
-                "driver=nbd,export=%s,reconnect-delay=%d,server.type=unix,server.path=%s"
-                        .formatted(NbdServer.GROWING, RECONNECTS_FOR.toSeconds(), socket()));
-        Files.createDirectories(folder.resolve(FUSE));
-        Tools.run(
-                "sh",
-                "-c",
-                "exec setsid --fork \"$@\" >\"$0\" 2>&1",
-                folder.resolve(FUSE_LOG),
-                "nbdfuse",
-                "--pidfile",
-                folder.resolve(FUSE_PID),
-                file(),
-                "--unix",
-                folder.resolve(RELAY));
-        long deadlineNanos = System.nanoTime() + STARTING.toNanos();
-        while (!isConnected()) {
-            if (System.nanoTime() - deadlineNanos > 0) {
-                throw new IOException("nbdfuse failed: "
-                        + Files.readString(folder.resolve(FUSE_LOG)).strip());
-            }
-            Thread.sleep(LOOKS);
-        }
-    }
+    /** Shows so many of its first bytes as a block device, for as long as anything uses that. */
+    void hold(long sizeBytes, Use use) throws IOException, InterruptedException;
 
-    void hold(long sizeBytes, Use use) throws IOException, InterruptedException {
-        String device = Tools.run(
-                "losetup",
-                "--find",
-                "--show",
-                "--direct-io=on",
-                "--sector-size",
-                Geometry.STANDARD.blockBytes(),
-                "--sizelimit",
-                sizeBytes,
-                file());
-        try {
-            use.of(device);
-        } finally {
-            Tools.run("losetup", "--detach", device);
-        }
-    }
+    boolean isConnected() throws IOException;
 
     /** Whatever waits gets an error, and nothing more is written. */
-    void cut() throws IOException {
-        process(RELAY_PID).ifPresent(ProcessHandle::destroyForcibly);
-        process(FUSE_PID).ifPresent(ProcessHandle::destroyForcibly);
-    }
+    void cut() throws IOException;
 
-    boolean isConnected() throws IOException {
-        return process(FUSE_PID).isPresent() && process(RELAY_PID).isPresent();
-    }
-
-    private Optional<ProcessHandle> process(String pidFile) throws IOException {
-        Path file = folder.resolve(pidFile);
-        String pid = Files.exists(file) ? Files.readString(file).strip() : "";
-        return pid.isEmpty()
-                ? Optional.empty()
-                : ProcessHandle.of(Long.parseLong(pid))
-                        .filter(process ->
-                                process.info().commandLine().orElse("").contains(file.toString()));
-    }
-
-    void remove() throws IOException, InterruptedException {
-        cut();
-        if (Tools.isMounted(folder.resolve(FUSE))) {
-            Tools.run("umount", "--lazy", folder.resolve(FUSE));
-        }
-        for (String each : List.of(RELAY, RELAY_PID, FUSE, FUSE_PID, FUSE_LOG)) {
-            Files.deleteIfExists(folder.resolve(each));
-        }
-        Files.deleteIfExists(socket());
-    }
+    void remove() throws IOException, InterruptedException;
 }

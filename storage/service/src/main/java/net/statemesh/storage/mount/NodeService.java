@@ -31,10 +31,12 @@ final class NodeService extends NodeGrpc.NodeImplBase implements AutoCloseable {
     private final String node;
     private final Path folder;
     private final Heads heads;
+    private final NodeMachine machine;
     private final Map<String, StagedVolume> volumes = new ConcurrentHashMap<>();
     private final Set<String> busy = ConcurrentHashMap.newKeySet();
 
-    NodeService(String node, Path folder, Heads heads) throws IOException {
+    NodeService(String node, Path folder, Heads heads, NodeMachine machine) throws IOException {
+        this.machine = machine;
         this.node = node;
         this.folder = Files.createDirectories(
                 folder, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
@@ -53,7 +55,7 @@ final class NodeService extends NodeGrpc.NodeImplBase implements AutoCloseable {
     }
 
     private StagedVolume volume(String id) {
-        return volumes.computeIfAbsent(id, _ -> new StagedVolume(folder.resolve(id), heads));
+        return volumes.computeIfAbsent(id, _ -> new StagedVolume(folder.resolve(id), heads, machine));
     }
 
     @Override
@@ -81,12 +83,12 @@ final class NodeService extends NodeGrpc.NodeImplBase implements AutoCloseable {
             require(request.getVolumeCapability());
             Path staged = path(request.getStagingTargetPath());
             Path target = path(request.getTargetPath());
-            if (!Tools.isMounted(staged)) {
+            if (!machine.isMounted(staged)) {
                 throw new IOException("the volume is not staged at " + staged);
             }
             if (!Files.isDirectory(target) || !Files.isSameFile(staged, target)) {
-                Tools.unmount(target); // of a device that was cut
-                Tools.run(
+                machine.unmount(target); // of a device that was cut
+                machine.run(
                         "mount",
                         "-o",
                         request.getReadonly() ? "bind,ro,nodev,nosuid" : "bind",
@@ -100,7 +102,7 @@ final class NodeService extends NodeGrpc.NodeImplBase implements AutoCloseable {
     @Override
     public void nodeUnpublishVolume(Csi.VolumeAtPath request, StreamObserver<Csi.Nothing> answer) {
         alone(request.getVolumeId(), answer, () -> {
-            Tools.unmount(path(request.getPath()));
+            machine.unmount(path(request.getPath()));
             Files.deleteIfExists(path(request.getPath()));
             return NOTHING;
         });

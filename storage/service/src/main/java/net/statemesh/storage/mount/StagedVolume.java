@@ -17,7 +17,6 @@ import net.statemesh.storage.disk.Libc;
 import net.statemesh.storage.head.AttachedVolume;
 import net.statemesh.storage.head.Heads;
 import net.statemesh.storage.head.VolumeKey;
-import net.statemesh.storage.nbd.NbdServer;
 import net.statemesh.storage.wire.Caller;
 import net.statemesh.storage.wire.Json;
 import org.slf4j.Logger;
@@ -38,16 +37,23 @@ final class StagedVolume implements AutoCloseable {
     private final String id;
     private final Path folder;
     private final Heads heads;
+    private final NodeMachine machine;
+    private final Xfs xfs;
     private final Device device;
     private final Parts parts = new Parts();
     private volatile long filesBytes;
     private long grownToBytes;
 
-    StagedVolume(Path folder, Heads heads) {
+    StagedVolume(Path folder, Heads heads, NodeMachine machine) {
         id = folder.getFileName().toString();
         this.folder = folder;
         this.heads = heads;
-        device = new Device(folder);
+        this.machine = machine;
+        xfs = new Xfs(machine);
+        UblkDevice direct = new UblkDevice(machine, folder);
+        device = direct.exists() || (!Files.exists(folder) && machine.hasUblk())
+                ? direct
+                : new RelayedDevice(machine, folder);
     }
 
     long filesBytes() {
@@ -64,8 +70,8 @@ final class StagedVolume implements AutoCloseable {
         AttachedVolume volume = attach(note, true);
         Thread.startVirtualThread(() -> {
             try {
-                parts.keep(new NbdServer(device.socket(), volume.awaitReady(FOR_EVER)));
-                tend(volume, note.point);
+                parts.keep(device.resume(volume));
+                tend(volume.awaitReady(FOR_EVER), note.point);
             } catch (IOException | InterruptedException e) {
                 LOG.warn("event=not-resumed volume={} cause=\"{}\"", id, e.getMessage());
             }
@@ -74,7 +80,7 @@ final class StagedVolume implements AutoCloseable {
 
     void stage(String key, Path point) throws IOException, InterruptedException {
         // a file system that has shut down is no folder any more
-        if (Files.exists(noteFile()) && device.isConnected() && Files.isDirectory(point) && Tools.isMounted(point)) {
+        if (Files.exists(noteFile()) && device.isConnected() && Files.isDirectory(point) && machine.isMounted(point)) {
             return;
         }
         unstage(point);
@@ -92,13 +98,12 @@ final class StagedVolume implements AutoCloseable {
         AttachedVolume volume = attach(note, false).awaitReady(ATTACHING);
         long attachedMillis = Libc.bootMillis();
         Files.createDirectories(folder);
-        parts.keep(new NbdServer(device.socket(), volume));
-        device.connect();
+        parts.keep(device.connect(volume));
         if (Xfs.isToBeMade(Caller.await(CompletableFuture.completedFuture(0)
                 .thenComposeAsync(at -> volume.read(at, Geometry.STANDARD.blockBytes()), volume.loop())))) {
-            device.hold(volume.sizeBytes(), path -> Xfs.make(path, scratchFile()));
+            device.hold(volume.sizeBytes(), path -> xfs.make(path, scratchFile()));
         }
-        device.hold(VolumeState.MAX_BYTES, path -> Xfs.mount(path, note.point));
+        device.hold(VolumeState.MAX_BYTES, path -> xfs.mount(path, note.point));
         AtomicFile.replace(noteFile(), Json.bytes(note), AtomicFile.OWNER_ONLY);
         tend(volume, note.point);
         LOG.info(
@@ -127,7 +132,7 @@ final class StagedVolume implements AutoCloseable {
         parts.keep(Daemon.start("tend " + id, Set.of(IOException.class), () -> {
             long sizeBytes = volume.sizeBytes();
             if (sizeBytes > grownToBytes) {
-                Xfs.grow(point, sizeBytes);
+                xfs.grow(point, sizeBytes);
                 grownToBytes = sizeBytes;
             }
             filesBytes = sizeBytes - Files.getFileStore(point).getUsableSpace();
@@ -136,9 +141,9 @@ final class StagedVolume implements AutoCloseable {
     }
 
     void unstage(Path point) throws IOException, InterruptedException {
-        if (Tools.isMounted(point)) {
+        if (machine.isMounted(point)) {
             flush(point); // umount writes nothing while another mount namespace still shows the file system
-            Tools.run("umount", point);
+            machine.run("umount", point);
         }
         Files.deleteIfExists(noteFile());
         device.remove();
@@ -150,7 +155,7 @@ final class StagedVolume implements AutoCloseable {
 
     private void flush(Path point) {
         try {
-            Tools.run("sync", "--file-system", point);
+            machine.run("sync", "--file-system", point);
         } catch (IOException | InterruptedException e) {
             LOG.warn("event=not-flushed volume={} cause=\"{}\"", id, e.getMessage());
         }

@@ -9,7 +9,7 @@ import java.util.Arrays;
 import net.statemesh.block.store.Geometry;
 
 /** The file system of volumes: it grows while mounted, needs no check after a crash, and has no lost+found for a database to stumble over. */
-final class Xfs {
+record Xfs(NodeMachine machine) {
     static final String TYPE = "xfs";
 
     private static final int MAGIC = 0x58465342;
@@ -18,7 +18,8 @@ final class Xfs {
     /** An empty root that any user of a container may write to. */
     private static final String PROTOTYPE = "none\n0 0\nd--777 0 0\n$\n";
 
-    private Xfs() {}
+    /** A newer mkfs would choose features that a node with the oldest kernel cannot mount (hetznercloud/csi-driver#648). Ubuntu 22.04's lacks this file and Debian 12's cannot read it; neither needs it. */
+    private static final Path FOR_OLDEST_KERNEL = Path.of("/usr/share/xfsprogs/mkfs/lts_5.15.conf");
 
     /** Only what is empty, or says itself that mkfs did not end. Anything else that cannot be mounted is somebody's data. */
     static boolean isToBeMade(byte[] beginning) {
@@ -26,17 +27,22 @@ final class Xfs {
                 || (ByteBuffer.wrap(beginning).getInt() == MAGIC && beginning[IN_PROGRESS_AT] != 0);
     }
 
-    static void make(String device, Path scratch) throws IOException, InterruptedException {
+    void make(String device, Path scratch) throws IOException, InterruptedException {
         Files.writeString(scratch, PROTOTYPE);
-        Tools.run("mkfs.xfs", "-q", "-f", "-K", "-p", scratch, device);
+        String options = "options=" + FOR_OLDEST_KERNEL;
+        if (machine.succeeds("mkfs.xfs", "-N", "-f", "-c", options, device)) {
+            machine.run("mkfs.xfs", "-q", "-f", "-K", "-p", scratch, "-c", options, device);
+        } else {
+            machine.run("mkfs.xfs", "-q", "-f", "-K", "-p", scratch, device);
+        }
     }
 
     /** A clone has the UUID of its source. */
-    static void mount(String device, Path point) throws IOException, InterruptedException {
-        Tools.run("mount", "-t", TYPE, "-o", "nouuid,nodev,nosuid,discard", device, Files.createDirectories(point));
+    void mount(String device, Path point) throws IOException, InterruptedException {
+        machine.run("mount", "-t", TYPE, "-o", "nouuid,nodev,nosuid,discard", device, Files.createDirectories(point));
     }
 
-    static void grow(Path point, long sizeBytes) throws IOException, InterruptedException {
-        Tools.run("xfs_growfs", "-D", sizeBytes / Geometry.STANDARD.blockBytes(), point);
+    void grow(Path point, long sizeBytes) throws IOException, InterruptedException {
+        machine.run("xfs_growfs", "-D", sizeBytes / Geometry.STANDARD.blockBytes(), point);
     }
 }

@@ -53,8 +53,8 @@ final class Negotiation extends ByteToMessageDecoder {
 
     @Override
     public void channelActive(ChannelHandlerContext context) {
-        context.writeAndFlush(
-                Unpooled.buffer().writeLong(NBDMAGIC).writeLong(IHAVEOPT).writeShort(FIXED_NEWSTYLE | NO_ZEROES));
+        volume.whenReady(() -> context.writeAndFlush(
+                Unpooled.buffer().writeLong(NBDMAGIC).writeLong(IHAVEOPT).writeShort(FIXED_NEWSTYLE | NO_ZEROES)));
     }
 
     @Override

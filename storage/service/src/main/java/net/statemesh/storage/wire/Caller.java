@@ -15,12 +15,13 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Questions to one peer, each with one answer, over a line that is made when it is needed. */
 public final class Caller implements AutoCloseable {
     private final Transport transport;
-    private final Endpoint peer;
+    private final Supplier<Endpoint> whereabouts;
     private final String topic;
     private final Duration patience;
     private final Map<Long, CompletableFuture<ByteBuf>> waiting = new ConcurrentHashMap<>();
@@ -28,14 +29,20 @@ public final class Caller implements AutoCloseable {
     private long lastId;
 
     public Caller(Transport transport, Endpoint peer, String topic, Duration patience) {
+        this(transport, () -> peer, topic, patience);
+    }
+
+    /** For a peer that may move. */
+    public Caller(Transport transport, Supplier<Endpoint> whereabouts, String topic, Duration patience) {
         this.transport = transport;
-        this.peer = peer;
+        this.whereabouts = whereabouts;
         this.topic = topic;
         this.patience = patience;
     }
 
     /** Fails with an IOException when the line breaks or patience ends. */
     public synchronized <T> CompletableFuture<T> ask(Consumer<ByteBuf> question, Function<ByteBuf, T> reader) {
+        Endpoint peer = whereabouts.get();
         if (line == null || line.isClosed()) {
             line = transport.connect(transport.loop(), peer, topic, this::heard, this::failAll);
         }

@@ -24,11 +24,13 @@ import net.statemesh.identity.Usage;
 import net.statemesh.storage.StorageConfig;
 import net.statemesh.storage.StorageService;
 import net.statemesh.storage.catalog.CatalogClient;
+import net.statemesh.storage.catalog.Directory;
 import net.statemesh.storage.catalog.Question;
 import net.statemesh.storage.catalog.View;
 import net.statemesh.storage.catalog.Voter;
 import net.statemesh.storage.head.AttachedVolume;
 import net.statemesh.storage.head.VolumeKey;
+import net.statemesh.storage.mount.NodeMachine;
 import net.statemesh.storage.wire.Credentials;
 import net.statemesh.storage.wire.Endpoint;
 import net.statemesh.storage.wire.Transport;
@@ -48,9 +50,19 @@ public final class LoopbackZone implements AutoCloseable {
     private final Transport transport;
     private final CatalogClient catalog;
 
+    private final NodeMachine machine;
+    private volatile Directory directory;
+
     public LoopbackZone(Path folder, int size) throws IOException {
+        this(folder, size, NodeMachine.VIRTUAL);
+    }
+
+    /** On the folder of an earlier one it has that one's volumes, at other addresses. */
+    public LoopbackZone(Path folder, int size, NodeMachine machine) throws IOException {
+        this.machine = machine;
         this.folder = folder;
         this.size = size;
+        directory = Directory.ofFounders(voters(), controllerAddress());
         authority.store(folder.resolve("ca.crt"), folder.resolve("ca.key"));
         transport = new Transport(credentials(new Subject(Credentials.CONTROLLER)));
         catalog = new CatalogClient(transport, voters());
@@ -92,7 +104,17 @@ public final class LoopbackZone implements AutoCloseable {
     }
 
     public List<Voter> voters() {
-        return IntStream.rangeClosed(1, 3)
+        return voters(1, 2, 3);
+    }
+
+    /** As the controller of a cluster does. */
+    public void publish(List<Voter> voters, List<Voter> next) {
+        directory = new Directory(voters, next, false, controllerAddress());
+        catalog.follow(directory);
+    }
+
+    public List<Voter> voters(int... nodes) {
+        return IntStream.of(nodes)
                 .mapToObj(node -> new Voter(name(node), nodes().get(node - 1).address(), address(node, 10_271)))
                 .toList();
     }
@@ -108,17 +130,20 @@ public final class LoopbackZone implements AutoCloseable {
     public void start(int node, long reservedBytes) throws IOException {
         running.put(
                 node,
-                new StorageService(new StorageConfig(
-                        name(node),
-                        nodes().get(node - 1).address(),
-                        "",
-                        folder(node),
-                        reservedBytes,
-                        folder.resolve("run-" + node),
-                        folder.resolve("plugins-" + node),
-                        credentials(new Subject(Credentials.commonName(name(node)))),
-                        voters(),
-                        controllerAddress())));
+                new StorageService(
+                        new StorageConfig(
+                                name(node),
+                                nodes().get(node - 1).address(),
+                                "",
+                                folder(node),
+                                reservedBytes,
+                                folder.resolve("run-" + node),
+                                folder.resolve("plugins-" + node),
+                                credentials(new Subject(Credentials.commonName(name(node)))),
+                                voters(),
+                                controllerAddress()),
+                        () -> directory,
+                        machine));
     }
 
     public void stop(int node) {

@@ -1,0 +1,115 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.storage.mount;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import net.statemesh.machine.SystemProgram;
+import net.statemesh.storage.ublk.UblkControl;
+
+/** The machine on which volumes are mounted, and its programs. */
+public final class NodeMachine {
+    /** A node that shares its kernel with others: its devices have to end with its processes, which those of ublk do not. */
+    public static final NodeMachine VIRTUAL = new NodeMachine(List.of(), List.of(), false);
+
+    /** A machine of its own, on which this process runs outside any container. */
+    public static final NodeMachine WHOLE = new NodeMachine(List.of(), List.of(), true);
+
+    /** The one program that a container has to bring. */
+    public static final String NSENTER = "/usr/bin/nsenter";
+
+    private static final int NO_SUCH_PROGRAM = 127;
+
+    /** Joins the control groups of the process $0, of either version, and becomes the command. */
+    private static final String JOIN_GROUPS = """
+            while IFS=: read -r _ controllers group; do
+              hierarchy=/sys/fs/cgroup/${controllers#name=}
+              [ -e "$hierarchy/cgroup.procs" ] || hierarchy=${hierarchy}unified
+              [ ! -e "$hierarchy" ] || echo $$ >"$hierarchy$group/cgroup.procs" || exit
+            done <"/proc/$0/cgroup"
+            exec "$@"
+            """;
+
+    private final List<String> entering;
+    private final List<String> outliving;
+    private final boolean hasOwnKernel;
+
+    private NodeMachine(List<String> entering, List<String> outliving, boolean hasOwnKernel) {
+        this.entering = entering;
+        this.outliving = outliving;
+        this.hasOwnKernel = hasOwnKernel;
+    }
+
+    /**
+     * For the first process of a privileged container that sees the machine's processes. Its parent is the runtime's shim, whose mounts are the
+     * kubelet's, and whose control group outlives containers and restarts of the runtime.
+     */
+    public static NodeMachine aroundContainer() {
+        String shim =
+                Long.toString(ProcessHandle.current().parent().orElseThrow().pid());
+        return new NodeMachine(
+                List.of(
+                        NSENTER,
+                        "--target",
+                        shim,
+                        "--mount",
+                        "--cgroup",
+                        "/usr/bin/env",
+                        "-i",
+                        "PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"),
+                List.of("sh", "-c", JOIN_GROUPS, shim),
+                true);
+    }
+
+    boolean hasUblk() {
+        return hasOwnKernel && UblkControl.isThere();
+    }
+
+    /** What it printed; an IOException has what it said when it failed. */
+    String run(Object... command) throws IOException, InterruptedException {
+        return output(command[0], attempt(List.of(), command));
+    }
+
+    /** Runs a program whose children are to outlive the storage service. */
+    void launch(Object... command) throws IOException, InterruptedException {
+        output(command[0], attempt(outliving, command));
+    }
+
+    boolean succeeds(Object... command) throws IOException, InterruptedException {
+        return attempt(List.of(), command).succeeded();
+    }
+
+    boolean isMounted(Path point) throws IOException, InterruptedException {
+        return !Files.notExists(point) && succeeds("findmnt", "--mountpoint", point);
+    }
+
+    /** Never lazily: what still writes there must not go on while another node gets the volume. */
+    void unmount(Path point) throws IOException, InterruptedException {
+        if (isMounted(point)) {
+            run("umount", point);
+        }
+    }
+
+    private SystemProgram.Result attempt(List<String> before, Object... command)
+            throws IOException, InterruptedException {
+        List<String> words = new ArrayList<>(entering);
+        words.addAll(before);
+        Stream.of(command).map(String::valueOf).forEach(words::add);
+        return SystemProgram.of(new ProcessBuilder(words)).run();
+    }
+
+    private static String output(Object program, SystemProgram.Result result) throws IOException {
+        if (result.exitCode() == NO_SUCH_PROGRAM) {
+            throw new IOException("the node has no " + program + ": install xfsprogs, qemu-utils and libnbd-bin there");
+        }
+        if (!result.succeeded()) {
+            throw new IOException(program
+                    + (result.late() ? " did not end in time: " : " failed: ")
+                    + result.errors().strip());
+        }
+        return result.output().strip();
+    }
+}

@@ -1,0 +1,127 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.storage.mount;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import net.statemesh.storage.head.AttachedVolume;
+import net.statemesh.storage.nbd.NbdServer;
+
+/**
+ * Makes a block device of an NBD socket: qemu-nbd relays it, and sends again what a restart of the storage service has cut off; nbdfuse shows that as a
+ * file; a loop device lies on the file. All three outlive the service. QEMU's own export as a file must not take their place: see ADR 44.
+ *
+ * @param folder in memory, root's alone
+ */
+record RelayedDevice(NodeMachine machine, Path folder) implements Device {
+    private static final Duration RECONNECTS_FOR = Duration.ofDays(365);
+    private static final Duration STARTING = Duration.ofSeconds(20);
+    private static final Duration LOOKS = Duration.ofMillis(5);
+
+    private static final String RELAY = "relay";
+    private static final String RELAY_PID = "relay.pid";
+    private static final String FUSE = "fuse";
+    private static final String FUSE_PID = "fuse.pid";
+    private static final String FUSE_LOG = "fuse.log";
+
+    private Path socket() {
+        return folder.resolve("nbd");
+    }
+
+    private Path file() {
+        return folder.resolve(FUSE).resolve("disk");
+    }
+
+    @Override
+    public AutoCloseable connect(AttachedVolume volume) throws IOException, InterruptedException {
+        NbdServer server = resume(volume);
+        try {
+            startPrograms();
+            return server;
+        } catch (IOException | InterruptedException e) {
+            server.close();
+            throw e;
+        }
+    }
+
+    /** At once: QEMU doubles its pause each time that nobody listens. */
+    @Override
+    public NbdServer resume(AttachedVolume volume) {
+        return new NbdServer(socket(), volume);
+    }
+
+    private void startPrograms() throws IOException, InterruptedException {
+        machine.launch(
+                "qemu-nbd",
+                "--fork",
+                "--pid-file",
+                folder.resolve(RELAY_PID),
+                "--socket",
+                folder.resolve(RELAY),
+                "--discard=unmap",
+                "--image-opts",
+                "driver=nbd,export=%s,reconnect-delay=%d,server.type=unix,server.path=%s"
+                        .formatted(NbdServer.GROWING, RECONNECTS_FOR.toSeconds(), socket()));
+        Files.createDirectories(folder.resolve(FUSE));
+        machine.launch(
+                "sh",
+                "-c",
+                "exec setsid --fork \"$@\" >\"$0\" 2>&1",
+                folder.resolve(FUSE_LOG),
+                "nbdfuse",
+                "--pidfile",
+                folder.resolve(FUSE_PID),
+                file(),
+                "--unix",
+                folder.resolve(RELAY));
+        long deadlineNanos = System.nanoTime() + STARTING.toNanos();
+        while (!isConnected()) {
+            if (System.nanoTime() - deadlineNanos > 0) {
+                throw new IOException("nbdfuse failed: "
+                        + Files.readString(folder.resolve(FUSE_LOG)).strip());
+            }
+            Thread.sleep(LOOKS);
+        }
+    }
+
+    @Override
+    public void hold(long sizeBytes, Use use) throws IOException, InterruptedException {
+        LoopDevice.hold(machine, file(), sizeBytes, use);
+    }
+
+    @Override
+    public void cut() throws IOException {
+        process(RELAY_PID).ifPresent(ProcessHandle::destroyForcibly);
+        process(FUSE_PID).ifPresent(ProcessHandle::destroyForcibly);
+    }
+
+    @Override
+    public boolean isConnected() throws IOException {
+        return process(FUSE_PID).isPresent() && process(RELAY_PID).isPresent();
+    }
+
+    private Optional<ProcessHandle> process(String pidFile) throws IOException {
+        Path file = folder.resolve(pidFile);
+        String pid = Files.exists(file) ? Files.readString(file).strip() : "";
+        return pid.isEmpty()
+                ? Optional.empty()
+                : ProcessHandle.of(Long.parseLong(pid))
+                        .filter(process ->
+                                process.info().commandLine().orElse("").contains(file.toString()));
+    }
+
+    @Override
+    public void remove() throws IOException, InterruptedException {
+        cut();
+        if (machine.isMounted(folder.resolve(FUSE))) {
+            machine.run("umount", "--lazy", folder.resolve(FUSE));
+        }
+        for (String each : List.of(RELAY, RELAY_PID, FUSE, FUSE_PID, FUSE_LOG)) {
+            Files.deleteIfExists(folder.resolve(each));
+        }
+        Files.deleteIfExists(socket());
+    }
+}

@@ -1,0 +1,99 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.storage.ublk;
+
+import java.io.IOException;
+import java.lang.foreign.Arena;
+import java.lang.foreign.FunctionDescriptor;
+import java.lang.foreign.Linker;
+import java.lang.foreign.MemoryLayout;
+import java.lang.foreign.MemorySegment;
+import java.lang.foreign.ValueLayout;
+import java.lang.invoke.MethodHandle;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.Locale;
+import net.statemesh.machine.Parts;
+
+/** Calls of Linux on x86-64, by number: the C library has no functions for io_uring. */
+@SuppressWarnings("restricted") // syscall(2) takes and gives machine words
+enum SystemCall {
+    WRITE(1),
+    OPEN(2),
+    CLOSE(3),
+    MMAP(9),
+    MUNMAP(11),
+    EVENTFD2(290),
+    IO_URING_SETUP(425),
+    IO_URING_ENTER(426);
+
+    static final int CLOSE_ON_EXEC = 02000000;
+    static final int READABLE = 1;
+    static final int READABLE_AND_WRITABLE = 3;
+
+    private static final int READ_WRITE = 2;
+    private static final int SHARED = 1;
+    private static final int PRIVATE_ANONYMOUS = 0x22;
+    private static final int EINTR = 4;
+    private static final int WORDS = 6;
+    private static final MethodHandle CALL = Linker.nativeLinker()
+            .downcallHandle(
+                    Linker.nativeLinker().defaultLookup().findOrThrow("syscall"),
+                    FunctionDescriptor.of(
+                            ValueLayout.JAVA_LONG,
+                            Collections.nCopies(1 + WORDS, ValueLayout.JAVA_LONG)
+                                    .toArray(MemoryLayout[]::new)),
+                    Linker.Option.firstVariadicArg(1),
+                    Linker.Option.captureCallState("errno"))
+            .asSpreader(long[].class, WORDS);
+
+    private final long number;
+
+    SystemCall(long number) {
+        this.number = number;
+    }
+
+    /** Again when a signal comes between. */
+    long call(long... arguments) throws IOException {
+        try (Arena arena = Arena.ofConfined()) {
+            MemorySegment state = arena.allocate(Linker.Option.captureStateLayout());
+            while (true) {
+                long result = once(state, Arrays.copyOf(arguments, WORDS));
+                if (result != -1) {
+                    return result;
+                }
+                int errno = state.get(ValueLayout.JAVA_INT, 0);
+                if (errno != EINTR) {
+                    throw new IOException("ublk: " + name().toLowerCase(Locale.ROOT) + " failed with errno " + errno);
+                }
+            }
+        }
+    }
+
+    private long once(MemorySegment state, long[] words) {
+        try {
+            return (long) CALL.invokeExact(state, number, words);
+        } catch (Throwable e) {
+            throw new AssertionError("a call into libc throws nothing", e);
+        }
+    }
+
+    /** For a call that gives a file descriptor, which is closed with {@code owner}. */
+    int descriptor(Parts owner, long... arguments) throws IOException {
+        int descriptor = (int) call(arguments);
+        owner.keep(() -> CLOSE.call(descriptor));
+        return descriptor;
+    }
+
+    static int open(Parts owner, String path) throws IOException {
+        try (Arena arena = Arena.ofConfined()) {
+            return OPEN.descriptor(owner, arena.allocateFrom(path).address(), READ_WRITE | CLOSE_ON_EXEC);
+        }
+    }
+
+    /** For this thread alone. The descriptor -1 gives memory that takes room only where it is touched. */
+    static MemorySegment map(Parts owner, int descriptor, long offset, long bytes, int protection) throws IOException {
+        long address = MMAP.call(0, bytes, protection, descriptor < 0 ? PRIVATE_ANONYMOUS : SHARED, descriptor, offset);
+        owner.keep(() -> MUNMAP.call(address, bytes));
+        return MemorySegment.ofAddress(address).reinterpret(bytes, owner.keep(Arena.ofConfined()), null);
+    }
+}

@@ -1,0 +1,192 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.storage.ublk;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.foreign.Arena;
+import java.lang.foreign.MemorySegment;
+import java.lang.foreign.ValueLayout;
+import java.nio.ByteBuffer;
+import java.util.BitSet;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import net.statemesh.machine.Parts;
+import net.statemesh.storage.head.AttachedVolume;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Takes the requests of a device and answers them. The kernel wants one and the same thread for both. */
+public final class UblkQueue implements AutoCloseable {
+    static final int DEPTH = 32;
+    static final int MAX_REQUEST_BYTES = 1 << 20;
+    static final int SECTOR_BYTES = 512;
+
+    private static final Logger LOG = LoggerFactory.getLogger(UblkQueue.class);
+    private static final int FETCH = 0xC010_7520;
+    private static final int COMMIT_AND_FETCH = 0xC010_7521;
+    private static final long DESCRIPTION_BYTES = 24;
+    private static final int BELL = DEPTH;
+    private static final int READ = 0;
+    private static final int WRITE = 1;
+    private static final int DISCARD = 3;
+    private static final int WRITE_ZEROES = 5;
+    private static final int EIO = 5;
+    private static final MemorySegment ONE = Arena.global().allocateFrom(ValueLayout.JAVA_LONG, 1);
+
+    private final AttachedVolume volume;
+    private final Thread thread;
+    private final Queue<Runnable> answers = new ConcurrentLinkedQueue<>();
+    private final Parts ofBell = new Parts();
+    private final int bell;
+    private volatile boolean fails;
+    private volatile boolean isClosed;
+
+    UblkQueue(int number, AttachedVolume volume) throws IOException {
+        this.volume = volume;
+        bell = SystemCall.EVENTFD2.descriptor(ofBell, 0, SystemCall.CLOSE_ON_EXEC);
+        CompletableFuture<Optional<IOException>> opened = new CompletableFuture<>();
+        thread = Thread.ofPlatform().daemon().name("ublk " + number).start(() -> {
+            try (Parts parts = new Parts()) {
+                Slots slots = new Slots(parts, number);
+                opened.complete(Optional.empty());
+                slots.serve();
+            } catch (IOException | RuntimeException e) {
+                LOG.error("event=ublk-failed number={}", number, e);
+                opened.complete(Optional.of(new IOException(e.getMessage(), e)));
+            }
+        });
+        Optional<IOException> failure = opened.join();
+        if (failure.isPresent()) {
+            ofBell.close();
+            throw failure.get();
+        }
+    }
+
+    /** What is under way and whatever comes gets an error. */
+    public void failAll() {
+        fails = true;
+        wake(false);
+    }
+
+    private synchronized void wake(boolean toClose) {
+        if (!isClosed) {
+            isClosed = toClose;
+            try {
+                SystemCall.WRITE.call(bell, ONE.address(), ONE.byteSize());
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+    }
+
+    /** Requests under way get no answer: the kernel hands them to the next server. */
+    @Override
+    public void close() {
+        wake(true);
+        try {
+            thread.join();
+            ofBell.close();
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** What belongs to the thread: for each tag, the kernel's description of a request, and room for its bytes. */
+    private final class Slots {
+        private final int device;
+        private final MemorySegment descriptions;
+        private final MemorySegment buffers;
+        private final Ring ring;
+        private final BitSet underWay = new BitSet();
+
+        Slots(Parts parts, int number) throws IOException {
+            device = SystemCall.open(parts, "/dev/ublkc" + number);
+            descriptions = SystemCall.map(parts, device, 0, DEPTH * DESCRIPTION_BYTES, SystemCall.READABLE);
+            buffers = SystemCall.map(parts, -1, 0, (DEPTH + 1L) * MAX_REQUEST_BYTES, SystemCall.READABLE_AND_WRITABLE);
+            ring = new Ring(parts, 2 * DEPTH);
+        }
+
+        void serve() throws IOException {
+            IntStream.range(0, DEPTH).forEach(tag -> tell(FETCH, tag, 0));
+            listenToBell();
+            while (!isClosed) {
+                for (Ring.Completion each : ring.await()) {
+                    if (each.tag() == BELL) {
+                        listenToBell();
+                    } else if (each.result() == 0) { // otherwise the device has stopped
+                        begin(each.tag());
+                    }
+                }
+                if (fails) {
+                    underWay.stream().forEach(tag -> tell(COMMIT_AND_FETCH, tag, -EIO));
+                    underWay.clear();
+                } else {
+                    Stream.generate(answers::poll).takeWhile(Objects::nonNull).forEach(Runnable::run);
+                }
+            }
+        }
+
+        private void listenToBell() {
+            ring.read(BELL, bell, buffer(BELL).asSlice(0, Long.BYTES));
+        }
+
+        @SuppressWarnings("FutureReturnValueIgnored") // its end is the answer
+        private void begin(int tag) {
+            underWay.set(tag);
+            if (fails || isClosed) {
+                return;
+            }
+            ByteBuffer description = Ring.fields(descriptions.asSlice(tag * DESCRIPTION_BYTES, DESCRIPTION_BYTES));
+            int operation = description.getInt() & 0xff;
+            int length = description.getInt() * SECTOR_BYTES;
+            long offset = description.getLong() * SECTOR_BYTES;
+            byte[] payload =
+                    buffer(tag).asSlice(0, operation == WRITE ? length : 0).toArray(ValueLayout.JAVA_BYTE);
+            CompletableFuture.completedFuture(payload)
+                    .thenComposeAsync(bytes -> perform(operation, offset, length, bytes), volume.loop())
+                    .whenComplete((value, failure) -> {
+                        answers.add(() -> answer(tag, value, failure == null ? length : -EIO));
+                        wake(false);
+                    });
+        }
+
+        private void answer(int tag, @Nullable Object value, int result) {
+            if (value instanceof byte[] read) {
+                buffer(tag).copyFrom(MemorySegment.ofArray(read));
+            }
+            underWay.clear(tag);
+            tell(COMMIT_AND_FETCH, tag, result);
+        }
+
+        private void tell(int command, int tag, int result) {
+            ring.command(tag, device, command)
+                    .putShort((short) 0)
+                    .putShort((short) tag)
+                    .putInt(result)
+                    .putLong(buffer(tag).address());
+        }
+
+        private MemorySegment buffer(int tag) {
+            return buffers.asSlice((long) tag * MAX_REQUEST_BYTES, MAX_REQUEST_BYTES);
+        }
+    }
+
+    private CompletableFuture<?> perform(int operation, long offset, int length, byte[] payload) {
+        if (operation != READ && offset > volume.sizeBytes() - length) {
+            throw new IllegalArgumentException("byte " + offset + " is beyond the volume");
+        }
+        return switch (operation) {
+            case READ -> volume.read(offset, length);
+            case WRITE -> volume.write(offset, payload);
+            case DISCARD -> volume.trim(offset, length);
+            case WRITE_ZEROES -> volume.zero(offset, length);
+            default -> throw new IllegalArgumentException("the device has not offered operation " + operation);
+        };
+    }
+}
