@@ -25,6 +25,9 @@ import net.statemesh.launcher.program.AgentProgram;
 import net.statemesh.launcher.program.MasterFile;
 import net.statemesh.launcher.program.MasterProgram;
 import net.statemesh.launcher.program.Programs;
+import net.statemesh.storage.StorageConfig;
+import net.statemesh.storage.catalog.Voter;
+import net.statemesh.storage.wire.Json;
 import net.statemesh.tower.TowerConfig;
 
 /** {@code RehearsalZone FOLDER}: the files of a zone with one node that needs no network of its own: all of it on loopback. */
@@ -79,6 +82,27 @@ public final class RehearsalZone {
                                 NODE,
                                 LOOPBACK + ":0")
                         .toJson());
+        keepStorageToItself(folder.node(NODE), freePort(gossip + 2));
+    }
+
+    /** The usual ports and folders may be those of a real node. */
+    private static void keepStorageToItself(Path node, int port) throws IOException {
+        Path file = node.resolve("storage.json");
+        StorageConfig usual = Json.read(Files.readAllBytes(file), StorageConfig.class);
+        Voter self = new Voter(NODE, LOOPBACK + ":" + port, LOOPBACK + ":" + freePort(port + 1));
+        PrivateFile.write(
+                file,
+                Json.bytes(new StorageConfig(
+                        NODE,
+                        self.address(),
+                        LOOPBACK + ":0",
+                        usual.folder(),
+                        0,
+                        node.resolve("run"),
+                        node.resolve("plugins"),
+                        usual.credentials(),
+                        List.of(self),
+                        "")));
     }
 
     private static void takeAnyKubeletPort(Path agentFile) throws IOException {
