@@ -12,6 +12,7 @@ token_of() { echo "secret/bootstrap-token-$(jq -r '.token[:6]' "$1")"; }
 main_pids() { inside systemctl show --value --property=MainPID statemesh-{tower,containerd,kubelet}; }
 containers() { inside ctr --address=/run/statemesh/containerd/containerd.sock --namespace=k8s.io tasks list | grep RUNNING | sort; }
 runs_on() { [ "$(kubectl get pods -l statemesh.net/application=shop -o 'jsonpath={.items[*].spec.nodeName}')" = "$1" ]; }
+is_healthy() { statemesh volumes info "$1" | grep Healthy; }
 answers() { curl -fsS --noproxy '*' --max-time 5 --cacert "$work/zone/ca.crt" --connect-to "::$network.11:" "$url" -o /dev/null; }
 
 # usage: refused CODE WORD...   of statemesh on the machine
@@ -68,6 +69,28 @@ everyday() {
   [ "$(main_pids | tail -n +2)" = "$(tail -n +2 <<<"$before")" ]
   containers | cmp - "$work/containers"
   answers
+}
+
+volumes() {
+  say "the machine mounts a volume, and may not leave while that needs its copy"
+  install_zone --storage
+  kubectl create -f - >/dev/null <<<'{"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": {"name": "pages"},
+    "spec": {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}}'
+  await 'two copies' 120 is_healthy pages
+  statemesh node cordon "$first_node" --quiet
+  statemesh apps deploy notes --path "$root/examples/hello" --volume pages:/data --quiet >/dev/null
+  statemesh node uncordon "$first_node" --quiet
+  inside findmnt --types xfs >/dev/null
+  inside systemctl restart statemesh-containerd
+  await 'a write' 60 statemesh apps exec notes -- sh -c 'echo kept >/data/note'
+  refused 'need another node' node leave --yes --timeout 90s
+  [ "$(statemesh apps exec notes -- cat /data/note)" = kept ]
+  statemesh apps delete notes --yes --quiet
+  statemesh volumes delete pages --purge --yes --quiet
+  inside statemesh node join /srv/prod.invitation --quiet
+  statemesh node drain "$first_node" --quiet
+  statemesh node uncordon "$first_node" --quiet
+  runs_on "$node"
 }
 
 leaving() {
@@ -131,6 +154,7 @@ coming_back() {
 
 first_workload
 everyday
+volumes
 leaving
 mistakes
 coming_back

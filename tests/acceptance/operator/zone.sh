@@ -41,6 +41,12 @@ start_first_tower() {
   run tower
 }
 
+# usage: install_zone [OPTION...]
+install_zone() {
+  statemesh zone install --kubeconfig "$administrator" --name prod --domain example.net --registry "$network.1:5000" --chain "$rpc" \
+    --nodes statemesh.net/zone=prod --quiet "$@" >/dev/null
+}
+
 start_zone() {
   say "starting Kubernetes, a chain and a zone"
   kubernetes up --nodes 1 >/dev/null
@@ -50,8 +56,7 @@ start_zone() {
   start_chain
   start_first_tower
   kubectl label node "$first_node" statemesh.net/zone=prod >/dev/null
-  statemesh zone install --kubeconfig "$administrator" --name prod --domain example.net --registry "$network.1:5000" --chain "$rpc" \
-    --nodes statemesh.net/zone=prod --quiet >/dev/null
+  install_zone
   statemesh zone folder "$work/zone" --kubeconfig "$administrator" --quiet
   kubectl label node "$first_node" "statemesh.net/node-key=$(tower "$first_node" nodeKey)" >/dev/null
   # before that, a new machine would get work without being elected

@@ -116,10 +116,10 @@ equip_node() {
 own_mounts='
   disk=$1; shift
   umount -R -l /run/netns; mount -t tmpfs -o mode=755 run /run && mkdir /run/netns || exit
-  for each in lib/cni lib/kubelet log/pods log/containers; do
+  for each in lib/cni lib/kubelet lib/statemesh-storage log/pods log/containers; do
     mkdir -p "$disk/var/$each" "/var/$each" && mount --bind "$disk/var/$each" "/var/$each" || exit
   done
-  exec "$@"'
+  mount --make-rshared / && exec "$@"'
 
 # usage: start_node NUMBER
 start_node() {
@@ -133,7 +133,7 @@ start_node() {
   mounts=/proc/$(cut -d' ' -f1 "$folder/run/containerd-$name")/ns/mnt
   start_process "kubelet-$name" "$name" nsenter --mount="$mounts" env AWS_EC2_METADATA_DISABLED=true "$programs/kubelet" \
     --config="$home/kubelet.yaml" --kubeconfig="$folder/$name.kubeconfig" --hostname-override="$name" --node-ip="$(network).0.1$1" \
-    --root-dir="$home/kubelet" --cert-dir="$home/kubelet/pki" --container-runtime=remote \
+    --cert-dir="$home/kubelet/pki" --container-runtime=remote \
     --container-runtime-endpoint="unix://$home/containerd/socket" --pod-infra-container-image=localhost/statemesh/pause:1
   start_proxy "$name" nsenter --mount="$mounts"
 }

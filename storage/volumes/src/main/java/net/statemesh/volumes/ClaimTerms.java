@@ -3,6 +3,7 @@ package net.statemesh.volumes;
 
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimSpec;
+import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.storage.StorageClass;
 import java.io.IOException;
 import java.util.List;
@@ -37,8 +38,15 @@ record ClaimTerms(long sizeBytes, int copies, boolean fast) {
 
     /** In whole extents. */
     static long sizeOf(PersistentVolumeClaim claim) throws IOException {
+        Quantity request = claim.getSpec().getResources().getRequests().get("storage");
+        String instead = claim.getMetadata().getAnnotations().getOrDefault(VolumeNames.SIZE_INSTEAD, "");
+        String prefix = request + "=";
+        long bytes = Quantities.bytes(request);
+        // never more: quotas count the request
         return rounded(
-                Quantities.bytes(claim.getSpec().getResources().getRequests().get("storage")));
+                instead.startsWith(prefix)
+                        ? Math.min(bytes, Quantities.bytes(new Quantity(instead.substring(prefix.length()))))
+                        : bytes);
     }
 
     static long rounded(long bytes) throws IOException {

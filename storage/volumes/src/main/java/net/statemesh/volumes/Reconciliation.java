@@ -28,8 +28,14 @@ import org.slf4j.LoggerFactory;
 
 /** One look at one volume: makes it, binds it, grows it, keeps its snapshots and backups, and says how it is. */
 final class Reconciliation {
-    /** What all of them share; {@code nodes} is how many the zone has. */
-    record Means(ZoneObjects objects, Storage storage, Sources sources, Backups backups, Clock clock, int nodes) {
+    /** What all of them share. */
+    record Means(
+            ZoneObjects objects,
+            Storage storage,
+            Sources sources,
+            Backups backups,
+            Clock clock,
+            Membership membership) {
         /** The key goes last: with it, data that are not removed yet stay readable. */
         void destroy(String volume) throws IOException, InterruptedException {
             storage.catalog().decide(new Command.Remove(volume));
@@ -121,9 +127,10 @@ final class Reconciliation {
     }
 
     private void create(PersistentVolumeClaim wanted) throws IOException, InterruptedException {
-        if (means.nodes < 2) {
+        int nodes = means.membership.nodes();
+        if (nodes < 2) {
             throw new IOException(
-                    "a volume needs two nodes, and this zone has one: start a zone with statemesh up --nodes 3");
+                    "a volume needs two nodes, and this zone has one: add a node, or start a zone with statemesh up --nodes 3");
         }
         ClaimTerms terms = ClaimTerms.of(
                 wanted, means.objects.classOf(wanted).orElseThrow(() -> new IOException("its StorageClass is gone")));
@@ -140,7 +147,7 @@ final class Reconciliation {
         means.storage
                 .catalog()
                 .decide(new Command.Create(
-                        id, sizeBytes, Math.min(terms.copies(), means.nodes), terms.fast(), check, asked != null));
+                        id, sizeBytes, Math.min(terms.copies(), nodes), terms.fast(), check, asked != null));
     }
 
     private void keep(VolumeState state, CopyPlacement placement) throws IOException, InterruptedException {

@@ -31,8 +31,10 @@ import net.statemesh.daemon.Daemon;
 import net.statemesh.machine.DnsNames;
 import net.statemesh.machine.Parts;
 import net.statemesh.storage.catalog.CatalogClient;
+import net.statemesh.storage.catalog.Directory;
 import net.statemesh.storage.catalog.Question;
 import net.statemesh.storage.catalog.View;
+import net.statemesh.storage.wire.Credentials;
 import net.statemesh.storage.wire.Transport;
 import net.statemesh.volumes.backup.Backups;
 import net.statemesh.volumes.backup.Bucket;
@@ -61,9 +63,27 @@ public final class VolumeController implements AutoCloseable {
     public VolumeController(VolumesConfig config, KubernetesClient client, Bucket.Opener buckets, Clock clock)
             throws IOException {
 
-        Transport transport = parts.keep(new Transport(config.credentials()));
-        Storage storage = new Storage(transport, new CatalogClient(transport, config.voters()), new FillServer());
-        transport.listen(config.address(), storage.fills());
+        this(
+                config.address(),
+                config.credentials(),
+                new Membership.Fixed(Directory.ofFounders(config.voters(), config.address()), config.nodes()),
+                client,
+                buckets,
+                clock);
+    }
+
+    public VolumeController(
+            String address,
+            Credentials credentials,
+            Membership membership,
+            KubernetesClient client,
+            Bucket.Opener buckets,
+            Clock clock)
+            throws IOException {
+        Transport transport = parts.keep(new Transport(credentials));
+        Storage storage = new Storage(
+                transport, new CatalogClient(transport, membership.directory().all()), new FillServer());
+        transport.listen(address, storage.fills());
         ZoneObjects objects = parts.keep(new ZoneObjects(client));
         means = new Reconciliation.Means(
                 objects,
@@ -71,7 +91,7 @@ public final class VolumeController implements AutoCloseable {
                 new Sources(objects, storage, buckets),
                 parts.keep(new Backups(storage, clock)),
                 clock,
-                config.nodes());
+                membership);
         parts.keep(() -> running.values().forEach(Thread::interrupt));
         parts.keep(Daemon.start("volumes", Set.of(IOException.class, KubernetesClientException.class), this::turn));
     }
@@ -103,16 +123,19 @@ public final class VolumeController implements AutoCloseable {
                             .run(zone, placement));
         }
         clearOrphans(zone, volumes);
+        new NodeMarks(objects, means.clock()).write(zone);
         return LOOKS;
     }
 
     private Optional<View> survey() throws InterruptedException {
+        means.storage().catalog().follow(means.membership().directory());
         try {
             View zone = means.storage()
                     .catalog()
                     .await(new Question.Survey(means.objects().standings()));
 
             surveyedAtNanos = System.nanoTime();
+            means.membership().surveyed(zone);
             return Optional.of(zone);
         } catch (IOException e) {
             if (System.nanoTime() - surveyedAtNanos > CATALOG_PATIENCE.toNanos()) {

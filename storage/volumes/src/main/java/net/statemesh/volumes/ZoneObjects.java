@@ -101,8 +101,12 @@ final class ZoneObjects implements AutoCloseable {
                 .anyMatch(fits);
     }
 
+    List<Node> nodes() {
+        return nodes.getStore().list();
+    }
+
     Map<String, Question.Standing> standings() {
-        return nodes.getStore().list().stream()
+        return nodes().stream()
                 .collect(Collectors.toMap(
                         node -> node.getMetadata().getName(),
                         node -> new Question.Standing(
@@ -122,7 +126,9 @@ final class ZoneObjects implements AutoCloseable {
         if (seat.isExpelled() || wanted.stage() == NodeUse.Stage.DRAINING || wanted.stage() == NodeUse.Stage.DRAINED) {
             return Host.Use.LEAVING;
         }
-        return seat.takesWork() && wanted.isOpen() ? Host.Use.OPEN : Host.Use.CLOSED;
+        boolean isTainted = node.getSpec() != null
+                && node.getSpec().getTaints().stream().anyMatch(taint -> !"PreferNoSchedule".equals(taint.getEffect()));
+        return seat.takesWork() && wanted.isOpen() && !isTainted ? Host.Use.OPEN : Host.Use.CLOSED;
     }
 
     Optional<byte[]> secret(String namespace, String name, String key) {

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import net.statemesh.machine.FreePorts;
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +40,7 @@ final class KubernetesZone implements Zone {
     private final Companion folders;
     private final Process cluster;
     private final Path administrator;
+    private final List<Integer> ports = FreePorts.several(2);
     private @Nullable Companion router;
 
     private KubernetesZone(Path home, Process cluster, Path administrator) {
@@ -48,7 +50,8 @@ final class KubernetesZone implements Zone {
         this.administrator = administrator;
     }
 
-    static KubernetesZone start() {
+    /** @param options of {@code zone install} */
+    static KubernetesZone start(String... options) {
         try {
             Path home = Files.createTempDirectory("statemesh-kubernetes");
             Process cluster = new ProcessBuilder(
@@ -66,7 +69,8 @@ final class KubernetesZone implements Zone {
                     .isNotNull();
             KubernetesZone zone = new KubernetesZone(home, cluster, Path.of(kubeconfig));
             try {
-                zone.install();
+                zone.install(options).succeeded();
+                zone.startRouter();
                 zone.deployExample();
                 return zone;
             } catch (RuntimeException | AssertionError e) {
@@ -79,24 +83,26 @@ final class KubernetesZone implements Zone {
     }
 
     /** Brings the zone to the cluster. */
-    private void install() {
-        List<Integer> ports = FreePorts.several(2);
-        statemesh(
-                        "zone",
-                        "install",
-                        "--kubeconfig",
-                        administrator.toString(),
-                        "--name",
-                        "real",
-                        "--domain",
-                        "statemesh.localhost",
-                        "--https-port",
-                        ports.getFirst().toString(),
-                        "--http-port",
-                        ports.getLast().toString(),
-                        "--registry",
-                        api().getHost() + ":5000")
-                .succeeded();
+    Shell.Result install(String... options) {
+        Stream<String> usual = Stream.of(
+                "zone",
+                "install",
+                "--kubeconfig",
+                administrator.toString(),
+                "--name",
+                "real",
+                "--domain",
+                "statemesh.localhost",
+                "--https-port",
+                ports.getFirst().toString(),
+                "--http-port",
+                ports.getLast().toString(),
+                "--registry",
+                api().getHost() + ":5000");
+        return statemesh(Stream.concat(usual, Stream.of(options)).toArray(String[]::new));
+    }
+
+    private void startRouter() {
         statemesh("zone", "folder", folder().toString(), "--kubeconfig", administrator.toString())
                 .succeeded();
         router = Companion.process(
@@ -121,7 +127,7 @@ final class KubernetesZone implements Zone {
     }
 
     /** Of the API server; its host is the cluster's bridge, where the registry listens too. */
-    private URI api() {
+    URI api() {
         return URI.create(new Shell()
                 .with("KUBECONFIG", administrator.toString())
                 .run("kubectl", "config", "view", "-o", "jsonpath={.clusters[0].cluster.server}")

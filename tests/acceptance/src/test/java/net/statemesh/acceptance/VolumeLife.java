@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import net.statemesh.machine.FreePorts;
@@ -14,11 +15,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What people do with volumes, files and secrets. */
-abstract class VolumeLife extends ZoneSubject<EmbeddedZone> {
+abstract class VolumeLife extends ZoneSubject<Zone> {
     private static final String KEY = "of-this-test";
 
-    VolumeLife(EmbeddedZone zone) {
+    private final String host;
+
+    /** @param host this machine, as the controller reaches it */
+    VolumeLife(Zone zone, String host) {
         super(zone);
+        this.host = host;
     }
 
     private String in(String application, String script) {
@@ -74,9 +79,70 @@ abstract class VolumeLife extends ZoneSubject<EmbeddedZone> {
     }
 
     @Test
+    void drainWaitsUntilVolumesCanDoWithoutTheNode() {
+        ok("apps", "deploy", "kept", "--image", image(), "--volume", "data:/data:400Mi");
+        List<String> others = new ArrayList<>(zone.nodes());
+        others.removeAll(awaitReady("kept", 1));
+        try {
+            ok("node", "drain", others.getFirst());
+            await().untilAsserted(() -> assertThat(zone.statemesh("node", "drain", others.getLast(), "--timeout", "3s")
+                            .err())
+                    .contains("is not drained", "need another node for their copy"));
+            await().untilAsserted(() -> assertThat(zone.kubectl(
+                                    "get",
+                                    "node",
+                                    others.getLast(),
+                                    "-o",
+                                    "jsonpath={.status.conditions[?(@.type==\"Drained\")]}")
+                            .succeeded())
+                    .contains("False", "need another node"));
+            ok("node", "uncordon", others.getFirst());
+            ok("node", "drain", others.getLast());
+        } finally {
+            others.forEach(node -> ok("node", "uncordon", node));
+        }
+        delete("kept");
+    }
+
+    /** As charts of databases have it. Its first container fails, and starts again. */
+    @Test
+    void claimOfOnesOwnIsMountedInPartsWhoseContentOutlivesThePod(@TempDir Path folder) throws IOException {
+        String manifest = Files.writeString(
+                        folder.resolve("parts.yaml"), """
+            apiVersion: v1
+            kind: PersistentVolumeClaim
+            metadata: {name: parts}
+            spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Mi}}}
+            ---
+            apiVersion: v1
+            kind: Pod
+            metadata: {name: parts}
+            spec:
+              nodeName: %s
+              restartPolicy: OnFailure
+              securityContext: {runAsUser: 1001, fsGroup: 1001}
+              volumes: [{name: data, persistentVolumeClaim: {claimName: parts}}]
+              containers:
+              - name: counter
+                image: %s
+                command: [sh, -c, 'echo -n x >>/db/starts; cat /all/a/db/starts; [ "$(cat /db/starts)" != x ]']
+                volumeMounts: [{name: data, mountPath: /db, subPath: a/db}, {name: data, mountPath: /all}]
+            """.formatted(zone.nodes().getFirst(), image()))
+                .toString();
+
+        for (String starts : List.of("xx", "xxx")) {
+            zone.kubectl("apply", "-f", manifest).succeeded();
+            await().untilAsserted(() ->
+                    assertThat(zone.kubectl("logs", "parts").all().strip()).isEqualTo(starts));
+            zone.kubectl("delete", "pod", "parts").succeeded();
+        }
+        ok("volumes", "delete", "parts", "--purge", "--yes");
+    }
+
+    @Test
     void backupInSomebodyElsesBucketOutlivesItsVolume(@TempDir Path folder) {
         int port = FreePorts.one();
-        String server = "http://127.0.0.1:" + port;
+        String server = "http://" + host + ":" + port;
         String url = server + "/backups/diary";
         String script = Path.of(System.getProperty("statemesh.root", "."), "tests/acceptance/bucket")
                 .toString();
@@ -85,7 +151,7 @@ abstract class VolumeLife extends ZoneSubject<EmbeddedZone> {
                 "exec \"$@\"",
                 script,
                 folder.resolve("s3").toString(),
-                Integer.toString(port),
+                host + ":" + port,
                 KEY)) {
             ok("apps", "deploy", "diary", "--image", image(), "--volume", "data:/data:400Mi");
             String sum =
@@ -102,7 +168,10 @@ abstract class VolumeLife extends ZoneSubject<EmbeddedZone> {
                             .err())
                     .contains("NoSuchBucket");
             withKeys(KEY, "words", "backup", "diary-data", "--to", url).succeeded();
-            assertThat(ok("status")).contains("default/diary-data", "restore proven 2");
+            assertThat(zone.kubectl("get", "volumes", "-o", "json").succeeded()).containsPattern("\"provenAt\": \"2");
+            if (zone instanceof EmbeddedZone) { // a cluster has no `status`
+                assertThat(ok("status")).contains("default/diary-data", "restore proven 2");
+            }
             delete("diary");
             ok("volumes", "delete", "diary-data", "--purge", "--yes");
 

@@ -18,7 +18,7 @@ class VolumeTest extends ZoneSubjects<EmbeddedZone> {
     @ZoneLocks.Alone
     class OfFiles extends VolumeLife {
         OfFiles() {
-            super(zone());
+            super(zone(), "127.0.0.1");
         }
     }
 

@@ -49,7 +49,7 @@ class LayersTest {
             Map.entry("block.simulator", List.of("block", "simulator")),
             Map.entry("csi", List.of()),
             Map.entry("storage", List.of("block", "csi", "daemon", "identity", "machine")),
-            Map.entry("volumes", List.of("api", "block", "daemon", "machine", "storage")),
+            Map.entry("volumes", List.of("api", "block", "daemon", "identity", "machine", "storage")),
             Map.entry("dns", List.of()),
             Map.entry("datapath", List.of("machine")),
             Map.entry("health", List.of()),

@@ -18,6 +18,8 @@ public final class ConditionTypes {
     /** Node: no replica is left on it, because it is to be drained. */
     public static final String DRAINED = "Drained";
 
+    /** Node: volumes count on it, so that a drain is not over; absent where none ever did. */
+    public static final String KEEPS_VOLUMES = "KeepsVolumes";
     /** Node: it is in the node set that the chain has elected. For people; the master goes by {@link net.statemesh.api.node.NodeSet}. */
     public static final String ELECTED = "Elected";
     /** Pod: it will be ended for a reason that is not its own (a Kubernetes condition). */

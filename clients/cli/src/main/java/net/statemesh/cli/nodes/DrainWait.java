@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
+import net.statemesh.api.ConditionTypes;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.client.ApiPaths;
@@ -15,7 +16,7 @@ import net.statemesh.cli.client.ClientErrors;
 import net.statemesh.cli.client.ObjectStates;
 import net.statemesh.cli.output.Console;
 
-/** Waits until no replica is left on a node. The master counts them in the node's status, so each move is a change of it. */
+/** Waits until no replica is left on a node, and volumes can do without it. The master counts them in the node's status, so each move is a change of it. */
 final class DrainWait {
     private static final int MAX_SHOWN = 10;
 
@@ -36,21 +37,29 @@ final class DrainWait {
                 throw interrupted(node);
             }
             NodeReplicas replicas = NodeReplicas.of(api, node);
-            String left = replicas.left();
-            if (!left.equals(shown.getAndSet(left)) && !replicas.replicas().isEmpty()) {
-                console.progress("    " + left);
-            }
-            return replicas.replicas().isEmpty() ? Optional.of(true) : Optional.empty();
+            Optional<String> left =
+                    replicas.replicas().isEmpty() ? state.flatMap(DrainWait::volumes) : Optional.of(replicas.left());
+            left.filter(text -> !text.equals(shown.getAndSet(text))).ifPresent(text -> console.progress("    " + text));
+            return left.isEmpty() ? Optional.of(true) : Optional.empty();
         });
         if (empty.isEmpty()) {
-            throw timeout(node, timeout);
+            throw timeout(node, timeout, shown.toString());
         }
     }
 
-    private StateMeshException timeout(String node, Duration timeout) {
+    private static Optional<String> volumes(JsonNode node) {
+        return node.at("/status/conditions")
+                .valueStream()
+                .filter(each -> each.path("type").asText().equals(ConditionTypes.KEEPS_VOLUMES)
+                        && each.path("status").asText().equals("True"))
+                .map(each -> each.path("message").asText())
+                .findFirst();
+    }
+
+    private StateMeshException timeout(String node, Duration timeout, String left) {
         NodeReplicas replicas = NodeReplicas.of(api, node);
         List<String> evidence = Stream.concat(
-                        Stream.of(replicas.left()),
+                        Stream.of(left),
                         replicas.replicas().stream()
                                 .map(replica -> ApiPaths.application(
                                         NodeReplicas.project(replica), NodeReplicas.application(replica)))

@@ -3,13 +3,17 @@ package net.statemesh.cli.volumes;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.fabric8.kubernetes.api.model.Quantity;
 import net.statemesh.api.Quantities;
+import net.statemesh.api.error.StateMeshException;
+import net.statemesh.api.volume.VolumeNames;
 import net.statemesh.api.volume.VolumeStatus;
 import net.statemesh.cli.CliErrors;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.WaitOptions;
 import net.statemesh.cli.output.Console;
 import net.statemesh.cli.output.Sizes;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
@@ -57,9 +61,28 @@ final class ResizeVolume extends VolumeVerb {
     }
 
     private static void request(ProjectVolumes volumes, VolumeView volume, long bytes) {
+        String claim = volumes.claimPath(volume.name());
+        String size = Quantities.ofBytes(bytes).toString();
+        ObjectNode patch = instead(null);
+        patch.withObject("/spec/resources/requests").put("storage", size);
+        try {
+            volumes.api().mergePatch(claim, patch);
+        } catch (StateMeshException e) {
+            String request = volumes.api()
+                    .find(claim)
+                    .orElseThrow(() -> e)
+                    .at("/spec/resources/requests/storage")
+                    .asText();
+            if (Quantities.bytes(new Quantity(request)) <= bytes) {
+                throw e;
+            }
+            volumes.api().mergePatch(claim, instead(request + "=" + size));
+        }
+    }
+
+    private static ObjectNode instead(@Nullable String value) {
         ObjectNode patch = JsonNodeFactory.instance.objectNode();
-        patch.withObject("/spec/resources/requests")
-                .put("storage", Quantities.ofBytes(bytes).toString());
-        volumes.api().mergePatch(volumes.claimPath(volume.name()), patch);
+        patch.withObject("/metadata/annotations").put(VolumeNames.SIZE_INSTEAD, value);
+        return patch;
     }
 }

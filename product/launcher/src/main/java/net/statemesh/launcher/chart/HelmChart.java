@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.client.utils.Serialization;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
@@ -16,6 +17,8 @@ import net.statemesh.api.ZoneSettings;
 import net.statemesh.cli.Commands;
 import net.statemesh.launcher.program.Programs;
 import net.statemesh.zone.install.PublicAuthority;
+import net.statemesh.zone.install.StorageSettings;
+import net.statemesh.zone.install.VolumeManifests;
 import net.statemesh.zone.install.ZoneManifests;
 
 /**
@@ -24,6 +27,7 @@ import net.statemesh.zone.install.ZoneManifests;
  */
 public final class HelmChart {
     private static final String IMAGE = "value-of-image";
+    private static final StorageSettings STORAGE = new StorageSettings("value-of-kubelet-folder", false);
     private static final int HTTPS_PORT = 64_443;
     private static final int HTTP_PORT = 64_080;
     private static final ZoneSettings SETTINGS = new ZoneSettings(
@@ -76,6 +80,12 @@ public final class HelmChart {
             chain: ""
             # Image of masters and routers; `statemesh zone image` writes it.
             image: ""
+            # StateMesh's own storage, on the disks of the nodes: a privileged pod on each.
+            storage: false
+            # With storage: the kubelets' --root-dir.
+            kubeletFolder: /var/lib/kubelet
+            # With storage: whether backups may go to private addresses, and without TLS.
+            nearBuckets: false
             """;
 
     private HelmChart() {}
@@ -105,6 +115,19 @@ public final class HelmChart {
                     (definition ? definitions : templates).resolve(fileName(object)),
                     definition ? yaml : template(object, yaml));
         }
+        for (HasMetadata object : VolumeManifests.onCluster(SETTINGS, IMAGE, STORAGE, List.of())) {
+            Files.writeString(
+                    templates.resolve(fileName(object)),
+                    "{{- if .Values.storage }}\n" + storageTemplate(object) + "{{- end }}\n");
+        }
+    }
+
+    /** The namespace holds the keys of all volumes: it stays when somebody forgets the value in an upgrade. */
+    private static String storageTemplate(HasMetadata object) {
+        String template = template(object, Serialization.asYaml(object))
+                .replace("\"" + STORAGE.kubeletFolder() + "\"", "{{ .Values.kubeletFolder | quote }}")
+                .replace("- \"false\"", "- {{ .Values.nearBuckets | quote }}");
+        return object.getKind().equals("Namespace") ? kept(template) : template;
     }
 
     /** Objects of one kind and name in two namespaces are two. */

@@ -2,8 +2,11 @@
 package net.statemesh.launcher.command;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.storage.StorageClass;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import net.statemesh.api.ZoneSettings;
 import net.statemesh.api.error.StateMeshException;
@@ -12,6 +15,8 @@ import net.statemesh.launcher.component.Product;
 import net.statemesh.launcher.image.ImagePush;
 import net.statemesh.launcher.image.ProductImage;
 import net.statemesh.launcher.program.Programs;
+import net.statemesh.zone.install.StorageSettings;
+import net.statemesh.zone.install.VolumeManifests;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Option;
@@ -39,8 +44,21 @@ final class PodOptions {
     }
 
     /** What is installed for them; empty for a zone whose masters and routers run outside. */
-    List<HasMetadata> objects(ZoneSettings settings) {
-        return isOutside() ? List.of() : Programs.pods(settings, image(settings));
+    List<HasMetadata> objects(ZoneSettings settings, Optional<StorageSettings> storage, List<StorageClass> classes) {
+        if (isOutside() && storage.isPresent()) {
+            throw new StateMeshException(
+                    LauncherErrors.BAD_OPTION,
+                    "--storage needs pods, and --outside installs none.",
+                    List.of(),
+                    List.of("leave one of them out"));
+        }
+        if (isOutside()) {
+            return List.of();
+        }
+        String image = image(settings);
+        List<HasMetadata> all = new ArrayList<>(Programs.pods(settings, image));
+        storage.ifPresent(wanted -> all.addAll(VolumeManifests.onCluster(settings, image, wanted, classes)));
+        return all;
     }
 
     private String image(ZoneSettings settings) {

@@ -74,6 +74,9 @@ public final class ZoneInstallCommand implements Callable<Integer> {
     @Mixin
     private final PodOptions pods = new PodOptions();
 
+    @Mixin
+    private final StorageOptions storage = new StorageOptions();
+
     @Option(
             names = "--timeout",
             paramLabel = "SECONDS",
@@ -120,7 +123,7 @@ public final class ZoneInstallCommand implements Callable<Integer> {
                     List.of("accepted is 0 and more"));
         }
         ZoneSettings settings = settings();
-        List<HasMetadata> processes = pods.objects(settings);
+        List<HasMetadata> processes = pods.objects(settings, storage.settings(), List.of());
         if (dryRun && output.format().isDocument()) {
             session.console().result(manifests(settings, processes));
             return 0;
@@ -135,12 +138,18 @@ public final class ZoneInstallCommand implements Callable<Integer> {
                             "--dry-run -o yaml prints the manifests without one"));
         }
         Path administrator = kubeconfig;
-        new Cluster(administrator).administer(client -> install(client, settings, processes, administrator));
+        new Cluster(administrator).administer(client -> {
+            requireApis(client, settings, processes);
+            install(
+                    client,
+                    settings,
+                    pods.objects(settings, storage.settings(), storage.classesOf(client)),
+                    administrator);
+        });
         return 0;
     }
 
-    private void install(
-            KubernetesClient client, ZoneSettings settings, List<HasMetadata> processes, Path administrator) {
+    private static void requireApis(KubernetesClient client, ZoneSettings settings, List<HasMetadata> processes) {
         List<String> missing = ApiNeeds.missing(client, settings, processes);
         if (!missing.isEmpty()) {
             throw new StateMeshException(
@@ -149,6 +158,10 @@ public final class ZoneInstallCommand implements Callable<Integer> {
                     missing,
                     List.of("use Kubernetes 1.20 or later"));
         }
+    }
+
+    private void install(
+            KubernetesClient client, ZoneSettings settings, List<HasMetadata> processes, Path administrator) {
         ZoneInstaller installer = new ZoneInstaller(client, processes);
         ZoneChanges changes = new ZoneChanges(
                 settings.name(),

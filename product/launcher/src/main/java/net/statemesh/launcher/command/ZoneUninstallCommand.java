@@ -97,7 +97,7 @@ public final class ZoneUninstallCommand implements Callable<Integer> {
 
     private static String question(String server, int used) {
         return "Remove the zone from " + server
-                + (used == 0 ? "?" : ", with " + used + " projects and applications of customers?");
+                + (used == 0 ? "?" : ", with " + used + " projects, applications and volumes of customers?");
     }
 
     private void remove(ZoneUninstaller uninstaller, String server) {

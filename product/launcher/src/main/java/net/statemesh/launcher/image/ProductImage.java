@@ -21,6 +21,7 @@ import net.statemesh.images.WorkFolder;
 import net.statemesh.ingress.Limits;
 import net.statemesh.ingress.RouterConfig;
 import net.statemesh.launcher.component.Product;
+import net.statemesh.storage.mount.NodeMachine;
 import net.statemesh.zone.install.RouterPods;
 import net.statemesh.zone.install.ZonePods;
 
@@ -37,6 +38,10 @@ public final class ProductImage {
     private static final String JAVA = "opt/java";
     private static final String HOME = "opt/statemesh";
     private static final String NATIVE = HOME + "/native";
+
+    /** By which a storage service reaches the programs of its node. */
+    private static final Path NSENTER = Path.of(NodeMachine.NSENTER);
+
     private static final int PROGRAM = 0755;
     private static final int FILE = 0644;
     /** A Kubernetes has an API server already. */
@@ -89,7 +94,8 @@ public final class ProductImage {
         for (Path library : systemLibraries(runtime, natives)) {
             image.file(library.toString(), library.toRealPath(), PROGRAM);
         }
-        image.file("etc/passwd", text("statemesh:x:65532:65532:statemesh:/tmp:\n"), FILE)
+        image.file(NSENTER.toString(), NSENTER.toRealPath(), PROGRAM)
+                .file("etc/passwd", text("statemesh:x:65532:65532:statemesh:/tmp:\n"), FILE)
                 .file("etc/group", text("statemesh:x:65532:\n"), FILE)
                 .directory("tmp", 01777);
         image.nextLayer();
@@ -138,7 +144,7 @@ public final class ProductImage {
     private static SortedSet<Path> systemLibraries(Path runtime, List<Path> natives) throws IOException {
         try (Stream<Path> files = Files.walk(runtime)) {
             List<Path> programs = Stream.concat(
-                            natives.stream(),
+                            Stream.concat(natives.stream(), Stream.of(NSENTER)),
                             files.filter(file -> file.endsWith("bin/java")
                                     || file.getFileName().toString().endsWith(".so")))
                     .toList();

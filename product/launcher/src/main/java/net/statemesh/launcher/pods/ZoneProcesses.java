@@ -12,6 +12,7 @@ import io.fabric8.kubernetes.api.model.apps.DeploymentStatus;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.MixedOperation;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -21,12 +22,13 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import net.statemesh.api.SystemNames;
 import net.statemesh.api.error.StateMeshException;
+import net.statemesh.api.volume.VolumeNames;
 import net.statemesh.launcher.LauncherErrors;
 import net.statemesh.zone.install.Roles;
 import net.statemesh.zone.install.ZonePods;
 import org.jspecify.annotations.Nullable;
 
-/** Waits for the masters and routers of a zone that run as pods, and says what keeps them. */
+/** Waits for the processes of a zone that run as pods, and says what keeps them. */
 public final class ZoneProcesses {
     private static final long LOOK_MILLIS = 500;
     private static final int MAX_CAUSES = 6;
@@ -65,7 +67,16 @@ public final class ZoneProcesses {
         List<Part> said = List.of();
         while (true) {
             Deployment masters = found(client.apps().deployments(), Roles.MASTER);
-            List<Part> parts = List.of(part(masters), part(found(client.apps().daemonSets(), Roles.INGRESS)));
+            List<Part> parts = new ArrayList<>(
+                    List.of(part(masters), part(found(client.apps().daemonSets(), Roles.INGRESS))));
+            DaemonSet storage = client.apps()
+                    .daemonSets()
+                    .inNamespace(SystemNames.NAMESPACE)
+                    .withName(VolumeNames.SERVICES)
+                    .get();
+            if (storage != null) {
+                parts.addAll(List.of(part(storage), part(found(client.apps().deployments(), VolumeNames.CONTROLLER))));
+            }
             if (!parts.equals(said)) {
                 progress.accept("  ready: "
                         + String.join(", ", parts.stream().map(Part::toString).toList()));
@@ -93,25 +104,24 @@ public final class ZoneProcesses {
                 objects.inNamespace(SystemNames.NAMESPACE).withName(name).get(), name);
     }
 
-    private static Part part(Deployment masters) {
-        DeploymentStatus status = masters.getStatus();
+    private static Part part(Deployment deployment) {
+        DeploymentStatus status = deployment.getStatus();
         boolean seen = Objects.equals(
-                status.getObservedGeneration(), masters.getMetadata().getGeneration());
+                status.getObservedGeneration(), deployment.getMetadata().getGeneration());
         return new Part(
-                Roles.MASTER,
-                masters.getSpec().getReplicas(),
+                deployment.getMetadata().getName(),
+                deployment.getSpec().getReplicas(),
                 Math.min(number(status.getUpdatedReplicas()), number(status.getReadyReplicas())),
                 seen && number(status.getReplicas()) == number(status.getUpdatedReplicas()));
     }
 
-    private static Part part(DaemonSet routers) {
-        DaemonSetStatus status = routers.getStatus();
+    private static Part part(DaemonSet set) {
+        DaemonSetStatus status = set.getStatus();
         return new Part(
-                Roles.INGRESS,
+                set.getMetadata().getName(),
                 number(status.getDesiredNumberScheduled()),
                 Math.min(number(status.getUpdatedNumberScheduled()), number(status.getNumberReady())),
-                Objects.equals(
-                        status.getObservedGeneration(), routers.getMetadata().getGeneration()));
+                Objects.equals(status.getObservedGeneration(), set.getMetadata().getGeneration()));
     }
 
     private static int number(@Nullable Integer value) {
@@ -130,7 +140,7 @@ public final class ZoneProcesses {
         return client
                 .pods()
                 .inNamespace(SystemNames.NAMESPACE)
-                .withLabelIn(ZonePods.PART, Roles.MASTER, Roles.INGRESS)
+                .withLabelIn(ZonePods.PART, Roles.MASTER, Roles.INGRESS, VolumeNames.SERVICES, VolumeNames.CONTROLLER)
                 .list()
                 .getItems()
                 .stream()

@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import net.statemesh.api.volume.StoragePlaces;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.daemon.Metrics;
 import net.statemesh.daemon.StatusPages;
@@ -42,14 +43,12 @@ import net.statemesh.storage.wire.Transport;
 /** The storage service of a node. It sleeps until the zone's first volume. */
 public final class StorageProgram implements Program {
     private static final String NAME = "storage";
-    private static final int PORT = 10_270;
-    private static final int RAFT_PORT = 10_271;
-    private static final int STATUS_PORT = 10_272;
+
     private static final Duration FLUSHING = Duration.ofMinutes(1);
-    private static final long RESERVED_BYTES = 1L << 30;
+    static final long RESERVED_BYTES = 1L << 30;
 
     private static String address(NodeRecord node) {
-        return node.address() + ":" + PORT;
+        return StoragePlaces.at(node.address(), StoragePlaces.SERVICE_PORT);
     }
 
     /** The first three nodes, or five where the zone has them. */
@@ -57,7 +56,8 @@ public final class StorageProgram implements Program {
         List<NodeRecord> nodes = site.zone().nodes();
         return nodes.stream()
                 .limit(nodes.size() < 5 ? 3 : 5)
-                .map(node -> new Voter(node.name(), address(node), node.address() + ":" + RAFT_PORT))
+                .map(node -> new Voter(
+                        node.name(), address(node), StoragePlaces.at(node.address(), StoragePlaces.RAFT_PORT)))
                 .toList();
     }
 
@@ -66,7 +66,7 @@ public final class StorageProgram implements Program {
     }
 
     private static String status(NodeRecord node) {
-        return node.address() + ":" + STATUS_PORT;
+        return StoragePlaces.at(node.address(), StoragePlaces.STATUS_PORT);
     }
 
     /** What keeps the services of these nodes from their work, in their own words. */
@@ -170,7 +170,7 @@ public final class StorageProgram implements Program {
                     status(node),
                     folder.node(node.name()).resolve(NAME),
                     RESERVED_BYTES,
-                    Path.of("/run/statemesh-volumes"),
+                    Path.of(StoragePlaces.RUN_FOLDER),
                     PodPaths.PLUGINS,
                     credentials(folder, name),
                     voters(site),

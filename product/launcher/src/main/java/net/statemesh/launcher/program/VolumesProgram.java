@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import net.statemesh.api.volume.StoragePlaces;
 import net.statemesh.api.volume.VolumeNames;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.daemon.Daemon;
@@ -45,12 +46,12 @@ import net.statemesh.volumes.backup.S3Bucket;
 public final class VolumesProgram implements Program {
 
     private static final String NAME = "volume-controller";
-    private static final int PORT = 10_273;
+
     private static final int STATUS_PORT = 10_274;
     private static final Duration LOOKS = Duration.ofMinutes(1);
 
     static String address(Site site) {
-        return site.rootAddress() + ":" + PORT;
+        return StoragePlaces.at(site.rootAddress(), StoragePlaces.CONTROLLER_PORT);
     }
 
     private static String status(Site site) {

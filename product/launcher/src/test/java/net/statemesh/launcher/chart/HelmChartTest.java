@@ -16,16 +16,21 @@ import io.fabric8.kubernetes.client.utils.Serialization;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import net.statemesh.api.ZoneSettings;
 import net.statemesh.launcher.program.Programs;
+import net.statemesh.zone.install.StorageSettings;
+import net.statemesh.zone.install.VolumeManifests;
 import net.statemesh.zone.install.ZoneManifests;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Helm itself is the judge. */
 class HelmChartTest {
@@ -48,9 +53,18 @@ class HelmChartTest {
         assertThat(result.isFailed()).as(result.getMessages().toString()).isFalse();
     }
 
-    @Test
-    void helmMakesOfItWhatZoneInstallApplies() throws IOException {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void helmMakesOfItWhatZoneInstallApplies(boolean storage) throws IOException {
+        List<HasMetadata> pods = new ArrayList<>(Programs.pods(SETTINGS, IMAGE));
+        if (storage) {
+            pods.addAll(
+                    VolumeManifests.onCluster(SETTINGS, IMAGE, new StorageSettings("/srv/kubelet", true), List.of()));
+        }
         String rendered = template()
+                .set("storage", storage)
+                .set("kubeletFolder", "/srv/kubelet")
+                .set("nearBuckets", true)
                 .set("name", SETTINGS.name())
                 .set("domain", SETTINGS.domain())
                 .set("httpsPort", SETTINGS.httpsPort())
@@ -61,7 +75,7 @@ class HelmChartTest {
         Map<String, JsonNode> made = new TreeMap<>();
         YAML.readerFor(JsonNode.class).<JsonNode>readValues(rendered).readAll().forEach(object -> put(made, object));
         Map<String, JsonNode> applied = new TreeMap<>();
-        for (HasMetadata object : ZoneManifests.portable(SETTINGS, Programs.pods(SETTINGS, IMAGE))) {
+        for (HasMetadata object : ZoneManifests.portable(SETTINGS, pods)) {
             put(applied, YAML.readTree(Serialization.asYaml(object)));
         }
         try (Stream<Path> definitions = Files.list(folder.resolve("crds"))) {

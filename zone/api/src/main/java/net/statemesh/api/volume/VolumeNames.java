@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.api.volume;
 
+import io.fabric8.kubernetes.api.model.PersistentVolume;
 import java.time.Duration;
 import net.statemesh.api.ApiGroup;
 
@@ -12,6 +13,18 @@ public final class VolumeNames {
     /** Holds a Secret with the key of each volume. */
     public static final String KEY_NAMESPACE = "statemesh-volumes";
 
+    /** On a cluster: the pods of the storage services, and their account. */
+    public static final String SERVICES = "statemesh-storage";
+
+    /** On a cluster: the controller's pod, its account and its Lease. */
+    public static final String CONTROLLER = KEY_NAMESPACE;
+
+    /** The ConfigMap beside the keys that tells storage services whom to turn to. */
+    public static final String DIRECTORY = "directory";
+
+    /** Whom storage services ask for their certificates. */
+    public static final String SIGNER = ApiGroup.GROUP + "/storage";
+
     /** The organisation in the controller's certificate. */
     public static final String CONTROLLER_GROUP = "statemesh:volumes";
 
@@ -20,6 +33,9 @@ public final class VolumeNames {
 
     /** Annotation of a claim, and of a replica that uses it: nodes with a copy, with commas between. */
     public static final String COPIES_ON = ApiGroup.GROUP + "/copies-on";
+
+    /** Annotation of a claim that has asked for too much, where Kubernetes lets nobody take that back: {@code REQUEST=SIZE}, the size that counts for it. */
+    public static final String SIZE_INSTEAD = ApiGroup.GROUP + "/size-instead";
 
     /** Annotation of a claim that is not bound: why. */
     public static final String WAITS_FOR = ApiGroup.GROUP + "/waits-for";
@@ -36,6 +52,12 @@ public final class VolumeNames {
     public static final long MAX_BYTES = 4L << 40;
 
     private VolumeNames() {}
+
+    /** Whether StateMesh's own storage keeps it. */
+    public static boolean isOwn(PersistentVolume volume) {
+        return volume.getSpec().getCsi() != null
+                && DRIVER.equals(volume.getSpec().getCsi().getDriver());
+    }
 
     /** The name of the Volume and of the PersistentVolume that are made for a claim. */
     public static String idOfClaim(String uid) {

@@ -67,30 +67,39 @@ spec:
               backup:
                 properties:
                   attemptedAt:
+                    nullable: true
                     type: "string"
                   failure:
+                    nullable: true
                     type: "string"
                   names:
                     items:
+                      nullable: true
                       type: "string"
                     type: "array"
                   nonce:
+                    nullable: true
                     type: "string"
                   provenAt:
+                    nullable: true
                     type: "string"
                   sentBytes:
                     type: "integer"
                   url:
+                    nullable: true
                     type: "string"
                 type: "object"
               claim:
+                nullable: true
                 type: "string"
               copies:
                 items:
                   properties:
                     node:
+                      nullable: true
                       type: "string"
                     state:
+                      nullable: true
                       type: "string"
                     syncMicros:
                       type: "integer"
@@ -99,10 +108,12 @@ spec:
                   type: "object"
                 type: "array"
               deletedAt:
+                nullable: true
                 type: "string"
               filesBytes:
                 type: "integer"
               message:
+                nullable: true
                 type: "string"
               phase:
                 enum:
@@ -114,6 +125,7 @@ spec:
                 - "Unavailable"
                 type: "string"
               scrubbedAt:
+                nullable: true
                 type: "string"
               sizeBytes:
                 type: "integer"
@@ -121,18 +133,22 @@ spec:
                 items:
                   properties:
                     name:
+                      nullable: true
                       type: "string"
                     sizeBytes:
                       type: "integer"
                     takenAt:
+                      nullable: true
                       type: "string"
                   type: "object"
                 type: "array"
               source:
+                nullable: true
                 type: "string"
               storedBytes:
                 type: "integer"
               usedOn:
+                nullable: true
                 type: "string"
               wantedCopies:
                 type: "integer"

@@ -85,6 +85,9 @@ final class GeneratedDefinitions {
                             (CustomResourceColumnDefinition column) -> COLUMN_ORDER.indexOf(column.getName())));
             JSONSchemaProps root = version.getSchema().getOpenAPIV3Schema();
             limitQuantities(root);
+            if (definition.getSpec().getNames().getKind().equals("Volume")) {
+                allowEmptyTexts(root.getProperties().get("status"));
+            }
             boolean application = definition.getSpec().getNames().getKind().equals("Application");
             boolean named = List.of("Application", "Project")
                     .contains(definition.getSpec().getNames().getKind());
@@ -127,16 +130,25 @@ final class GeneratedDefinitions {
     }
 
     /** A malformed amount must not get past the API server: every client that lists would fail to read it. */
-    private static void limitQuantities(JSONSchemaProps schema) {
-        if (Boolean.TRUE.equals(schema.getXKubernetesIntOrString())) {
-            schema.setPattern(Quantities.PATTERN);
-        }
-        if (schema.getItems() != null) {
-            limitQuantities(schema.getItems().getSchema());
-        }
-        if (schema.getProperties() != null) {
-            schema.getProperties().values().forEach(GeneratedDefinitions::limitQuantities);
-        }
+    private static void limitQuantities(JSONSchemaProps root) {
+        within(root)
+                .filter(schema -> Boolean.TRUE.equals(schema.getXKubernetesIntOrString()))
+                .forEach(schema -> schema.setPattern(Quantities.PATTERN));
+    }
+
+    /** Kubernetes 1.20, built with a later Go, takes an empty text for null. */
+    private static void allowEmptyTexts(JSONSchemaProps root) {
+        within(root)
+                .filter(schema ->
+                        "string".equals(schema.getType()) && schema.getEnum().isEmpty())
+                .forEach(schema -> schema.setNullable(true));
+    }
+
+    private static Stream<JSONSchemaProps> within(JSONSchemaProps schema) {
+        Stream<JSONSchemaProps> parts = Stream.concat(
+                Stream.ofNullable(schema.getItems()).map(items -> items.getSchema()),
+                Stream.ofNullable(schema.getProperties()).flatMap(all -> all.values().stream()));
+        return Stream.concat(Stream.of(schema), parts.flatMap(GeneratedDefinitions::within));
     }
 
     /** Elements are merged and told apart by {@code key}; duplicates are refused. Gives the schema of an element. */

@@ -17,7 +17,7 @@ import net.statemesh.api.StatusConditions;
 /**
  * How far the drain of a node has come, as its condition {@code Drained} says it. Pure.
  *
- * @param status {@code True} when no replica is left
+ * @param status {@code True} when no replica is left, and volumes can do without the node
  */
 record DrainProgress(String status, String reason, String message) {
     private static final int MAX_NAMED = 10;
@@ -40,7 +40,11 @@ record DrainProgress(String status, String reason, String message) {
                 .sorted()
                 .toList();
         if (left.isEmpty()) {
-            return Optional.of(new DrainProgress("True", Reason.DRAINED, "drained by " + by.get()));
+            return Optional.of(StatusConditions.of(node, ConditionTypes.KEEPS_VOLUMES)
+                    .filter(keeps -> "True".equals(keeps.getStatus()))
+                    .map(keeps -> new DrainProgress(
+                            "False", Reason.DRAINING, "drained by " + by.get() + ", " + keeps.getMessage()))
+                    .orElse(new DrainProgress("True", Reason.DRAINED, "drained by " + by.get())));
         }
         String names = left.stream().limit(MAX_NAMED).collect(Collectors.joining(", "));
         return Optional.of(new DrainProgress(

@@ -4,6 +4,7 @@ package net.statemesh.zone.install;
 import io.fabric8.kubernetes.api.model.Affinity;
 import io.fabric8.kubernetes.api.model.AffinityBuilder;
 import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.PodSpecBuilder;
 import io.fabric8.kubernetes.api.model.Toleration;
 import io.fabric8.kubernetes.api.model.TolerationBuilder;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
@@ -22,12 +23,20 @@ public final class MasterPods {
 
     /** Both of them; {@code image} as nodes pull it. */
     public static Deployment deployment(String image) {
+        return deployment(
+                Roles.MASTER,
+                REPLICAS,
+                ZonePods.pod(Roles.MASTER, container(image)).withAffinity(apart()));
+    }
+
+    /** Of pods that run wherever masters may, and leave a dead node as soon. */
+    static Deployment deployment(String part, int replicas, PodSpecBuilder pod) {
         return new DeploymentBuilder()
-                .withMetadata(ZonePods.metadata(Roles.MASTER))
+                .withMetadata(ZonePods.metadata(part))
                 .withNewSpec()
-                .withReplicas(REPLICAS)
+                .withReplicas(replicas)
                 .withNewSelector()
-                .withMatchLabels(ZonePods.labels(Roles.MASTER))
+                .withMatchLabels(ZonePods.labels(part))
                 .endSelector()
                 // one after the other, and in the place of the old one: a third master would end up beside the second
                 .withNewStrategy()
@@ -39,12 +48,10 @@ public final class MasterPods {
                 .endStrategy()
                 .withNewTemplate()
                 .withNewMetadata()
-                .withLabels(ZonePods.labels(Roles.MASTER))
-                .withAnnotations(ZonePods.scraped())
+                .withLabels(ZonePods.labels(part))
+                .withAnnotations(ZonePods.scraped(ZonePods.STATUS_PORT))
                 .endMetadata()
-                .withSpec(ZonePods.pod(Roles.MASTER, container(image))
-                        .withAffinity(apart())
-                        .withTolerations(
+                .withSpec(pod.withTolerations(
                                 away("not-ready"),
                                 away("unreachable"),
                                 controlPlane("control-plane"),
@@ -69,15 +76,7 @@ public final class MasterPods {
                 .withContainerPort(HEARTBEAT_PORT)
                 .withProtocol("UDP")
                 .endPort()
-                .addNewEnv()
-                .withName("POD_IP")
-                .withNewValueFrom()
-                .withNewFieldRef()
-                .withApiVersion("v1")
-                .withFieldPath("status.podIP")
-                .endFieldRef()
-                .endValueFrom()
-                .endEnv()
+                .withEnv(ZonePods.variable("POD_IP", "status.podIP"))
                 .build();
     }
 

@@ -37,6 +37,7 @@ public final class Roles {
     /** Usage of pods; a cluster need not have it. */
     static final String METRICS = "metrics.k8s.io";
 
+    private static final String CERTIFICATES = "certificates.k8s.io";
     private static final String COORDINATION = "coordination.k8s.io";
     private static final String RBAC = "rbac.authorization.k8s.io";
     private static final String GROUP = "Group";
@@ -166,13 +167,57 @@ public final class Roles {
                                 List.of("persistentvolumeclaims/status", "persistentvolumes/status"),
                                 List.of("update")),
                         rule("", List.of("nodes"), FOLLOW),
+                        rule("", "nodes/status", "patch"),
                         rule("storage.k8s.io", List.of("storageclasses"), FOLLOW),
                         named(rule("", "secrets", "get"), BackupAccess.SECRET)),
                 binding(name, VolumeNames.CONTROLLER_GROUP),
                 role(name, name, rule("", "secrets", "get", "create", "delete")),
                 roleBinding(name, name)
                         .addNewSubject(RBAC, GROUP, VolumeNames.CONTROLLER_GROUP, null)
+                        .addNewSubject("", ACCOUNT, VolumeNames.CONTROLLER, SystemNames.NAMESPACE)
                         .build());
+    }
+
+    /** On a cluster, storage services read the directory and ask for certificates; the controller gives both, and makes no pods. */
+    static List<HasMetadata> ofStoragePods() {
+        String keys = VolumeNames.KEY_NAMESPACE;
+        String services = VolumeNames.SERVICES;
+        String controller = VolumeNames.CONTROLLER;
+        String membership = controller + "-membership";
+        String requests = "certificatesigningrequests";
+        return List.of(
+                account(services),
+                clusterRole(services, rule(CERTIFICATES, requests, "create", "list", "watch")),
+                accountBinding(services, services),
+                role(keys, services, named(rule("", List.of("configmaps"), FOLLOW), VolumeNames.DIRECTORY)),
+                accountBinding(keys, services, services),
+                account(controller),
+                clusterRole(
+                        membership,
+                        rule(CERTIFICATES, requests, "get", "list", "watch"),
+                        rule(CERTIFICATES, List.of(requests + "/approval", requests + "/status"), List.of("update")),
+                        named(rule(CERTIFICATES, "signers", "approve", "sign"), VolumeNames.SIGNER)),
+                accountBinding(membership, controller),
+                role(
+                        keys,
+                        membership,
+                        rule("", "configmaps", "list", "watch", "create", "update"),
+                        rule(COORDINATION, "leases", "get", "create", "patch")),
+                accountBinding(keys, membership, controller),
+                role(SystemNames.NAMESPACE, membership, rule("", List.of("pods"), FOLLOW)),
+                accountBinding(SystemNames.NAMESPACE, membership, controller));
+    }
+
+    private static RoleBinding accountBinding(String namespace, String role, String account) {
+        return roleBinding(namespace, role)
+                .addNewSubject("", ACCOUNT, account, SystemNames.NAMESPACE)
+                .build();
+    }
+
+    private static ClusterRoleBinding accountBinding(String role, String account) {
+        return clusterBinding(role)
+                .addNewSubject("", ACCOUNT, account, SystemNames.NAMESPACE)
+                .build();
     }
 
     static Role zoneReader() {
@@ -206,14 +251,18 @@ public final class Roles {
 
     /** For those who show a certificate of this organisation, and for those who show a token of the account of the role's name. */
     static ClusterRoleBinding binding(String role, String group) {
+        return clusterBinding(role)
+                .addNewSubject(RBAC, GROUP, group, null)
+                .addNewSubject("", ACCOUNT, role, SystemNames.NAMESPACE)
+                .build();
+    }
+
+    private static ClusterRoleBindingBuilder clusterBinding(String role) {
         return new ClusterRoleBindingBuilder()
                 .withNewMetadata()
                 .withName(role)
                 .endMetadata()
-                .withNewRoleRef(RBAC, "ClusterRole", role)
-                .addNewSubject(RBAC, GROUP, group, null)
-                .addNewSubject("", ACCOUNT, role, SystemNames.NAMESPACE)
-                .build();
+                .withNewRoleRef(RBAC, "ClusterRole", role);
     }
 
     /** Of pods, and of who runs outside the cluster where it does not sign certificates. */

@@ -3,7 +3,6 @@ package net.statemesh.zone.install;
 
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.apps.DaemonSet;
-import io.fabric8.kubernetes.api.model.apps.DaemonSetBuilder;
 import net.statemesh.api.ZoneSettings;
 
 /**
@@ -29,24 +28,10 @@ public final class RouterPods {
 
     /** All of them; {@code image} as nodes pull it. */
     public static DaemonSet daemonSet(ZoneSettings settings, String image) {
-        return new DaemonSetBuilder()
-                .withMetadata(ZonePods.metadata(Roles.INGRESS))
-                .withNewSpec()
-                .withNewSelector()
-                .withMatchLabels(ZonePods.labels(Roles.INGRESS))
-                .endSelector()
-                .withNewUpdateStrategy()
-                .withType("RollingUpdate")
-                .withNewRollingUpdate()
-                .withNewMaxUnavailable(1)
-                .endRollingUpdate()
-                .endUpdateStrategy()
-                .withNewTemplate()
-                .withNewMetadata()
-                .withLabels(ZonePods.labels(Roles.INGRESS))
-                .withAnnotations(ZonePods.scraped())
-                .endMetadata()
-                .withSpec(ZonePods.pod(Roles.INGRESS, container(settings, image))
+        return ZonePods.onEachNode(
+                Roles.INGRESS,
+                ZonePods.STATUS_PORT,
+                ZonePods.pod(Roles.INGRESS, container(settings, image))
                         .addNewVolume()
                         .withName("public-ca")
                         .withNewSecret()
@@ -59,10 +44,7 @@ public final class RouterPods {
                         .withNewEmptyDir()
                         .endEmptyDir()
                         .endVolume()
-                        .build())
-                .endTemplate()
-                .endSpec()
-                .build();
+                        .build());
     }
 
     private static Container container(ZoneSettings settings, String image) {

@@ -3,17 +3,60 @@ package net.statemesh.zone.install;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.storage.CSIDriverBuilder;
 import io.fabric8.kubernetes.api.model.storage.StorageClass;
 import io.fabric8.kubernetes.api.model.storage.StorageClassBuilder;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
+import net.statemesh.api.ZoneSettings;
 import net.statemesh.api.volume.VolumeNames;
 
 /** What a zone needs whose nodes run StateMesh's own storage service. */
 public final class VolumeManifests {
+    private static final String PREFIX = "statemesh-";
+
     private VolumeManifests() {}
 
+    /** For a zone on one machine. */
     public static List<HasMetadata> all() {
+        return besides(List.of());
+    }
+
+    /** With the pods, for a cluster that has these classes. */
+    public static List<HasMetadata> onCluster(
+            ZoneSettings zone, String image, StorageSettings storage, List<StorageClass> present) {
+        List<HasMetadata> all = new ArrayList<>(besides(present));
+        all.addAll(Roles.ofStoragePods());
+        // without attachments nobody waits six minutes for a dead node: the driver itself keeps a second node out
+        all.add(new CSIDriverBuilder()
+                .withNewMetadata()
+                .withName(VolumeNames.DRIVER)
+                .endMetadata()
+                .withNewSpec()
+                .withAttachRequired(false)
+                .endSpec()
+                .build());
+        all.add(StoragePods.services(zone, image, storage));
+        all.add(StoragePods.controller(image, storage));
+        return List.copyOf(all);
+    }
+
+    /** Others' classes keep their names, and their default stays the default. One of ours that gave way once keeps its name, too. */
+    private static List<HasMetadata> besides(List<StorageClass> present) {
+        List<ObjectMeta> others = present.stream()
+                .filter(each -> !each.getProvisioner().equals(VolumeNames.DRIVER))
+                .map(StorageClass::getMetadata)
+                .toList();
+        UnaryOperator<String> free = name -> others.stream()
+                                .anyMatch(each -> each.getName().equals(name))
+                        || present.stream()
+                                .anyMatch(each -> each.getMetadata().getName().equals(PREFIX + name))
+                ? PREFIX + name
+                : name;
+        boolean isDefault = others.stream()
+                .noneMatch(each -> "true".equals(each.getAnnotations().get(VolumeNames.DEFAULT_CLASS)));
         List<HasMetadata> all = new ArrayList<>();
         all.add(new NamespaceBuilder()
                 .withNewMetadata()
@@ -21,14 +64,14 @@ public final class VolumeManifests {
                 .endMetadata()
                 .build());
         all.addAll(Roles.ofVolumeController());
-        all.add(storageClass("standard", "3", "any")
+        all.add(storageClass(free.apply("standard"), "3", "any")
                 .edit()
                 .editMetadata()
-                .addToAnnotations(VolumeNames.DEFAULT_CLASS, "true")
+                .addToAnnotations(VolumeNames.DEFAULT_CLASS, Boolean.toString(isDefault))
                 .endMetadata()
                 .build());
-        all.add(storageClass("two-copies", "2", "any"));
-        all.add(storageClass("fast", "3", "fast"));
+        all.add(storageClass(free.apply("two-copies"), "2", "any"));
+        all.add(storageClass(free.apply("fast"), "3", "fast"));
         return List.copyOf(all);
     }
 

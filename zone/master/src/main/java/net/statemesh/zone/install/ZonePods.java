@@ -3,12 +3,16 @@ package net.statemesh.zone.install;
 
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
+import io.fabric8.kubernetes.api.model.EnvVar;
+import io.fabric8.kubernetes.api.model.EnvVarBuilder;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.PodSpecBuilder;
 import io.fabric8.kubernetes.api.model.Probe;
 import io.fabric8.kubernetes.api.model.ProbeBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.api.model.apps.DaemonSet;
+import io.fabric8.kubernetes.api.model.apps.DaemonSetBuilder;
 import io.fabric8.kubernetes.api.model.scheduling.v1.PriorityClass;
 import io.fabric8.kubernetes.api.model.scheduling.v1.PriorityClassBuilder;
 import java.util.List;
@@ -18,7 +22,7 @@ import net.statemesh.api.ZoneSettings;
 import net.statemesh.zone.plan.AccountVolume;
 import net.statemesh.zone.plan.Confinement;
 
-/** The zone's own processes as pods: masters and routers. What both have in common is here. */
+/** The zone's own processes as pods. What they have in common is here. */
 public final class ZonePods {
     /** Label by which the pods of a part are found: its value is the name of the part. */
     public static final String PART = "app.kubernetes.io/name";
@@ -56,8 +60,43 @@ public final class ZonePods {
     }
 
     /** By which a Prometheus that looks for pods itself finds their {@code /metrics}. */
-    static Map<String, String> scraped() {
-        return Map.of("prometheus.io/scrape", "true", "prometheus.io/port", Integer.toString(STATUS_PORT));
+    static Map<String, String> scraped(int statusPort) {
+        return Map.of("prometheus.io/scrape", "true", "prometheus.io/port", Integer.toString(statusPort));
+    }
+
+    /** Replaced on one node after the other. */
+    static DaemonSet onEachNode(String part, int statusPort, PodSpec pod) {
+        return new DaemonSetBuilder()
+                .withMetadata(metadata(part))
+                .withNewSpec()
+                .withNewSelector()
+                .withMatchLabels(labels(part))
+                .endSelector()
+                .withNewUpdateStrategy()
+                .withType("RollingUpdate")
+                .withNewRollingUpdate()
+                .withNewMaxUnavailable(1)
+                .endRollingUpdate()
+                .endUpdateStrategy()
+                .withNewTemplate()
+                .withNewMetadata()
+                .withLabels(labels(part))
+                .withAnnotations(scraped(statusPort))
+                .endMetadata()
+                .withSpec(pod)
+                .endTemplate()
+                .endSpec()
+                .build();
+    }
+
+    /** With the value of a field of its own pod. */
+    static EnvVar variable(String name, String field) {
+        return new EnvVarBuilder()
+                .withName(name)
+                .withNewValueFrom()
+                .withNewFieldRef("v1", field)
+                .endValueFrom()
+                .build();
     }
 
     static Map<String, String> labels(String part) {
@@ -98,23 +137,28 @@ public final class ZonePods {
      * @param memory request and limit; of the processor only the request is given, since a throttled master loses its lease
      */
     static ContainerBuilder process(String image, String role, String cpu, String memory) {
-        return new ContainerBuilder()
-                .withName(role)
-                .withImage(image)
-                .withCommand("java", "@jvm/" + role + ".args", "net.statemesh.launcher.Main", "run", role)
+        return process(image, role, role, STATUS_PORT)
                 .withNewResources()
                 .withRequests(Map.of("cpu", new Quantity(cpu), "memory", new Quantity(memory)))
                 .withLimits(Map.of("memory", new Quantity(memory)))
-                .endResources()
+                .endResources();
+    }
+
+    /** One without resources yet, that has the JVM options of the role {@code like}. */
+    static ContainerBuilder process(String image, String role, String like, int statusPort) {
+        return new ContainerBuilder()
+                .withName(like)
+                .withImage(image)
+                .withCommand("java", "@jvm/" + like + ".args", "net.statemesh.launcher.Main", "run", role)
                 .addNewPort()
                 .withName("status")
-                .withContainerPort(STATUS_PORT)
+                .withContainerPort(statusPort)
                 .withProtocol("TCP")
                 .endPort()
                 // on a machine with much else to do a start takes its time, and another start would take no less
-                .withStartupProbe(probe("/livez", 2, 150))
-                .withReadinessProbe(probe("/readyz", 2, 2))
-                .withLivenessProbe(probe("/livez", 10, 6))
+                .withStartupProbe(probe(statusPort, "/livez", 2, 150))
+                .withReadinessProbe(probe(statusPort, "/readyz", 2, 2))
+                .withLivenessProbe(probe(statusPort, "/livez", 10, 6))
                 .withTerminationMessagePolicy("FallbackToLogsOnError")
                 .addToVolumeMounts(AccountVolume.mount())
                 .addNewVolumeMount()
@@ -123,11 +167,11 @@ public final class ZonePods {
                 .endVolumeMount();
     }
 
-    private static Probe probe(String path, int periodSeconds, int failures) {
+    private static Probe probe(int port, String path, int periodSeconds, int failures) {
         return new ProbeBuilder()
                 .withNewHttpGet()
                 .withPath(path)
-                .withNewPort(STATUS_PORT)
+                .withNewPort(port)
                 .endHttpGet()
                 .withPeriodSeconds(periodSeconds)
                 .withTimeoutSeconds(5)

@@ -26,9 +26,13 @@ import org.jspecify.annotations.Nullable;
 
 /** Takes away what {@link ZoneInstaller} brought, and nothing else. Its client is an administrator. */
 public final class ZoneUninstaller {
-    /** Which the master alone writes. */
-    private static final List<String> NODE_CONDITIONS =
-            List.of(ConditionTypes.ALIVE, ConditionTypes.LOST, ConditionTypes.DRAINED, ConditionTypes.ELECTED);
+    /** Which the zone alone writes. */
+    private static final List<String> NODE_CONDITIONS = List.of(
+            ConditionTypes.ALIVE,
+            ConditionTypes.LOST,
+            ConditionTypes.DRAINED,
+            ConditionTypes.ELECTED,
+            ConditionTypes.KEEPS_VOLUMES);
 
     private final KubernetesClient administrator;
     private final Duration patience;
@@ -43,7 +47,7 @@ public final class ZoneUninstaller {
         this.inventory = new Inventory(administrator);
     }
 
-    /** What customers have in the zone, as {@code application project/name} or {@code project name}; the default project is the zone's. */
+    /** What customers have in the zone, as {@code application project/name}, {@code project name} or {@code volume project/name}; the default project is the zone's. */
     public List<String> inUse() {
         if (!isInstalled(Application.class)) {
             return List.of();
@@ -56,7 +60,8 @@ public final class ZoneUninstaller {
                 .map(each -> each.getMetadata().getName())
                 .filter(name -> !name.equals(SystemNames.DEFAULT_PROJECT))
                 .map(name -> "project " + name);
-        return Stream.concat(applications, projects).toList();
+        return Stream.concat(Stream.concat(applications, projects), new OwnVolumes(administrator).spoken().stream())
+                .toList();
     }
 
     /** What {@link #uninstall} would remove, but for what customers have; empty where no zone is. Changes nothing. */
@@ -79,7 +84,10 @@ public final class ZoneUninstaller {
         List<ObjectName> projects = isInstalled(Project.class)
                 ? projects().stream().map(ObjectName::of).toList()
                 : List.of();
-        List<String> left = remove(projects, removed);
+        List<String> left = removeVolumes(removed);
+        if (left.isEmpty()) {
+            left = remove(projects, removed);
+        }
         for (int i = 0; i < installed.size() && left.isEmpty(); i++) {
             if (i == installed.size() - 1) {
                 // no master may write any more, and the list of what is left to do is still there
@@ -87,6 +95,26 @@ public final class ZoneUninstaller {
             }
             left = remove(List.of(installed.get(i)), removed);
         }
+        return left;
+    }
+
+    /** Applications first: they would claim their volumes again. */
+    private List<String> removeVolumes(Consumer<String> removed) {
+        OwnVolumes volumes = new OwnVolumes(administrator);
+        List<String> names = isInstalled(Application.class) ? volumes.spoken() : List.of();
+        if (names.isEmpty()) {
+            return List.of();
+        }
+        List<String> running = remove(
+                administrator.resources(Application.class).inAnyNamespace().list().getItems().stream()
+                        .map(ObjectName::of)
+                        .toList(),
+                removed);
+        if (!running.isEmpty()) {
+            return running;
+        }
+        List<String> left = volumes.purge(patience);
+        names.stream().filter(name -> !left.contains(name)).forEach(removed);
         return left;
     }
 

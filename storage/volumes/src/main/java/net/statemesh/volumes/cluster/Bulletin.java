@@ -1,0 +1,43 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.volumes.cluster;
+
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.Resource;
+import java.nio.charset.StandardCharsets;
+import java.util.UUID;
+import net.statemesh.api.volume.VolumeNames;
+import net.statemesh.storage.catalog.Directory;
+import net.statemesh.storage.wire.Json;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the controller publishes for all storage services, in a ConfigMap. None of it is secret.
+ *
+ * @param installation names the folder on each node, so that a zone never takes the copies of one before it for its own
+ * @param authority the certificate that they trust, PEM
+ */
+record Bulletin(UUID installation, String authority, Directory directory) {
+    /** Its key in the ConfigMap, and the file in which each node keeps it. */
+    static final String FILE = "directory.json";
+
+    static Resource<ConfigMap> in(KubernetesClient client) {
+        return client.configMaps().inNamespace(VolumeNames.KEY_NAMESPACE).withName(VolumeNames.DIRECTORY);
+    }
+
+    static Bulletin of(ConfigMap published) {
+        return Json.read(published.getData().getOrDefault(FILE, "").getBytes(StandardCharsets.UTF_8), Bulletin.class);
+    }
+
+    ConfigMap toConfigMap(@Nullable String resourceVersion) {
+        return new ConfigMapBuilder()
+                .withNewMetadata()
+                .withNamespace(VolumeNames.KEY_NAMESPACE)
+                .withName(VolumeNames.DIRECTORY)
+                .withResourceVersion(resourceVersion)
+                .endMetadata()
+                .addToData(FILE, new String(Json.bytes(this), StandardCharsets.UTF_8))
+                .build();
+    }
+}

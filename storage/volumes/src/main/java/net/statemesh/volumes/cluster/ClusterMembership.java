@@ -1,0 +1,139 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.volumes.cluster;
+
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.certificates.v1.CertificateSigningRequest;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicReference;
+import net.statemesh.api.SystemNames;
+import net.statemesh.api.volume.StoragePlaces;
+import net.statemesh.api.volume.VolumeNames;
+import net.statemesh.daemon.Daemon;
+import net.statemesh.machine.Parts;
+import net.statemesh.storage.catalog.Directory;
+import net.statemesh.storage.catalog.View;
+import net.statemesh.storage.wire.Credentials;
+import net.statemesh.volumes.Membership;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The controller's side: it follows the pods of the storage services, signs for them, and keeps the {@link Bulletin} true. */
+public final class ClusterMembership implements Membership, AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(ClusterMembership.class);
+    private static final Duration LOOKS = Duration.ofSeconds(1);
+
+    private final Parts parts = new Parts();
+    private final KubernetesClient client;
+    private final String address;
+    private final StorageAuthority authority;
+    private final SharedIndexInformer<Pod> pods;
+    private final SharedIndexInformer<CertificateSigningRequest> requests;
+    private final SharedIndexInformer<ConfigMap> published;
+    private final AtomicReference<@Nullable View> survey = new AtomicReference<>();
+    private volatile @Nullable Bulletin bulletin;
+
+    /** The address is the controller's; the folder is its own, in memory. */
+    public ClusterMembership(KubernetesClient client, String address, Path folder, Clock clock) throws IOException {
+        this.client = client;
+        this.address = address;
+        authority = new StorageAuthority(client, folder, clock);
+        pods = parts.keep(client.pods()
+                .inNamespace(SystemNames.NAMESPACE)
+                .withField("spec.serviceAccountName", VolumeNames.SERVICES)
+                .inform());
+        requests = parts.keep(client.certificates()
+                .v1()
+                .certificateSigningRequests()
+                .withField("spec.signerName", VolumeNames.SIGNER)
+                .inform());
+        published = parts.keep(Bulletin.in(client).inform());
+        parts.keep(Daemon.start("membership", Set.of(IOException.class, KubernetesClientException.class), this::turn));
+    }
+
+    public Credentials credentials() {
+        return authority.ofController();
+    }
+
+    @Override
+    public Directory directory() {
+        return Optional.ofNullable(bulletin).map(Bulletin::directory).orElse(Directory.ofFounders(List.of(), address));
+    }
+
+    /** A volume keeps the number of copies that it was made with, so a node whose pod is being replaced has to count. */
+    @Override
+    public int nodes() {
+        return Math.max(pods.getStore().list().size(), directory().voters().size());
+    }
+
+    @Override
+    public void surveyed(View zone) {
+        survey.set(zone);
+    }
+
+    private Duration turn() throws IOException {
+        List<Pod> services = pods.getStore().list();
+        SortedMap<String, String> addresses = new TreeMap<>();
+        services.stream()
+                .filter(pod -> "Running".equals(pod.getStatus().getPhase())
+                        && pod.getStatus().getHostIP() != null)
+                .forEach(pod -> addresses.put(
+                        pod.getSpec().getNodeName(), pod.getStatus().getHostIP()));
+        if (!addresses.isEmpty()) {
+            publish(new DirectoryPlan(addresses, address));
+        }
+        requests.getStore().list().forEach(request -> new Signer(client, authority).answer(request, services));
+        return LOOKS;
+    }
+
+    private void publish(DirectoryPlan plan) throws IOException {
+        Optional<ConfigMap> present = published.getStore().list().stream().findFirst();
+        Bulletin known = present.map(Bulletin::of).orElse(bulletin);
+        Bulletin before = known != null ? known : first(plan);
+        View zone = survey.getAndSet(null);
+        Bulletin next = new Bulletin(
+                before.installation(),
+                authority.certificate(),
+                zone == null ? plan.moved(before.directory()) : plan.after(before.directory(), zone));
+        if (present.isEmpty()) {
+            client.resource(next.toConfigMap(null)).create();
+        } else if (!next.equals(before)) {
+            client.resource(next.toConfigMap(present.get().getMetadata().getResourceVersion()))
+                    .update();
+            LOG.info("event=directory-changed directory=\"{}\"", next.directory());
+        }
+        bulletin = next;
+    }
+
+    /** Never over volumes: a new catalog would know none of them. */
+    private Bulletin first(DirectoryPlan plan) throws IOException {
+        if (client.persistentVolumes().list().getItems().stream().anyMatch(VolumeNames::isOwn)) {
+            throw new IOException(
+                    "the zone has volumes, and its ConfigMap %1$s/%2$s is gone; each node has a copy: kubectl -n %1$s create configmap %2$s --from-file %3$s/%4$s"
+                            .formatted(
+                                    VolumeNames.KEY_NAMESPACE,
+                                    VolumeNames.DIRECTORY,
+                                    StoragePlaces.DATA_FOLDER,
+                                    Bulletin.FILE));
+        }
+        return new Bulletin(UUID.randomUUID(), authority.certificate(), plan.first());
+    }
+
+    @Override
+    public void close() {
+        parts.close();
+    }
+}

@@ -1,0 +1,62 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.volumes.cluster;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import net.statemesh.api.volume.StoragePlaces;
+import net.statemesh.block.catalog.VoterChoice;
+import net.statemesh.storage.catalog.Directory;
+import net.statemesh.storage.catalog.View;
+import net.statemesh.storage.catalog.Voter;
+
+/**
+ * The next directory.
+ *
+ * @param addresses of the nodes whose storage service runs
+ */
+record DirectoryPlan(SortedMap<String, String> addresses, String controllerAddress) {
+    /** Others follow once these have a leader. */
+    Directory first() {
+        return Directory.ofFounders(
+                addresses.keySet().stream()
+                        .limit(VoterChoice.FEW)
+                        .map(this::located)
+                        .flatMap(Optional::stream)
+                        .toList(),
+                controllerAddress);
+    }
+
+    /** The same voters, wherever they are now: without that they may never have a leader again. */
+    Directory moved(Directory before) {
+        return new Directory(
+                located(before.voters().stream().map(Voter::node).toList(), before),
+                located(before.next().stream().map(Voter::node).toList(), before),
+                before.founding(),
+                controllerAddress);
+    }
+
+    /** What the leader says of the voters counts, whatever was planned. */
+    Directory after(Directory before, View zone) {
+        List<Voter> voters = located(zone.voters(), before);
+        if (voters.isEmpty() || voters.size() < zone.voters().size()) {
+            return moved(before);
+        }
+        return new Directory(
+                voters, located(VoterChoice.next(zone.voters(), zone.hosts()), before), false, controllerAddress);
+    }
+
+    private List<Voter> located(List<String> nodes, Directory before) {
+        return nodes.stream()
+                .flatMap(node -> located(node).or(() -> before.find(node)).stream())
+                .toList();
+    }
+
+    private Optional<Voter> located(String node) {
+        return Optional.ofNullable(addresses.get(node))
+                .map(address -> new Voter(
+                        node,
+                        StoragePlaces.at(address, StoragePlaces.SERVICE_PORT),
+                        StoragePlaces.at(address, StoragePlaces.RAFT_PORT)));
+    }
+}

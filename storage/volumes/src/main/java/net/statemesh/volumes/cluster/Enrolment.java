@@ -1,0 +1,128 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.volumes.cluster;
+
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import net.statemesh.api.volume.VolumeNames;
+import net.statemesh.daemon.Daemon;
+import net.statemesh.machine.AtomicFile;
+import net.statemesh.machine.Parts;
+import net.statemesh.storage.catalog.Directory;
+import net.statemesh.storage.wire.Credentials;
+import net.statemesh.storage.wire.Json;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** A node's side: it follows the {@link Bulletin} and keeps a certificate. Both stay on its disk, so that the service restarts without the API. */
+public final class Enrolment implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(Enrolment.class);
+    private static final Duration LOOKS = Duration.ofMillis(500);
+    private static final Duration CERTIFICATE_LOOKS = Duration.ofHours(1);
+    private static final Set<Class<? extends Exception>> FORESEEN =
+            Set.of(IOException.class, KubernetesClientException.class);
+
+    private final Parts parts = new Parts();
+    private final Path folder;
+    private final NodeCertificate certificate;
+    private final CompletableFuture<KubernetesClient> client;
+    private final CompletableFuture<Bulletin> enrolled = new CompletableFuture<>();
+    private final CompletableFuture<String> outdated = new CompletableFuture<>();
+    private @Nullable SharedIndexInformer<ConfigMap> published;
+    private volatile @Nullable Bulletin bulletin;
+
+    /** The client is made in the background: mounted volumes wait for this process. */
+    public Enrolment(Supplier<KubernetesClient> connect, Path folder, String node, InetAddress address, Clock clock)
+            throws IOException {
+        this.folder = folder;
+        certificate = new NodeCertificate(
+                new Credentials(
+                        folder.resolve("node.crt"), folder.resolve("node.key"), folder.resolve("authority.crt")),
+                node,
+                address,
+                clock);
+        if (Files.exists(folder.resolve(Bulletin.FILE))) {
+            bulletin = Json.read(Files.readAllBytes(folder.resolve(Bulletin.FILE)), Bulletin.class);
+        }
+        client = CompletableFuture.supplyAsync(() -> parts.keep(connect.get()), Thread::startVirtualThread);
+        parts.keep(Daemon.start("certificate", FORESEEN, this::keepCertificate));
+        parts.keep(Daemon.start("directory", FORESEEN, this::follow));
+    }
+
+    /** Waits until the node has what it needs, which has to come before all else; gives the folder for copies and catalog. */
+    public Path await() {
+        return folder.resolve(enrolled.join().installation().toString());
+    }
+
+    public Credentials credentials() {
+        return certificate.files();
+    }
+
+    public Directory directory() {
+        return Objects.requireNonNull(bulletin).directory();
+    }
+
+    /** Fails, with the reason, when the process has to start anew. */
+    public CompletableFuture<?> outdated() {
+        return outdated;
+    }
+
+    private Duration follow() throws IOException {
+        if (published == null) {
+            published =
+                    parts.keep(Bulletin.in(client.join()).runnableInformer(0).exceptionHandler((_, _) -> true));
+            published.start();
+        }
+        Optional<Bulletin> latest =
+                published.getStore().list().stream().findFirst().map(Bulletin::of);
+        if (latest.isPresent() && !latest.get().equals(bulletin)) {
+            AtomicFile.replace(folder.resolve(Bulletin.FILE), Json.bytes(latest.get()), AtomicFile.OWNER_ONLY);
+            Bulletin before = Objects.requireNonNullElse(bulletin, latest.get());
+            if (before.installation().equals(latest.get().installation())
+                    && before.authority().equals(latest.get().authority())) {
+                bulletin = latest.get();
+            } else {
+                restart("the zone has another authority, or was installed anew");
+            }
+        }
+        return LOOKS;
+    }
+
+    private Duration keepCertificate() throws IOException {
+        Bulletin known = bulletin;
+        if (known == null) {
+            return LOOKS;
+        }
+        if (!certificate.fits(known.authority()) || (enrolled.isDone() && certificate.expiresSoon())) {
+            LOG.info("event=certificate-wanted signer={}", VolumeNames.SIGNER);
+            certificate.obtain(client.join(), known.authority());
+            if (enrolled.isDone()) {
+                restart("it has a new certificate");
+            }
+        }
+        enrolled.complete(known);
+        return CERTIFICATE_LOOKS;
+    }
+
+    private void restart(String why) {
+        outdated.completeExceptionally(new IOException("the storage service starts anew: " + why));
+    }
+
+    @Override
+    public void close() {
+        parts.close();
+    }
+}

@@ -1,0 +1,61 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.zone.install;
+
+import io.fabric8.kubernetes.api.model.ObjectReference;
+import io.fabric8.kubernetes.api.model.PersistentVolume;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import net.statemesh.api.volume.VolumeNames;
+
+/** The volumes that StateMesh's own storage keeps on a cluster, deleted ones too, for an administrator who is about to take that storage away. */
+public record OwnVolumes(KubernetesClient administrator) {
+    /** As {@code volume project/name}. */
+    public List<String> spoken() {
+        return all().stream().map(OwnVolumes::spoken).toList();
+    }
+
+    private static String spoken(PersistentVolume volume) {
+        ObjectReference claim = volume.getSpec().getClaimRef();
+        return "volume "
+                + (claim == null ? volume.getMetadata().getName() : claim.getNamespace() + "/" + claim.getName());
+    }
+
+    List<PersistentVolume> all() {
+        return administrator.persistentVolumes().list().getItems().stream()
+                .filter(VolumeNames::isOwn)
+                .toList();
+    }
+
+    /**
+     * Lets the controller destroy them once they are unmounted, which cannot be done when the storage services are gone.
+     *
+     * @return what is not gone in time
+     */
+    List<String> purge(Duration patience) {
+        var volumes =
+                administrator.resources(net.statemesh.api.volume.Volume.class).inAnyNamespace();
+        volumes.resources()
+                .forEach(
+                        volume -> volume.patch(PatchContext.of(PatchType.JSON_MERGE), "{\"spec\": {\"purge\": true}}"));
+        List<String> ids =
+                all().stream().map(volume -> volume.getMetadata().getName()).toList();
+        administrator.persistentVolumeClaims().inAnyNamespace().list().getItems().stream()
+                .filter(claim -> ids.contains(claim.getSpec().getVolumeName())
+                        || claim.getMetadata().getAnnotations().containsKey(VolumeNames.WAITS_FOR))
+                .forEach(claim -> administrator.resource(claim).delete());
+        boolean areGone = volumes.informOnCondition(List::isEmpty)
+                .orTimeout(patience.toMillis(), TimeUnit.MILLISECONDS)
+                .handle((_, failure) -> failure == null)
+                .join();
+        if (!areGone) {
+            return spoken();
+        }
+        all().forEach(ofDeletedProject ->
+                administrator.resource(ofDeletedProject).delete());
+        return List.of();
+    }
+}

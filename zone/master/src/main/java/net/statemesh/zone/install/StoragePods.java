@@ -1,0 +1,145 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.zone.install;
+
+import io.fabric8.kubernetes.api.model.Affinity;
+import io.fabric8.kubernetes.api.model.AffinityBuilder;
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.ContainerBuilder;
+import io.fabric8.kubernetes.api.model.NodeSelectorRequirement;
+import io.fabric8.kubernetes.api.model.PodSpecBuilder;
+import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.api.model.apps.DaemonSet;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import net.statemesh.api.ZoneSettings;
+import net.statemesh.api.volume.StoragePlaces;
+import net.statemesh.api.volume.VolumeNames;
+
+/** A storage service on each node, and their controller. */
+final class StoragePods {
+    private static final String KEYS_FOLDER = "/run/keys";
+
+    /** Heads need a moment to notice that a copy has missed writes. */
+    private static final int READY_SECONDS = 5;
+
+    private StoragePods() {}
+
+    /** An upgrade takes the next node when the copies of the one before are in step again. */
+    static DaemonSet services(ZoneSettings zone, String image, StorageSettings storage) {
+        // no limit: mounted volumes wait whenever it is killed, and its heap has one
+        ContainerBuilder container = ZonePods.process(image, "storage-pod", "storage", StoragePlaces.STATUS_PORT)
+                .withArgs("--node", "$(NODE)", "--address", "$(ADDRESS)", "--kubelet-folder", storage.kubeletFolder())
+                .withEnv(ZonePods.variable("NODE", "spec.nodeName"), ZonePods.variable("ADDRESS", "status.hostIP"))
+                .withNewResources()
+                .addToRequests("cpu", new Quantity("250m"))
+                .addToRequests("memory", new Quantity("320Mi"))
+                .endResources()
+                .withNewSecurityContext()
+                .withPrivileged(true)
+                .withRunAsUser(0L)
+                .withRunAsGroup(0L)
+                .withReadOnlyRootFilesystem(true)
+                .endSecurityContext();
+        PodSpecBuilder pod = ZonePods.pod(VolumeNames.SERVICES, container.build());
+        new TreeMap<>(Map.of(
+                        "copies",
+                        StoragePlaces.DATA_FOLDER,
+                        "devices",
+                        "/dev",
+                        "kubelet",
+                        storage.kubeletFolder(),
+                        "sockets",
+                        StoragePlaces.RUN_FOLDER))
+                .forEach((name, path) -> {
+                    pod.addNewVolume()
+                            .withName(name)
+                            .withNewHostPath(path, name.equals("kubelet") ? "Directory" : "DirectoryOrCreate")
+                            .endVolume();
+                    container
+                            .addNewVolumeMount()
+                            .withName(name)
+                            .withMountPath(path)
+                            .withMountPropagation("HostToContainer")
+                            .endVolumeMount();
+                });
+        return ZonePods.onEachNode(
+                        VolumeNames.SERVICES,
+                        StoragePlaces.STATUS_PORT,
+                        pod.withContainers(container
+                                        .withTerminationMessagePath("/tmp/termination-log")
+                                        .build())
+                                .withSecurityContext(null)
+                                .withHostNetwork(true)
+                                .withHostPID(true)
+                                .withDnsPolicy("Default")
+                                .withPriorityClassName("system-node-critical")
+                                .withAffinity(zone.nodes().isEmpty() ? null : within(zone.nodes()))
+                                .addNewToleration()
+                                .withOperator("Exists")
+                                .endToleration()
+                                .build())
+                .edit()
+                .editSpec()
+                .withMinReadySeconds(READY_SECONDS)
+                .endSpec()
+                .build();
+    }
+
+    static Deployment controller(String image, StorageSettings storage) {
+        Container container = ZonePods.process(
+                        image, "volume-controller-pod", "volume-controller", ZonePods.STATUS_PORT)
+                .withArgs(
+                        "--address",
+                        "$(ADDRESS)",
+                        "--keys",
+                        KEYS_FOLDER,
+                        "--near-buckets",
+                        Boolean.toString(storage.nearBuckets()))
+                .withEnv(ZonePods.variable("ADDRESS", "status.podIP"))
+                .withNewResources()
+                .addToRequests("cpu", new Quantity("100m"))
+                .addToRequests("memory", new Quantity("256Mi"))
+                .addToLimits("memory", new Quantity("2Gi"))
+                .endResources()
+                .addNewVolumeMount()
+                .withName("keys")
+                .withMountPath(KEYS_FOLDER)
+                .endVolumeMount()
+                .build();
+        return MasterPods.deployment(
+                VolumeNames.CONTROLLER,
+                1,
+                ZonePods.pod(VolumeNames.CONTROLLER, container)
+                        .addNewVolume()
+                        .withName("keys")
+                        .withNewEmptyDir()
+                        .withMedium("Memory")
+                        .endEmptyDir()
+                        .endVolume());
+    }
+
+    private static Affinity within(String selector) {
+        return new AffinityBuilder()
+                .withNewNodeAffinity()
+                .withNewRequiredDuringSchedulingIgnoredDuringExecution()
+                .addNewNodeSelectorTerm()
+                .withMatchExpressions(Stream.of(selector.split(",", -1))
+                        .map(StoragePods::requirement)
+                        .toList())
+                .endNodeSelectorTerm()
+                .endRequiredDuringSchedulingIgnoredDuringExecution()
+                .endNodeAffinity()
+                .build();
+    }
+
+    private static NodeSelectorRequirement requirement(String term) {
+        boolean isNegated = term.contains("!");
+        String[] parts = term.replace("!", "").split("=", -1);
+        return parts.length == 1
+                ? new NodeSelectorRequirement(parts[0], isNegated ? "DoesNotExist" : "Exists", List.of())
+                : new NodeSelectorRequirement(parts[0], isNegated ? "NotIn" : "In", List.of(parts[1]));
+    }
+}
