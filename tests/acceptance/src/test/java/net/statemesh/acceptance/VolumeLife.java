@@ -133,7 +133,7 @@ abstract class VolumeLife extends ZoneSubject<Zone> {
         for (String starts : List.of("xx", "xxx")) {
             zone.kubectl("apply", "-f", manifest).succeeded();
             await().untilAsserted(() ->
-                    assertThat(zone.kubectl("logs", "parts").all().strip()).isEqualTo(starts));
+                    assertThat(zone.kubectl("logs", "parts").succeeded()).isEqualTo(starts));
             zone.kubectl("delete", "pod", "parts").succeeded();
         }
         ok("volumes", "delete", "parts", "--purge", "--yes");

@@ -107,7 +107,10 @@ public final class ZoneUninstallCommand implements Callable<Integer> {
                     LauncherErrors.NOT_GONE_IN_TIME,
                     "not everything was gone within " + timeoutSeconds + " s.",
                     left,
-                    List.of("a project ends only while a master runs: start it", "then give the same command again"));
+                    List.of(
+                            "a project ends only while a master runs: start it",
+                            "a volume goes only when no pod names its claim: delete such pods of your own",
+                            "then give the same command again"));
         }
         session.console().done("removed  the zone from " + server);
     }

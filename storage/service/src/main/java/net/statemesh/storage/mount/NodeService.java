@@ -38,8 +38,9 @@ final class NodeService extends NodeGrpc.NodeImplBase implements AutoCloseable {
     NodeService(String node, Path folder, Heads heads, NodeMachine machine) throws IOException {
         this.machine = machine;
         this.node = node;
-        this.folder = Files.createDirectories(
-                folder, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+        // also where a kubelet has made it
+        this.folder = Files.setPosixFilePermissions(
+                Files.createDirectories(folder), PosixFilePermissions.fromString("rwx------"));
         this.heads = heads;
         try (DirectoryStream<Path> staged = Files.newDirectoryStream(folder)) {
             for (Path each : staged) {
