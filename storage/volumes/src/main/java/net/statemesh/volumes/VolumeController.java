@@ -129,10 +129,9 @@ public final class VolumeController implements AutoCloseable {
 
     private Optional<View> survey() throws InterruptedException {
         means.storage().catalog().follow(means.membership().directory());
+        Map<String, Question.Standing> nodes = means.objects().standings();
         try {
-            View zone = means.storage()
-                    .catalog()
-                    .await(new Question.Survey(means.objects().standings()));
+            View zone = means.storage().catalog().await(new Question.Survey(nodes, !nodes.isEmpty()));
 
             surveyedAtNanos = System.nanoTime();
             means.membership().surveyed(zone);

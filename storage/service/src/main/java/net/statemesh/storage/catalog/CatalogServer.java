@@ -106,13 +106,15 @@ public final class CatalogServer implements AutoCloseable {
         return Optional.empty();
     }
 
-    private void hear(String peer, Question question) {
-        require(peer.equals(Credentials.CONTROLLER) || !roster.isGone(peer), question);
+    private void hear(String peer, Question question) throws IOException {
+        if (!peer.equals(Credentials.CONTROLLER) && roster.isGone(peer)) {
+            throw new IOException("the zone has no such node");
+        }
         if (question instanceof Question.Report(NodeReport report)) {
             roster.hear(peer, report);
-        } else if (question instanceof Question.Survey(Map<String, Question.Standing> nodes)) {
+        } else if (question instanceof Question.Survey survey) {
             require(peer.equals(Credentials.CONTROLLER), question);
-            roster.hear(nodes);
+            roster.hear(survey);
         }
     }
 

@@ -24,8 +24,16 @@ public sealed interface Question {
     /** Shows the volumes that the node has a copy or the head of. */
     record Report(NodeReport report) implements Question {}
 
-    /** Of the controller; shows everything. */
-    record Survey(Map<String, Standing> nodes) implements Question {}
+    /**
+     * Of the controller; shows everything.
+     *
+     * @param complete whether the zone has no other nodes than these
+     */
+    record Survey(Map<String, Standing> nodes, boolean complete) implements Question {
+        public Survey(Map<String, Standing> nodes) {
+            this(nodes, false);
+        }
+    }
 
     /** What the zone knows of a node. */
     record Standing(String operator, Host.Use use) {}

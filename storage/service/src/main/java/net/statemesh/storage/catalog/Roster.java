@@ -26,7 +26,7 @@ final class Roster {
     private final Heard never;
     private final Map<String, Heard> nodes = new HashMap<>();
     private final Map<String, Attended> attended = new HashMap<>();
-    private Map<String, Question.Standing> standings = Map.of();
+    private Question.Survey zone = new Question.Survey(Map.of());
 
     Roster(LongSupplier clockMillis) {
         this.clockMillis = clockMillis;
@@ -37,13 +37,13 @@ final class Roster {
         nodes.put(node, new Heard(report, clockMillis.getAsLong()));
     }
 
-    synchronized void hear(Map<String, Question.Standing> all) {
-        standings = Map.copyOf(all);
+    synchronized void hear(Question.Survey survey) {
+        zone = survey;
     }
 
     /** Whether the zone has this node no more: its certificate is of no use then. */
     synchronized boolean isGone(String node) {
-        return !standings.isEmpty() && !standings.containsKey(node);
+        return zone.complete() && !zone.nodes().containsKey(node);
     }
 
     /** Of these volumes, the voters, and whoever else has reported. */
@@ -100,8 +100,8 @@ final class Roster {
 
     private Host host(String node) {
         NodeReport report = heard(node).report;
-        Question.Standing standing = standings.getOrDefault(
-                node, new Question.Standing(node, isGone(node) ? Host.Use.LEAVING : Host.Use.OPEN));
+        Question.Standing standing = zone.nodes()
+                .getOrDefault(node, new Question.Standing(node, isGone(node) ? Host.Use.LEAVING : Host.Use.OPEN));
         return new Host(
                 node,
                 standing.operator(),

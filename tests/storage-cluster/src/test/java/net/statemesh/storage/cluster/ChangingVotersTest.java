@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import net.statemesh.block.catalog.Host;
 import net.statemesh.block.catalog.VolumeState;
 import net.statemesh.storage.catalog.Question;
 import net.statemesh.storage.catalog.Voter;
@@ -48,6 +49,13 @@ class ChangingVotersTest {
             assertThat(zone.ask(new Question.Survey(Map.of())).volumes())
                     .extracting(VolumeState::id)
                     .containsExactly("early", "late");
+
+            // one that the zone has no more is not heard, whatever its certificate says
+            assertThat(zone.ask(new Question.Survey(Map.of("node-4", new Question.Standing("", Host.Use.OPEN)), true))
+                            .hosts())
+                    .filteredOn(host -> host.name().equals("node-5"))
+                    .singleElement()
+                    .matches(host -> host.isAway() && host.use() == Host.Use.LEAVING);
         }
     }
 }
