@@ -146,7 +146,7 @@ class ProgramsTest {
                     .isInstanceOfSatisfying(
                             StateMeshException.class,
                             refusal -> assertThat(refusal.evidence())
-                                    .hasSize(10)
+                                    .hasSize(12)
                                     .contains("accepted: run agent --config FILE"));
         }
     }
