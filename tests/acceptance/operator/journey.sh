@@ -12,6 +12,7 @@ token_of() { echo "secret/bootstrap-token-$(jq -r '.token[:6]' "$1")"; }
 main_pids() { inside systemctl show --value --property=MainPID statemesh-{tower,containerd,kubelet}; }
 containers() { inside ctr --address=/run/statemesh/containerd/containerd.sock --namespace=k8s.io tasks list | grep RUNNING | sort; }
 runs_on() { [ "$(kubectl get pods -l statemesh.net/application=shop -o 'jsonpath={.items[*].spec.nodeName}')" = "$1" ]; }
+in_notes() { "$product/bin/statemesh" apps exec notes --data "$work/zone" -- "$@"; }
 is_healthy() { statemesh volumes info "$1" | grep Healthy; }
 answers() { curl -fsS --noproxy '*' --max-time 5 --cacert "$work/zone/ca.crt" --connect-to "::$network.11:" "$url" -o /dev/null; }
 
@@ -82,9 +83,9 @@ volumes() {
   statemesh node uncordon "$first_node" --quiet
   inside findmnt --types xfs >/dev/null
   inside systemctl restart statemesh-containerd
-  await 'a write' 60 statemesh apps exec notes -- sh -c 'echo kept >/data/note'
-  refused 'need another node' node leave --yes --timeout 90s
-  [ "$(statemesh apps exec notes -- cat /data/note)" = kept ]
+  await 'a write' 60 in_notes sh -c 'echo kept >/data/note'
+  refused 'need another node' node leave --yes --timeout 60s
+  await 'the note on the other node' 120 in_notes sh -c '[ "$(cat /data/note)" = kept ]'
   statemesh apps delete notes --yes --quiet
   statemesh volumes delete pages --purge --yes --quiet
   inside statemesh node join /srv/prod.invitation --quiet
