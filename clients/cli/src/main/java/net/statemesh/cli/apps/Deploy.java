@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.apps;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -13,7 +12,6 @@ import net.statemesh.cli.ProjectOption;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.WaitOptions;
 import net.statemesh.cli.client.ApiClient;
-import net.statemesh.cli.manifest.Manifests;
 import net.statemesh.cli.output.OutputOption;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
@@ -44,6 +42,9 @@ public final class Deploy implements Callable<Integer> {
 
     @Mixin
     private final DeployFlags flags = new DeployFlags();
+
+    @Mixin
+    private final FileFlags fileFlags = new FileFlags();
 
     @Mixin
     private final ProjectOption project = new ProjectOption();
@@ -110,15 +111,19 @@ public final class Deploy implements Callable<Integer> {
                     "--image, --path and one manifest (-f) are mutually exclusive.",
                     "for a file in the containers: --file " + manifests.getLast() + ":/PATH");
         }
+        Deployment.Mode mode = new Deployment.Mode(onlyNew, dryRun, wait.wanted(), wait.timeout());
         try (ApiClient api = session.api()) {
-            Deployment deployment = new Deployment(
-                    new Applications(api, project.name(session)),
-                    session.console(),
-                    session.firstAnswer(),
-                    new Deployment.Mode(onlyNew, dryRun, wait.wanted(), wait.timeout()));
-            List<Deployment.Outcome> outcomes =
-                    manifests.isEmpty() ? one(deployment) : several(deployment, manifests.getFirst());
-            new DeployReport(session.console(), output.format(), dryRun).print(outcomes);
+            Applications applications = new Applications(api, project.name(session));
+            if (manifests.isEmpty()) {
+                Deployment deployment = new Deployment(applications, session.console(), session.firstAnswer(), mode);
+                new DeployReport(session.console(), output.format(), dryRun).print(one(deployment));
+            } else if (flags.isEmpty()) {
+                new FileDeployment(session, applications, mode, output.format(), fileFlags)
+                        .run(manifests.getFirst(), given.value());
+            } else {
+                throw usage(
+                        "-f describes the whole application: other flags do not go with it.", "change the manifest");
+            }
         }
         return 0;
     }
@@ -129,25 +134,6 @@ public final class Deploy implements Callable<Integer> {
             throw usage("NAME is missing.", "statemesh apps deploy NAME --image REF");
         }
         return List.of(deployment.fromFlags(name, source, flags));
-    }
-
-    private List<Deployment.Outcome> several(Deployment deployment, Path file) {
-        if (!flags.isEmpty()) {
-            throw usage("-f describes the whole application: other flags do not go with it.", "change the manifest");
-        }
-        List<ObjectNode> manifests =
-                Manifests.applications(file, session.environment().in());
-        String name = given.value();
-        if (name != null) {
-            List<ObjectNode> named = manifests.stream()
-                    .filter(manifest -> manifest.at("/metadata/name").asText().equals(name))
-                    .toList();
-            if (named.isEmpty()) {
-                throw usage("'" + file + "' has no Application '" + name + "'.", "leave NAME out");
-            }
-            manifests = named;
-        }
-        return deployment.fromManifests(manifests);
     }
 
     private static StateMeshException usage(String sentence, String next) {
