@@ -30,21 +30,23 @@ final class BuildHints {
     private static final int MAX_FIRST_LINE = 256;
 
     private final Path folder;
+    private final Path dockerfile;
 
-    BuildHints(Path folder) {
+    BuildHints(Path folder, Path dockerfile) {
         this.folder = folder;
+        this.dockerfile = dockerfile;
     }
 
     /** What to do next. */
     List<String> afterFailure(Buildah buildah) throws IOException {
         List<String> next = new ArrayList<>();
-        String dockerfile = dockerfile();
-        if (HERE_DOCUMENT.matcher(dockerfile).find()) {
+        String text = dockerfile();
+        if (HERE_DOCUMENT.matcher(text).find()) {
             String version = buildah.run("--version").getFirst().replaceFirst(" \\(.*", "");
             next.add("here-documents (<<END) need buildah " + KNOWS_HERE_DOCUMENTS + " or newer, and this is " + version
                     + ": write the lines into a file and COPY it, or build elsewhere and deploy with --image REF");
         }
-        next.addAll(windowsScripts(dockerfile));
+        next.addAll(windowsScripts(text));
         next.add("put the Dockerfile right and deploy again");
         return next;
     }
@@ -92,6 +94,6 @@ final class BuildHints {
     }
 
     private String dockerfile() throws IOException {
-        return new String(Files.readAllBytes(folder.resolve("Dockerfile")), StandardCharsets.UTF_8);
+        return new String(Files.readAllBytes(dockerfile), StandardCharsets.UTF_8);
     }
 }

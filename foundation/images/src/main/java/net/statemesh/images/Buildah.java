@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.machine.SystemProgram;
 
@@ -50,10 +51,17 @@ final class Buildah {
     record Run(String problem, List<String> lines) {}
 
     Run attempt(String... arguments) throws IOException {
+        return attempt(List.of(arguments), Map.of());
+    }
+
+    /** @param environment beside that of this process */
+    Run attempt(List<String> arguments, Map<String, String> environment) throws IOException {
         List<String> command = new ArrayList<>(List.of(PROGRAM));
-        command.addAll(List.of(arguments));
+        command.addAll(arguments);
+        ProcessBuilder process = new ProcessBuilder(command).redirectErrorStream(true);
+        process.environment().putAll(environment);
         try {
-            SystemProgram.Result ended = SystemProgram.of(command).limit(LIMIT).run();
+            SystemProgram.Result ended = SystemProgram.of(process).limit(LIMIT).run();
             // compilers quote sources in whatever encoding those have: what is no UTF-8 has been replaced
             return new Run(problem(ended), ended.output().lines().toList());
         } catch (InterruptedException e) {

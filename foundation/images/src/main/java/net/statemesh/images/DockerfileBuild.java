@@ -45,29 +45,31 @@ public final class DockerfileBuild {
         return build(folder, registry, repository, credentials).name();
     }
 
-    /** Steps of the last build of {@code repository} whose input is the same are not done again: then the image is the same, too. */
+    /** By the folder's {@code Dockerfile}, to its last stage. */
     public static Built build(Path folder, String registry, String repository, Credentials credentials) {
-        Buildah.require();
+        return build(folder, BuildOptions.USUAL, registry, repository, credentials);
+    }
+
+    /** Steps of the last build of {@code repository} whose input is the same are not done again: then the image is the same, too. */
+    public static Built build(
+            Path folder, BuildOptions options, String registry, String repository, Credentials credentials) {
         // a relative name may begin with a dash, and would be taken for an option
         Path source = folder.toAbsolutePath();
+        Path dockerfile = source.resolve(options.dockerfile());
+        if (!Files.isRegularFile(dockerfile)) {
+            throw new StateMeshException(
+                    ImageErrors.FOLDER,
+                    "The Dockerfile '" + options.dockerfile() + "' is no file of '" + folder + "'.",
+                    List.of(),
+                    List.of("name it relative to that folder"));
+        }
+        Buildah.require();
         try (WorkFolder work = WorkFolder.create()) {
             Buildah buildah = new Buildah();
             KeptBuilds kept = new KeptBuilds(buildah, repository);
             Path id = work.path().resolve("image-id");
-            // the format of Docker has ONBUILD, HEALTHCHECK and SHELL, which that of OCI leaves out
-            Buildah.Run build = buildah.attempt(
-                    "build",
-                    "--layers",
-                    "--format",
-                    "docker",
-                    "--iidfile",
-                    id.toString(),
-                    "--tag",
-                    kept.name(),
-                    "--file",
-                    source.resolve("Dockerfile").toString(),
-                    source.toString());
-            BuildHints hints = new BuildHints(source);
+            Buildah.Run build = run(buildah, source, options, id, kept.name());
+            BuildHints hints = new BuildHints(source, dockerfile);
             if (!build.problem().isEmpty()) {
                 throw Buildah.failed("build", build, hints.afterFailure(buildah));
             }
@@ -92,6 +94,20 @@ public final class DockerfileBuild {
                     List.of("check that there is room in " + System.getProperty("java.io.tmpdir")),
                     e);
         }
+    }
+
+    private static Buildah.Run run(Buildah buildah, Path source, BuildOptions options, Path id, String name)
+            throws IOException {
+        BuildArguments arguments = BuildArguments.of(options.arguments());
+        // the format of Docker has ONBUILD, HEALTHCHECK and SHELL, which that of OCI leaves out
+        List<String> command = new ArrayList<>(List.of("build", "--layers", "--format=docker"));
+        command.addAll(List.of("--iidfile=" + id, "--tag=" + name, "--file=" + source.resolve(options.dockerfile())));
+        if (options.target() != null) {
+            command.add("--target=" + options.target());
+        }
+        command.addAll(arguments.flags());
+        command.add(source.toString());
+        return buildah.attempt(command, arguments.environment());
     }
 
     private static String push(Buildah buildah, Path work, Credentials credentials, String image, String target)

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.machine.SystemProgram;
@@ -109,6 +110,30 @@ class DockerfileBuildTest {
         assertThat(push(dockerfile).name()).isEqualTo(first);
         Files.writeString(folder.resolve("colour.txt"), "red");
         assertThat(push(dockerfile).name()).isNotEqualTo(first);
+    }
+
+    @Test
+    void takesAnotherDockerfileAStageAndArguments() throws IOException {
+        Files.createDirectory(folder.resolve("docker"));
+        Files.writeString(folder.resolve("docker/web.df"), TOOLS + """
+                FROM tools AS web
+                ARG MOTTO
+                ARG TMPDIR
+                RUN [ "$MOTTO$TMPDIR" = 'a=b, $c/none' ]
+                EXPOSE 81
+                FROM tools
+                RUN exit 1
+                """);
+        BuildOptions options =
+                new BuildOptions(Path.of("docker/web.df"), "web", Map.of("MOTTO", "a=b, $c", "TMPDIR", "/none"));
+        assertThat(DockerfileBuild.build(
+                                folder,
+                                options,
+                                registry.hostAndPort(),
+                                "web/test",
+                                new DockerfileBuild.Credentials(authority, null, null))
+                        .exposedPorts())
+                .containsExactly(81);
     }
 
     @Test

@@ -13,6 +13,7 @@ import net.statemesh.cli.Session;
 import net.statemesh.cli.WaitOptions;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.output.OutputOption;
+import net.statemesh.images.BuildOptions;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -42,6 +43,9 @@ public final class Deploy implements Callable<Integer> {
 
     @Mixin
     private final DeployFlags flags = new DeployFlags();
+
+    @Mixin
+    private final BuildFlags build = new BuildFlags();
 
     @Mixin
     private final FileFlags fileFlags = new FileFlags();
@@ -91,6 +95,8 @@ public final class Deploy implements Callable<Integer> {
         @Option(names = "--path", paramLabel = "DIR", description = "Folder with web pages or a Dockerfile.")
         @Nullable
         Path path;
+
+        BuildOptions build = BuildOptions.USUAL;
     }
 
     public Deploy(Session session) {
@@ -111,6 +117,10 @@ public final class Deploy implements Callable<Integer> {
                     "--image, --path and one manifest (-f) are mutually exclusive.",
                     "for a file in the containers: --file " + manifests.getLast() + ":/PATH");
         }
+        if (source.path == null && !build.isEmpty()) {
+            throw usage("--dockerfile, --target and --build-arg say how a folder is built.", "--path DIR");
+        }
+        source.build = build.options(session.environment().variables());
         Deployment.Mode mode = new Deployment.Mode(onlyNew, dryRun, wait.wanted(), wait.timeout());
         try (ApiClient api = session.api()) {
             Applications applications = new Applications(api, project.name(session));

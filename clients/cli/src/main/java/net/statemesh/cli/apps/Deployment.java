@@ -73,6 +73,7 @@ final class Deployment {
                 .map(path -> SourceImage.push(
                         path,
                         flags.site.options(),
+                        source.build,
                         flags.port != null || hasUrl(name),
                         applications.project(),
                         name,

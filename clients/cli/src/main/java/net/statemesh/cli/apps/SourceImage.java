@@ -8,9 +8,9 @@ import java.util.stream.Collectors;
 import net.statemesh.api.ZoneSettings;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.client.ApiClient;
-import net.statemesh.cli.client.ApiPaths;
 import net.statemesh.cli.client.ClientTls;
 import net.statemesh.cli.output.Console;
+import net.statemesh.images.BuildOptions;
 import net.statemesh.images.DockerfileBuild;
 import net.statemesh.images.ImageErrors;
 import net.statemesh.images.ImageReference;
@@ -35,11 +35,46 @@ final class SourceImage {
     static Pushed push(
             Path folder,
             SiteOptions site,
+            BuildOptions options,
             boolean hasPort,
             String project,
             String application,
             ApiClient api,
             Console console) {
+        if (Files.isRegularFile(folder.resolve("Dockerfile")) || !options.equals(BuildOptions.USUAL)) {
+            DockerfileBuild.Built built = build(folder, options, project, application, api, console);
+            List<Integer> ports = built.exposedPorts();
+            if (!ports.isEmpty() && !hasPort) {
+                console.progress("  the image listens on port "
+                        + ports.stream().map(String::valueOf).collect(Collectors.joining(", ")) + ": --port "
+                        + (ports.size() == 1 ? ports.getFirst() : "PORT") + " gives it a URL");
+            }
+            return new Pushed(built.name(), 0);
+        }
+        ImageReference reference = new ImageReference(project + "/" + application, "latest");
+        return packed(folder, site, registry(api), reference, api, console);
+    }
+
+    /** Builds by a Dockerfile, and says so. */
+    static DockerfileBuild.Built build(
+            Path folder, BuildOptions options, String project, String application, ApiClient api, Console console) {
+        String registry = registry(api);
+        console.progress("  building " + folder.resolve(options.dockerfile()) + " with buildah");
+        DockerfileBuild.Built built = DockerfileBuild.build(
+                folder,
+                options,
+                registry,
+                project + "/" + application,
+                new DockerfileBuild.Credentials(
+                        api.who().authorityPem(),
+                        api.who().certificatePem(),
+                        api.who().keyPem()));
+        built.warnings().forEach(warning -> console.progress("  warning: " + warning));
+        console.done("image    " + built.name());
+        return built;
+    }
+
+    private static String registry(ApiClient api) {
         ZoneSettings zone = Zone.settings(api);
         if (zone.registry().isEmpty()) {
             throw new StateMeshException(
@@ -48,40 +83,7 @@ final class SourceImage {
                     List.of(),
                     List.of("--image REF of a registry that the nodes can reach"));
         }
-        String repository = project + "/" + application;
-        return Files.isRegularFile(folder.resolve("Dockerfile"))
-                ? built(folder, zone.registry(), repository, hasPort, api, console)
-                : packed(folder, site, zone.registry(), new ImageReference(repository, "latest"), api, console);
-    }
-
-    private static Pushed built(
-            Path folder, String registry, String repository, boolean hasPort, ApiClient api, Console console) {
-        console.progress("  building " + folder.resolve("Dockerfile") + " with buildah");
-        DockerfileBuild.Built built = DockerfileBuild.build(
-                folder,
-                registry,
-                repository,
-                new DockerfileBuild.Credentials(
-                        api.who().authorityPem(),
-                        api.who().certificatePem(),
-                        api.who().keyPem()));
-        built.warnings().forEach(warning -> console.progress("  warning: " + warning));
-        console.done("image    " + built.name());
-        List<Integer> ports = built.exposedPorts();
-        if (!ports.isEmpty() && !hasPort && !hasUrl(repository, api)) {
-            console.progress("  the image listens on port "
-                    + ports.stream().map(String::valueOf).collect(Collectors.joining(", ")) + ": --port "
-                    + (ports.size() == 1 ? ports.getFirst() : "PORT") + " gives it a URL");
-        }
-        return new Pushed(built.name(), 0);
-    }
-
-    /** Whether an earlier deploy gave it one, which it keeps. */
-    private static boolean hasUrl(String projectAndName, ApiClient api) {
-        int slash = projectAndName.indexOf('/');
-        return api.find(ApiPaths.application(projectAndName.substring(0, slash), projectAndName.substring(slash + 1)))
-                .filter(application -> !application.at("/spec/entrypoints").isEmpty())
-                .isPresent();
+        return zone.registry();
     }
 
     private static Pushed packed(

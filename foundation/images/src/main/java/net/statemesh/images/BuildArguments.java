@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.images;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+/** Hands values of {@code ARG}s to buildah by its environment, which other users of the machine cannot read. Pure. */
+record BuildArguments(List<String> flags, Map<String, String> environment) {
+    /** In buildah's environment these would steer buildah itself or what it starts, so they have to go by its argument list. */
+    private static final Pattern STEERING = Pattern.compile(
+            "PATH|HOME|USER|TMP(DIR)?|LANG(UAGE)?|TZ(DIR)?|(ALL|FTP|HTTPS?|NO)_PROXY|SOURCE_DATE_EPOCH|REGISTRY_AUTH_FILE"
+                    + "|GO(DEBUG|GC|MAXPROCS|MEMLIMIT|TRACEBACK)|(LOC|NLS)PATH|HOSTALIASES|LOCALDOMAIN|NOTIFY_SOCKET|GNUPGHOME"
+                    + "|(_|LD_|LC_|GLIBC_|GCONV_|MALLOC_|RES_|XDG_|DBUS_|LISTEN_|SSL_CERT_|SSH_AUTH_|GIT_(CONFIG|SSH|EXEC|PROXY|ASKPASS)"
+                    + "|BUILDAH_|CONTAINERS?_|REGISTRIES_|STORAGE_(DRIVER|OPTS)|DOCKER_(CONFIG|HOST)|CNI_|NETAVARK_|XTABLES_|OCICRYPT_).*",
+            Pattern.CASE_INSENSITIVE);
+
+    static BuildArguments of(Map<String, String> arguments) {
+        List<String> flags = new ArrayList<>();
+        Map<String, String> environment = new HashMap<>();
+        arguments.forEach((name, value) -> {
+            if (STEERING.matcher(name).matches()) {
+                flags.add("--build-arg=" + name + "=" + value);
+            } else {
+                flags.add("--build-arg=" + name);
+                environment.put(name, value);
+            }
+        });
+        return new BuildArguments(List.copyOf(flags), Map.copyOf(environment));
+    }
+
+    @Override
+    public String toString() {
+        return "BuildArguments[…]";
+    }
+}
