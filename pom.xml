@@ -15,6 +15,7 @@
   <!-- one module is one room of ARCHITECTURE.md; lower rooms first -->
   <modules>
     <module>foundation/errors</module>
+    <module>foundation/cron</module>
     <module>foundation/machine</module>
     <module>foundation/daemon</module>
     <module>zone/api</module>
@@ -137,6 +138,11 @@
         <version>${junit.version}</version>
         <type>pom</type>
         <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>net.statemesh</groupId>
+        <artifactId>cron</artifactId>
+        <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>net.statemesh</groupId>

@@ -16,6 +16,10 @@
     <!-- whoever knows the nouns knows their errors, as ever -->
     <dependency>
       <groupId>net.statemesh</groupId>
+      <artifactId>cron</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>net.statemesh</groupId>
       <artifactId>errors</artifactId>
     </dependency>
     <dependency>

@@ -15,6 +15,10 @@
   <dependencies>
     <dependency>
       <groupId>net.statemesh</groupId>
+      <artifactId>cron</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>net.statemesh</groupId>
       <artifactId>api</artifactId>
     </dependency>
     <dependency>

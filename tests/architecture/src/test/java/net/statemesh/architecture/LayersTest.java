@@ -21,6 +21,7 @@ class LayersTest {
             Map.entry("api.error", List.of()),
             Map.entry("machine", List.of()),
             Map.entry("daemon", List.of()),
+            Map.entry("cron", List.of()),
             Map.entry("vdf", List.of()),
             Map.entry("evm", List.of("vdf")),
             Map.entry("contracts", List.of("evm", "vdf")),
@@ -56,12 +57,12 @@ class LayersTest {
             Map.entry("health.simulator", List.of("health", "simulator")),
             Map.entry("identity", List.of("api.error", "machine")),
             Map.entry("images", List.of("api.error", "machine")),
-            Map.entry("api", List.of("api.error", "machine")),
-            Map.entry("kube", List.of("api.error", "daemon", "machine")),
+            Map.entry("api", List.of("api.error", "cron", "machine")),
+            Map.entry("kube", List.of("api.error", "cron", "daemon", "machine")),
             Map.entry(
                     "node",
                     List.of("api", "api.error", "csi", "daemon", "datapath", "dns", "health", "identity", "machine")),
-            Map.entry("zone", List.of("api", "api.error", "daemon", "health", "identity", "machine")),
+            Map.entry("zone", List.of("api", "api.error", "cron", "daemon", "health", "identity", "machine")),
             Map.entry("ingress", List.of("api", "api.error", "daemon", "identity", "machine")),
             Map.entry("cli", List.of("api", "api.error", "client", "contracts", "evm", "images", "machine", "vdf")),
             Map.entry(

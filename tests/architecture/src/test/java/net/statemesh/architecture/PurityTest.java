@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 class PurityTest {
     private static final String[] PURE_ROOMS = {
         "net.statemesh.vdf..",
+        "net.statemesh.cron..",
         "net.statemesh.dns..",
         "net.statemesh.block..",
         "net.statemesh.datapath.policy..",
