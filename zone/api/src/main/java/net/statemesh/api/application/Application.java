@@ -35,6 +35,23 @@ import org.jspecify.annotations.Nullable;
 public class Application extends CustomResource<ApplicationSpec, ApplicationStatus> implements Namespaced {
     private static final long serialVersionUID = 1;
 
+    /**
+     * How many replicas are to run now. The bounds of autoscaling hold at once, and a changed spec wakes an application that sleeps, so that
+     * a release shows whether it works: neither waits for the autoscaler.
+     */
+    public int wantedReplicas() {
+        Autoscaling autoscaling = getSpec().autoscaling();
+        if (getSpec().stopped() || autoscaling == null) {
+            return getSpec().stopped() ? 0 : getSpec().replicas();
+        }
+        Autoscaled decided = getStatus() == null ? null : getStatus().autoscaled();
+        if (decided == null) {
+            return autoscaling.bounded(Math.max(1, getSpec().replicas()));
+        }
+        boolean changedSince = Absent.or(getMetadata().getGeneration(), 0L) > decided.generation();
+        return autoscaling.bounded(Math.max(changedSince ? 1 : 0, decided.replicas()));
+    }
+
     @Override
     protected @Nullable ApplicationSpec initSpec() {
         return null;

@@ -113,7 +113,12 @@ public record ApplicationSpec(
         List<Mounts.Secret> secrets,
 
         @Size(max = Mounts.MAX_OF_A_KIND) @JsonPropertyDescription("Folders that end with the replica.")
-        List<Mounts.Scratch> scratch) {
+        List<Mounts.Scratch> scratch,
+
+        @JsonPropertyDescription(
+                "Lets the load decide how many replicas run; replicas is then only how many it begins with.")
+        @Nullable
+        Autoscaling autoscaling) {
     public static final int MAX_REPLICAS = 1000;
     public static final int MAX_CONTAINERS = 32;
     public static final int MAX_ENTRYPOINTS = 64;
@@ -145,6 +150,62 @@ public record ApplicationSpec(
         files = Absent.list(files);
         secrets = Absent.list(secrets);
         scratch = Absent.list(scratch);
+    }
+
+    /**
+     * For programs written against earlier versions.
+     *
+     * @deprecated use {@link #of}
+     */
+    @Deprecated(forRemoval = false)
+    @SuppressWarnings("InlineMeSuggester")
+    public ApplicationSpec(
+            List<ContainerSpec> containers,
+            List<ContainerSpec> initContainers,
+            List<String> imagePullSecrets,
+            Integer replicas,
+            UpdateStrategy updateStrategy,
+            List<Entrypoint> entrypoints,
+            Map<String, String> annotations,
+            Integer terminationGracePeriodSeconds,
+            @Nullable Requirements requirements,
+            @Nullable Placement placement,
+            Priority priority,
+            Boolean stopped,
+            @Nullable String restartNonce,
+            Integer drainSeconds,
+            Integer progressDeadlineSeconds,
+            Boolean automaticRollback,
+            @Nullable Access access,
+            @Nullable Egress egress,
+            List<Mounts.Volume> volumes,
+            List<Mounts.File> files,
+            List<Mounts.Secret> secrets,
+            List<Mounts.Scratch> scratch) {
+        this(
+                containers,
+                initContainers,
+                imagePullSecrets,
+                replicas,
+                updateStrategy,
+                entrypoints,
+                annotations,
+                terminationGracePeriodSeconds,
+                requirements,
+                placement,
+                priority,
+                stopped,
+                restartNonce,
+                drainSeconds,
+                progressDeadlineSeconds,
+                automaticRollback,
+                access,
+                egress,
+                volumes,
+                files,
+                secrets,
+                scratch,
+                null);
     }
 
     /**
@@ -245,6 +306,15 @@ public record ApplicationSpec(
 
     public static ApplicationSpecBuilder of(ContainerSpec... containers) {
         return new ApplicationSpecBuilder(List.of(containers));
+    }
+
+    /** This spec with what is operated and not released taken from {@code other}: how many replicas run, and whether any. */
+    public ApplicationSpec operatedAs(ApplicationSpec other) {
+        return toBuilder()
+                .replicas(other.replicas)
+                .stopped(other.stopped)
+                .autoscaling(other.autoscaling)
+                .build();
     }
 
     public ApplicationSpecBuilder toBuilder() {

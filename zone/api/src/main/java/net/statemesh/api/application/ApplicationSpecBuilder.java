@@ -29,6 +29,7 @@ public final class ApplicationSpecBuilder {
     private List<Mounts.File> files = List.of();
     private List<Mounts.Secret> secrets = List.of();
     private List<Mounts.Scratch> scratch = List.of();
+    private @Nullable Autoscaling autoscaling;
 
     ApplicationSpecBuilder(List<ContainerSpec> containers) {
         this.containers = containers;
@@ -57,6 +58,7 @@ public final class ApplicationSpecBuilder {
         files = spec.files();
         secrets = spec.secrets();
         scratch = spec.scratch();
+        autoscaling = spec.autoscaling();
     }
 
     public ApplicationSpecBuilder containers(List<ContainerSpec> value) {
@@ -169,6 +171,11 @@ public final class ApplicationSpecBuilder {
         return this;
     }
 
+    public ApplicationSpecBuilder autoscaling(@Nullable Autoscaling value) {
+        autoscaling = value;
+        return this;
+    }
+
     public ApplicationSpec build() {
         return new ApplicationSpec(
                 containers,
@@ -192,6 +199,7 @@ public final class ApplicationSpecBuilder {
                 volumes,
                 files,
                 secrets,
-                scratch);
+                scratch,
+                autoscaling);
     }
 }

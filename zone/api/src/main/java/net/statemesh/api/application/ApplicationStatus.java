@@ -42,7 +42,10 @@ public record ApplicationStatus(
         List<String> hosts,
         List<String> urls,
         List<ReplicaStatus> replicaStatuses,
-        List<Condition> conditions) {
+        List<Condition> conditions,
+
+        @JsonPropertyDescription("What the autoscaler has decided last.") @Nullable
+        Autoscaled autoscaled) {
     /** Keeps the object small when an application has many replicas. */
     public static final int MAX_REPLICA_STATUSES = 100;
 
@@ -60,10 +63,60 @@ public record ApplicationStatus(
         conditions = Absent.list(conditions);
     }
 
+    /** Without a decision of the autoscaler. */
+    public ApplicationStatus(
+            @Nullable Phase phase,
+            @Nullable String id,
+            Long observedGeneration,
+            @Nullable String revision,
+            @Nullable CurrentRelease release,
+            Integer replicas,
+            Integer readyReplicas,
+            Integer updatedReplicas,
+            @Nullable String selector,
+            List<String> hosts,
+            List<String> urls,
+            List<ReplicaStatus> replicaStatuses,
+            List<Condition> conditions) {
+        this(
+                phase,
+                id,
+                observedGeneration,
+                revision,
+                release,
+                replicas,
+                readyReplicas,
+                updatedReplicas,
+                selector,
+                hosts,
+                urls,
+                replicaStatuses,
+                conditions,
+                null);
+    }
+
     /** What a new application starts with. */
     public static ApplicationStatus pending(String id) {
         return new ApplicationStatus(
                 Phase.PENDING, id, 0L, null, null, 0, 0, 0, null, List.of(), List.of(), List.of(), List.of());
+    }
+
+    public ApplicationStatus withAutoscaled(@Nullable Autoscaled decision) {
+        return new ApplicationStatus(
+                phase,
+                id,
+                observedGeneration,
+                revision,
+                release,
+                replicas,
+                readyReplicas,
+                updatedReplicas,
+                selector,
+                hosts,
+                urls,
+                replicaStatuses,
+                conditions,
+                decision);
     }
 
     public Optional<Condition> condition(String type) {

@@ -32,6 +32,7 @@ public final class ApplicationValidation {
         validation.entrypoints(spec, zone, owners);
         new PlacementValidation(validation.violations).check("spec.placement", spec.placement());
         ofReplicas(spec, spec.replicas()).ifPresent(validation.violations::add);
+        new AutoscalingValidation(validation.violations).check(spec);
         new MountValidation(validation.violations).check(name, spec);
         return validation.violations.list();
     }

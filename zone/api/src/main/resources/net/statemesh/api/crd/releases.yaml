@@ -76,6 +76,57 @@ spec:
                     description: "true: a release whose replicas do not become ready\
                       \ gives way to the last one that served."
                     type: "boolean"
+                  autoscaling:
+                    description: "Lets the load decide how many replicas run; replicas\
+                      \ is then only how many it begins with."
+                    properties:
+                      calmSeconds:
+                        default: 300
+                        description: "Seconds for which fewer replicas must have been\
+                          \ enough before any is ended."
+                        maximum: 3600.0
+                        minimum: 10.0
+                        type: "integer"
+                      cpuPercent:
+                        description: "Processor time that a replica is to use, in\
+                          \ percent of what it requests."
+                        maximum: 10000.0
+                        minimum: 1.0
+                        type: "integer"
+                      idleSeconds:
+                        default: 300
+                        description: "With minReplicas 0: seconds without a request\
+                          \ after which the last replica ends."
+                        maximum: 86400.0
+                        minimum: 10.0
+                        type: "integer"
+                      maxReplicas:
+                        description: "The most replicas."
+                        maximum: 1000.0
+                        minimum: 1.0
+                        type: "integer"
+                      memoryPercent:
+                        description: "Memory that a replica is to use, in percent\
+                          \ of what it requests."
+                        maximum: 10000.0
+                        minimum: 1.0
+                        type: "integer"
+                      minReplicas:
+                        default: 1
+                        description: "The fewest replicas. 0: none while no request\
+                          \ comes; the next one waits for a replica."
+                        maximum: 1000.0
+                        minimum: 0.0
+                        type: "integer"
+                      requestsPerSecond:
+                        description: "Requests per second that one replica is to get\
+                          \ from the routers."
+                        maximum: 1000000.0
+                        minimum: 1.0
+                        type: "integer"
+                    required:
+                    - "maxReplicas"
+                    type: "object"
                   containers:
                     description: "Containers of one replica."
                     items:

@@ -1,0 +1,84 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.api.application;
+
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.fabric8.generator.annotation.Default;
+import io.fabric8.generator.annotation.Max;
+import io.fabric8.generator.annotation.Min;
+import io.fabric8.generator.annotation.Required;
+import org.jspecify.annotations.Nullable;
+
+/** How many replicas run follows the load. With several targets, the one that needs the most replicas counts. */
+@JsonInclude(JsonInclude.Include.NON_EMPTY)
+@JsonIgnoreProperties(ignoreUnknown = true)
+public record Autoscaling(
+        @Min(0)
+        @Max(ApplicationSpec.MAX_REPLICAS)
+        @Default("1")
+        @JsonPropertyDescription(
+                "The fewest replicas. 0: none while no request comes; the next one waits for a replica.")
+        Integer minReplicas,
+
+        @Required @Min(1) @Max(ApplicationSpec.MAX_REPLICAS) @JsonPropertyDescription("The most replicas.")
+        Integer maxReplicas,
+
+        @Min(1)
+        @Max(MAX_REQUESTS_PER_SECOND)
+        @JsonPropertyDescription("Requests per second that one replica is to get from the routers.")
+        @Nullable
+        Integer requestsPerSecond,
+
+        @Min(1)
+        @Max(MAX_PERCENT)
+        @JsonPropertyDescription("Processor time that a replica is to use, in percent of what it requests.")
+        @Nullable
+        Integer cpuPercent,
+
+        @Min(1)
+        @Max(MAX_PERCENT)
+        @JsonPropertyDescription("Memory that a replica is to use, in percent of what it requests.")
+        @Nullable
+        Integer memoryPercent,
+
+        @Min(MIN_WINDOW_SECONDS)
+        @Max(MAX_CALM_SECONDS)
+        @Default("300")
+        @JsonPropertyDescription("Seconds for which fewer replicas must have been enough before any is ended.")
+        Integer calmSeconds,
+
+        @Min(MIN_WINDOW_SECONDS)
+        @Max(MAX_IDLE_SECONDS)
+        @Default("300")
+        @JsonPropertyDescription("With minReplicas 0: seconds without a request after which the last replica ends.")
+        Integer idleSeconds) {
+    public static final int MAX_REQUESTS_PER_SECOND = 1_000_000;
+    public static final int MAX_PERCENT = 10_000;
+    public static final int MIN_WINDOW_SECONDS = 10;
+    public static final int MAX_CALM_SECONDS = 3600;
+    public static final int MAX_IDLE_SECONDS = 86_400;
+    public static final int DEFAULT_WINDOW_SECONDS = 300;
+
+    public Autoscaling {
+        minReplicas = Absent.or(minReplicas, 1);
+        maxReplicas = Absent.or(maxReplicas, Math.max(1, minReplicas));
+        calmSeconds = Absent.or(calmSeconds, DEFAULT_WINDOW_SECONDS);
+        idleSeconds = Absent.or(idleSeconds, DEFAULT_WINDOW_SECONDS);
+    }
+
+    /** Whether the last replica ends when no request comes. */
+    public boolean sleeps() {
+        return minReplicas == 0;
+    }
+
+    /** Whether the routers have to count its requests. */
+    public boolean countsRequests() {
+        return sleeps() || requestsPerSecond != null;
+    }
+
+    /** The count within the bounds that is nearest to {@code replicas}. */
+    public int bounded(int replicas) {
+        return Math.min(maxReplicas, Math.max(minReplicas, replicas));
+    }
+}
