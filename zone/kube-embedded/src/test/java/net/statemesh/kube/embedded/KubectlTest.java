@@ -65,10 +65,10 @@ class KubectlTest {
 
     @Test
     void kindThatIsNotThereIsNamedAsTheMistake() throws IOException {
-        Path file = file("shop.yaml", "apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: shop}\nspec: {}\n");
+        Path file = file("shop.yaml", "apiVersion: apps/v1\nkind: Boutique\nmetadata: {name: shop}\nspec: {}\n");
         Run refused = kubectl("apply", "-f", file.toString());
         assertThat(refused.exit()).isNotZero();
-        assertThat(refused.output()).contains("no matches for kind \"Deployment\" in version \"apps/v1\"");
+        assertThat(refused.output()).contains("no matches for kind \"Boutique\" in version \"apps/v1\"");
     }
 
     @Test

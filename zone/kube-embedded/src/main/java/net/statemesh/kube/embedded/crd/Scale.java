@@ -7,11 +7,15 @@ import java.util.List;
 import net.statemesh.kube.embedded.object.Json;
 import net.statemesh.kube.embedded.object.Meta;
 import net.statemesh.kube.embedded.resource.ResourceType;
+import net.statemesh.kube.embedded.selector.LabelSelector;
 import net.statemesh.kube.embedded.status.ApiException;
 import net.statemesh.kube.embedded.status.Cause;
 
-/** The scale subresource: replicas of a custom object at the paths its definition names. */
+/** The scale subresource: replicas of a workload, or of a custom object at the paths its definition names. */
 public final class Scale {
+    private static final JsonNode BUILTIN_PATHS =
+            Json.object().put("specReplicasPath", ".spec.replicas").put("statusReplicasPath", ".status.replicas");
+
     private Scale() {}
 
     /** {@code autoscaling/v1 Scale} of an object. */
@@ -29,7 +33,9 @@ public final class Scale {
                 .put("replicas", at(object, paths.path("specReplicasPath")).asInt(0));
         ObjectNode status = scale.putObject("status")
                 .put("replicas", at(object, paths.path("statusReplicasPath")).asInt(0));
-        String selector = at(object, paths.path("labelSelectorPath")).asText("");
+        String selector = type.isCustom()
+                ? at(object, paths.path("labelSelectorPath")).asText("")
+                : LabelSelector.ofWorkload(object);
         if (!selector.isEmpty()) {
             status.put("selector", selector);
         }
@@ -39,15 +45,13 @@ public final class Scale {
     /** Sets the replicas that a Scale asks for. */
     public static ObjectNode apply(ResourceType type, ObjectNode object, JsonNode scale) {
         JsonNode replicas = scale.path("spec").path("replicas");
-        if (!replicas.canConvertToInt() || replicas.asInt() < 0) {
+        // Go clients leave out a number that is 0
+        if (!replicas.isMissingNode() && (!replicas.isInt() || replicas.asInt() < 0)) {
             throw ApiException.invalid(
                     "autoscaling",
                     "Scale",
                     Meta.name(object),
-                    List.of(Cause.invalid(
-                            "spec.replicas",
-                            replicas.isMissingNode() ? "null" : replicas.toString(),
-                            "must be greater than or equal to 0")));
+                    List.of(Cause.invalid("spec.replicas", replicas.toString(), "must be greater than or equal to 0")));
         }
         String[] path = steps(paths(type).path("specReplicasPath"));
         ObjectNode parent = object;
@@ -64,7 +68,7 @@ public final class Scale {
 
     private static JsonNode paths(ResourceType type) {
         JsonNode custom = type.custom();
-        return custom == null ? Json.object() : custom.path("subresources").path("scale");
+        return custom == null ? BUILTIN_PATHS : custom.path("subresources").path("scale");
     }
 
     private static JsonNode at(JsonNode object, JsonNode path) {

@@ -4,6 +4,7 @@ package net.statemesh.kube.embedded.crud;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.function.Function;
+import net.statemesh.kube.embedded.object.Meta;
 import net.statemesh.kube.embedded.resource.ResourceType;
 import net.statemesh.kube.embedded.rules.KindRules;
 import net.statemesh.kube.embedded.rules.MetadataRules;
@@ -19,16 +20,25 @@ public final class Validation {
     }
 
     void prepareCreate(ResourceType type, ObjectNode tree) {
-        rules.apply(type).prepareCreate(tree);
+        KindRules kind = rules.apply(type);
+        kind.prepareCreate(tree);
+        if (kind.countsGenerations()) {
+            Meta.of(tree).put("generation", 1);
+        }
         fillIn(type, tree);
     }
 
     void prepareUpdate(ResourceType type, ObjectNode next, ObjectNode before) {
-        rules.apply(type).prepareUpdate(next, before);
+        KindRules kind = rules.apply(type);
+        kind.prepareUpdate(next, before);
         fillIn(type, next);
+        if (kind.countsGenerations() && kind.isNewGeneration(next, before)) {
+            Meta.of(next).put("generation", before.at("/metadata/generation").asLong(0) + 1);
+        }
     }
 
     void fillIn(ResourceType type, ObjectNode tree) {
+        rules.apply(type).normalize(tree, type.schema());
         Defaults.apply(tree, type.schema());
         rules.apply(type).fillIn(tree);
     }

@@ -13,7 +13,14 @@ record SubresourceFacts(String group, String version, String kind, List<String> 
             case "eviction" -> new SubresourceFacts("policy", "v1", "Eviction", List.of("create"));
             case "token" -> new SubresourceFacts("authentication.k8s.io", "v1", "TokenRequest", List.of("create"));
             case "scale" -> new SubresourceFacts("autoscaling", "v1", "Scale", List.of("get", "patch", "update"));
-            case "proxy" -> new SubresourceFacts("", "v1", "NodeProxyOptions", List.of("get"));
+            case "proxy" ->
+                new SubresourceFacts(
+                        "",
+                        "v1",
+                        type.kind() + "ProxyOptions",
+                        type.kind().equals("Node")
+                                ? List.of("get")
+                                : List.of("create", "delete", "get", "patch", "update"));
             case "log" -> new SubresourceFacts("", "v1", "Pod", List.of("get"));
             case "exec" -> new SubresourceFacts("", "v1", "PodExecOptions", List.of("create", "get"));
             case "attach" -> new SubresourceFacts("", "v1", "PodAttachOptions", List.of("create", "get"));

@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decodes {@code application/vnd.kubernetes.protobuf}, which stock clients prefer for built-in kinds when they write. Answers are always
- * JSON. Field numbers come from {@code builtin-protobuf.json} (derived by {@code src/schema/derive-protobuf.py}); a number that is not
- * there is refused, never dropped.
+ * JSON. Field numbers come from {@code builtin-protobuf.json} (derived by {@code src/schema/derive.py}); a number that is not
+ * there is refused unless its value is empty.
  */
 public final class ProtobufBody {
     public static final String MEDIA_TYPE = "application/vnd.kubernetes.protobuf";
@@ -105,6 +105,9 @@ public final class ProtobufBody {
             long tag = wire.varint();
             int wireType = (int) (tag & 7);
             JsonNode field = fields.path(Long.toString(tag >>> 3));
+            if (field.isMissingNode() && skipsZero(wire, wireType)) {
+                continue;
+            }
             if (field.isMissingNode() || (wireType != Wire.VARINT && wireType != Wire.LENGTH)) {
                 throw ApiException.of(
                         415,
@@ -132,6 +135,11 @@ public final class ProtobufBody {
                 }
             }
         }
+    }
+
+    /** Clients of other releases always send the fields that they know, also those that say nothing. */
+    private static boolean skipsZero(Wire wire, int wireType) {
+        return (wireType == Wire.VARINT || wireType == Wire.LENGTH) && wire.varint() == 0;
     }
 
     private static void entry(Wire wire, String of, ObjectNode map) {
@@ -191,8 +199,7 @@ public final class ProtobufBody {
     }
 
     private static JsonNode embedded(ObjectNode raw) {
-        String field = raw.has("Raw") ? "Raw" : "raw";
-        byte[] json = Base64.getDecoder().decode(raw.path(field).asText(""));
+        byte[] json = Base64.getDecoder().decode(raw.path("raw").asText(""));
         try {
             return json.length == 0 ? Json.object() : Json.parse(json);
         } catch (IOException e) {

@@ -11,7 +11,8 @@ import net.statemesh.kube.embedded.schema.BuiltinTypes;
 final class BuiltinResources {
     private static final List<String> NONE = List.of();
     private static final List<String> ALL = List.of("all");
-    private static final String METRICS = "metrics.k8s.io";
+    private static final Set<String> STATUS = Set.of("status");
+    private static final Set<String> SCALED = Set.of("status", "scale");
 
     private final BuiltinTypes types;
     private final List<ResourceType> found = new ArrayList<>();
@@ -23,6 +24,8 @@ final class BuiltinResources {
     static List<ResourceType> of(BuiltinTypes types) {
         BuiltinResources builtin = new BuiltinResources(types);
         builtin.core();
+        builtin.workloads();
+        builtin.policies();
         builtin.groups();
         builtin.reviews();
         builtin.metrics();
@@ -41,8 +44,8 @@ final class BuiltinResources {
                 true,
                 List.of("po"),
                 ALL,
-                Set.of("status", "binding", "eviction", "log", "exec", "attach", "portforward"));
-        stored("", "Service", core, "services", true, List.of("svc"), ALL, Set.of("status"));
+                Set.of("status", "binding", "eviction", "log", "exec", "attach", "portforward", "proxy"));
+        stored("", "Service", core, "services", true, List.of("svc"), ALL, Set.of("status", "proxy"));
         stored("", "Endpoints", core, "endpoints", true, List.of("ep"), NONE, Set.of());
         stored("", "Secret", core, "secrets", true, NONE, NONE, Set.of());
         stored("", "ConfigMap", core, "configmaps", true, List.of("cm"), NONE, Set.of());
@@ -60,6 +63,73 @@ final class BuiltinResources {
                 NONE,
                 Set.of("status"));
         answered("", "Binding", core, "bindings", true);
+    }
+
+    private void workloads() {
+        String core = "api.core.v1.";
+        String apps = "api.apps.v1.";
+        stored("", "ReplicationController", core, "replicationcontrollers", true, List.of("rc"), ALL, SCALED);
+        stored("", "PodTemplate", core, "podtemplates", true, NONE, NONE, Set.of());
+        stored("apps", "DaemonSet", apps, "daemonsets", true, List.of("ds"), ALL, STATUS);
+        stored("apps", "Deployment", apps, "deployments", true, List.of("deploy"), ALL, SCALED);
+        stored("apps", "ReplicaSet", apps, "replicasets", true, List.of("rs"), ALL, SCALED);
+        stored("apps", "StatefulSet", apps, "statefulsets", true, List.of("sts"), ALL, SCALED);
+        stored("apps", "ControllerRevision", apps, "controllerrevisions", true, NONE, NONE, Set.of());
+        stored(
+                "autoscaling",
+                "HorizontalPodAutoscaler",
+                "api.autoscaling.v2.",
+                "horizontalpodautoscalers",
+                true,
+                List.of("hpa"),
+                ALL,
+                STATUS);
+        stored("batch", "CronJob", "api.batch.v1.", "cronjobs", true, List.of("cj"), ALL, STATUS);
+        stored("batch", "Job", "api.batch.v1.", "jobs", true, NONE, ALL, STATUS);
+        stored("networking.k8s.io", "Ingress", "api.networking.v1.", "ingresses", true, List.of("ing"), NONE, STATUS);
+        stored(
+                "networking.k8s.io",
+                "IngressClass",
+                "api.networking.v1.",
+                "ingressclasses",
+                false,
+                NONE,
+                NONE,
+                Set.of());
+    }
+
+    private void policies() {
+        stored("", "LimitRange", "api.core.v1.", "limitranges", true, List.of("limits"), NONE, Set.of());
+        stored(
+                "policy",
+                "PodDisruptionBudget",
+                "api.policy.v1.",
+                "poddisruptionbudgets",
+                true,
+                List.of("pdb"),
+                NONE,
+                STATUS);
+        stored(
+                "scheduling.k8s.io",
+                "PriorityClass",
+                "api.scheduling.v1.",
+                "priorityclasses",
+                false,
+                List.of("pc"),
+                NONE,
+                Set.of());
+        stored("node.k8s.io", "RuntimeClass", "api.node.v1.", "runtimeclasses", false, NONE, NONE, Set.of());
+        for (String kind : List.of("MutatingWebhookConfiguration", "ValidatingWebhookConfiguration")) {
+            stored(
+                    "admissionregistration.k8s.io",
+                    kind,
+                    "api.admissionregistration.v1.",
+                    kind.toLowerCase(Locale.ROOT) + "s",
+                    false,
+                    NONE,
+                    List.of("api-extensions"),
+                    Set.of());
+        }
     }
 
     private void groups() {
@@ -101,9 +171,10 @@ final class BuiltinResources {
 
     private void metrics() {
         String definitions = "metrics.pkg.apis.metrics.v1beta1.";
+        String group = "metrics.k8s.io";
         List<String> read = List.of("get", "list");
-        add(METRICS, "NodeMetrics", definitions, "nodes", false, NONE, NONE, Set.of(), read);
-        add(METRICS, "PodMetrics", definitions, "pods", true, NONE, NONE, Set.of(), read);
+        add(group, "NodeMetrics", definitions, "nodes", false, NONE, NONE, Set.of(), read);
+        add(group, "PodMetrics", definitions, "pods", true, NONE, NONE, Set.of(), read);
     }
 
     private void reviews() {
@@ -145,7 +216,7 @@ final class BuiltinResources {
             List<String> verbs) {
         found.add(new ResourceType(
                 group,
-                group.equals(METRICS) ? "v1beta1" : "v1",
+                List.of(definitions.split("\\.", 0)).getLast(),
                 plural,
                 kind.toLowerCase(Locale.ROOT),
                 kind,

@@ -5,10 +5,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import net.statemesh.kube.embedded.object.Meta;
 import net.statemesh.kube.embedded.status.Cause;
 
-/** Checks of single fields that the parts of a pod have in common, in Kubernetes' words. */
+/** Checks of single fields that kinds have in common, in Kubernetes' words. */
 final class FieldChecks {
     static final int MAX_PORT = 65_535;
     static final long MAX_INT = Integer.MAX_VALUE;
@@ -16,6 +19,7 @@ final class FieldChecks {
     private static final int MAX_PORT_NAME = 15;
     private static final int MAX_MODE = 0777;
     private static final Pattern PORT_NAME = Pattern.compile("(?=.*[a-z])[a-z0-9]+(-[a-z0-9]+)*");
+    private static final Pattern PERCENT = Pattern.compile("([0-9]{1,9})%");
 
     private final List<Cause> causes;
 
@@ -31,12 +35,79 @@ final class FieldChecks {
         cause.ifPresent(causes::add);
     }
 
+    /** All that was found so far, for checks that add to it themselves. */
+    List<Cause> causes() {
+        return causes;
+    }
+
+    /** Checks each item of a list, with its path. */
+    void each(JsonNode object, String at, String field, BiConsumer<JsonNode, String> check) {
+        JsonNode list = object.path(field);
+        for (int i = 0; i < list.size(); i++) {
+            check.accept(list.get(i), path(at, field) + "[" + i + "]");
+        }
+    }
+
+    void immutable(JsonNode next, JsonNode before, String at, String... names) {
+        for (String name : names) {
+            JsonNode value = next.path(name);
+            if (!value.equals(before.path(name))) {
+                causes.add(Cause.invalid(
+                        path(at, name), value.isMissingNode() ? "null" : value.toString(), "field is immutable"));
+            }
+        }
+    }
+
+    void notNegative(JsonNode object, String at, String... names) {
+        for (String name : names) {
+            atLeast(object, at, name, 0);
+        }
+    }
+
+    /** A number of pods or a percentage of them: the number in either, or -1 if it is missing or refused. */
+    long countOrPercent(JsonNode object, String at, String field, boolean atMostAll) {
+        JsonNode value = object.path(field);
+        if (!value.isTextual()) {
+            atLeast(object, at, field, 0);
+            if (value.isNumber() && !value.isInt()) {
+                causes.add(
+                        Cause.invalid(path(at, field), value.asText(), "must be an integer or percentage (e.g '5%')"));
+            }
+            return value.asLong(-1);
+        }
+        Matcher percent = PERCENT.matcher(value.asText());
+        if (!percent.matches()) {
+            causes.add(
+                    Cause.invalidText(
+                            path(at, field),
+                            value.asText(),
+                            "a valid percent string must be a numeric string followed by an ending '%' (e.g. '1%',  or '93%')"));
+            return -1;
+        }
+        long number = Long.parseLong(percent.group(1));
+        if (atMostAll && number > 100) {
+            causes.add(Cause.invalidText(path(at, field), value.asText(), "must not be greater than 100%"));
+        }
+        return number;
+    }
+
+    void nameAtMost(JsonNode object, int length) {
+        if (Meta.name(object).length() > length) {
+            causes.add(Cause.invalidText(
+                    "metadata.name", Meta.name(object), "must be no more than " + length + " characters"));
+        }
+    }
+
+    private static String path(String at, String field) {
+        return at.isEmpty() ? field : at + "." + field;
+    }
+
     /** Whether the field says something; complains when it does not. */
     boolean required(JsonNode object, String at, String field) {
         boolean there = !object.path(field).asText("").isEmpty()
                 || (object.path(field).isContainerNode() && !object.path(field).isEmpty());
         if (!there) {
-            causes.add(Cause.required(at + "." + field, ""));
+            causes.add(Cause.required(path(at, field), ""));
         }
         return there;
     }
@@ -44,7 +115,7 @@ final class FieldChecks {
     void oneOf(JsonNode object, String at, String field, String... accepted) {
         JsonNode value = object.path(field);
         if (value.isTextual() && !Arrays.asList(accepted).contains(value.asText())) {
-            causes.add(Cause.notSupported(at + "." + field, value.asText(), Arrays.asList(accepted)));
+            causes.add(Cause.notSupported(path(at, field), value.asText(), Arrays.asList(accepted)));
         }
     }
 

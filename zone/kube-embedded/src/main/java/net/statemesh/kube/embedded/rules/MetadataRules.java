@@ -24,22 +24,26 @@ public final class MetadataRules {
         } else {
             Names.objectName(type, name).ifPresent(causes::add);
         }
+        labelsAndAnnotations(metadata, "metadata", causes);
+        finalizers(metadata.path("finalizers"), causes);
+        owners(metadata.path("ownerReferences"), causes);
+    }
+
+    static void labelsAndAnnotations(JsonNode metadata, String at, List<Cause> causes) {
         metadata.path("labels")
                 .properties()
                 .forEach(each -> Names.labelPair(
-                        "metadata.labels", each.getKey(), each.getValue().asText(""), causes));
+                        at + ".labels", each.getKey(), each.getValue().asText(""), causes));
         long bytes = 0;
         for (var each : metadata.path("annotations").properties()) {
-            Names.qualifiedName("metadata.annotations", each.getKey().toLowerCase(java.util.Locale.ROOT))
+            Names.qualifiedName(at + ".annotations", each.getKey().toLowerCase(java.util.Locale.ROOT))
                     .ifPresent(causes::add);
             bytes += each.getKey().getBytes(StandardCharsets.UTF_8).length
                     + each.getValue().asText("").getBytes(StandardCharsets.UTF_8).length;
         }
         if (bytes > MAX_ANNOTATIONS_BYTES) {
-            causes.add(Cause.tooLong("metadata.annotations", MAX_ANNOTATIONS_BYTES));
+            causes.add(Cause.tooLong(at + ".annotations", MAX_ANNOTATIONS_BYTES));
         }
-        finalizers(metadata.path("finalizers"), causes);
-        owners(metadata.path("ownerReferences"), causes);
     }
 
     public static void validateUpdate(ObjectNode next, ObjectNode before, List<Cause> causes) {

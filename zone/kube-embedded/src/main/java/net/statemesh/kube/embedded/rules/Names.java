@@ -24,9 +24,10 @@ public final class Names {
     /** What is wrong with an object's name, if anything. */
     static Optional<Cause> objectName(ResourceType type, String name) {
         return switch (type.id()) {
-            case "namespaces" -> label("metadata.name", name);
+            case "namespaces", "statefulsets.apps" -> label("metadata.name", name);
             case "services" -> label1035("metadata.name", name);
-            case "roles.rbac.authorization.k8s.io",
+            case "poddisruptionbudgets.policy",
+                    "roles.rbac.authorization.k8s.io",
                     "rolebindings.rbac.authorization.k8s.io",
                     "clusterroles.rbac.authorization.k8s.io",
                     "clusterrolebindings.rbac.authorization.k8s.io" -> pathSegment("metadata.name", name);
@@ -77,7 +78,7 @@ public final class Names {
                                 + " used for validation is '[a-z]([-a-z0-9]*[a-z0-9])?')"));
     }
 
-    private static Optional<Cause> pathSegment(String field, String value) {
+    static Optional<Cause> pathSegment(String field, String value) {
         boolean bad = value.equals(".") || value.equals("..") || value.contains("/") || value.contains("%");
         return bad
                 ? Optional.of(Cause.invalidText(field, value, "may not be '.' or '..' and may not contain '/' or '%'"))
@@ -86,16 +87,21 @@ public final class Names {
 
     static void labelPair(String field, String key, String value, List<Cause> causes) {
         qualifiedName(field, key).ifPresent(causes::add);
+        labelValue(field, value).ifPresent(causes::add);
+    }
+
+    static Optional<Cause> labelValue(String field, String value) {
         if (value.length() > MAX_LABEL) {
-            causes.add(Cause.invalidText(field, value, "must be no more than 63 characters"));
-        } else if (!LABEL_VALUE.matcher(value).matches()) {
-            causes.add(Cause.invalidText(
-                    field,
-                    value,
-                    "a valid label must be an empty string or consist of alphanumeric characters, '-', '_' or '.', and must"
-                            + " start and end with an alphanumeric character (e.g. 'MyValue',  or 'my_value',  or '12345',"
-                            + " regex used for validation is '(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])?')"));
+            return Optional.of(Cause.invalidText(field, value, "must be no more than 63 characters"));
         }
+        return LABEL_VALUE.matcher(value).matches()
+                ? Optional.empty()
+                : Optional.of(Cause.invalidText(
+                        field,
+                        value,
+                        "a valid label must be an empty string or consist of alphanumeric characters, '-', '_' or '.', and must"
+                                + " start and end with an alphanumeric character (e.g. 'MyValue',  or 'my_value',  or '12345',"
+                                + " regex used for validation is '(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])?')"));
     }
 
     public static Optional<Cause> qualifiedName(String field, String name) {

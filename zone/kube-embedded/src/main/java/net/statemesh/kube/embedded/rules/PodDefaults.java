@@ -3,7 +3,6 @@ package net.statemesh.kube.embedded.rules;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import java.util.List;
 import net.statemesh.kube.embedded.object.Json;
 
@@ -14,7 +13,18 @@ final class PodDefaults {
     private PodDefaults() {}
 
     static void fillIn(ObjectNode pod) {
+        fillInTemplate(pod);
         ObjectNode spec = Json.child(pod, "spec");
+        spec.putIfAbsent("enableServiceLinks", spec.booleanNode(true));
+        CONTAINER_LISTS.forEach(list -> spec.path(list).forEach(PodDefaults::requestLimits));
+        if (spec.path("hostNetwork").asBoolean(false)) {
+            hostPorts(spec);
+        }
+    }
+
+    /** A template is left without what follows from other fields of it, which would stay behind when those change. */
+    static void fillInTemplate(ObjectNode template) {
+        ObjectNode spec = Json.child(template, "spec");
         for (String list : CONTAINER_LISTS) {
             for (JsonNode each : spec.path(list)) {
                 if (each instanceof ObjectNode container) {
@@ -33,9 +43,6 @@ final class PodDefaults {
         if (!account.isEmpty()) {
             spec.put("serviceAccountName", account).put("serviceAccount", account);
         }
-        if (spec.path("hostNetwork").asBoolean(false)) {
-            hostPorts(spec);
-        }
     }
 
     private static void container(ObjectNode container) {
@@ -43,27 +50,20 @@ final class PodDefaults {
         if (!container.has("imagePullPolicy") && !image.isEmpty()) {
             container.put("imagePullPolicy", isLatest(image) ? "Always" : "IfNotPresent");
         }
-        for (String kind : List.of("requests", "limits")) {
-            if (container.path("resources").path(kind) instanceof ObjectNode amounts) {
-                amounts.properties()
-                        .forEach(each -> each.setValue(TextNode.valueOf(
-                                Quantity.canonical(each.getValue().asText()))));
-            }
-        }
-        if (container.get("resources") instanceof ObjectNode resources
-                && resources.path("limits") instanceof ObjectNode limits) {
-            ObjectNode requests = Json.child(resources, "requests");
-            limits.properties().forEach(each -> {
-                if (!requests.has(each.getKey())) {
-                    requests.set(each.getKey(), each.getValue());
-                }
-            });
-        }
+        Quantity.canonicalize(container.path("resources"), "requests", "limits");
         for (String probe : List.of("livenessProbe", "readinessProbe", "startupProbe")) {
             JsonNode header = container.path(probe).path("httpGet").path("httpHeaders");
             if (header.isArray() && header.isEmpty()) {
                 ((ObjectNode) container.path(probe).path("httpGet")).remove("httpHeaders");
             }
+        }
+    }
+
+    private static void requestLimits(JsonNode container) {
+        if (container.get("resources") instanceof ObjectNode resources
+                && resources.path("limits") instanceof ObjectNode limits) {
+            ObjectNode requests = Json.child(resources, "requests");
+            limits.properties().forEach(each -> requests.putIfAbsent(each.getKey(), each.getValue()));
         }
     }
 

@@ -100,7 +100,8 @@ final class PodValidation {
 
     private void hostPorts(JsonNode ports, String at) {
         for (int i = 0; i < ports.size(); i++) {
-            if (!ports.get(i).path("hostPort").equals(ports.get(i).path("containerPort"))) {
+            if (ports.get(i).has("hostPort")
+                    && !ports.get(i).path("hostPort").equals(ports.get(i).path("containerPort"))) {
                 fields.add(Cause.invalid(
                         at + "[" + i + "].containerPort",
                         ports.get(i).path("containerPort").asText(),

@@ -9,6 +9,9 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import net.statemesh.kube.embedded.object.Json;
 import net.statemesh.kube.embedded.object.Meta;
 import net.statemesh.kube.embedded.status.ApiException;
 
@@ -68,6 +71,41 @@ public record LabelSelector(List<Requirement> requirements) {
             throw unparsable(text, "at most " + MAX_REQUIREMENTS + " requirements are accepted");
         }
         return new LabelSelector(List.copyOf(requirements));
+    }
+
+    /** A selector of a specification, with {@code matchLabels} and {@code matchExpressions}, as the parameter has it. */
+    public static String text(JsonNode selector) {
+        return Stream.concat(
+                        selector.path("matchLabels")
+                                .propertyStream()
+                                .map(each ->
+                                        each.getKey() + "=" + each.getValue().asText()),
+                        selector.path("matchExpressions").valueStream().map(LabelSelector::expression))
+                .sorted()
+                .collect(Collectors.joining(","));
+    }
+
+    private static String expression(JsonNode expression) {
+        String key = expression.path("key").asText();
+        String values = expression
+                .path("values")
+                .valueStream()
+                .map(JsonNode::asText)
+                .sorted()
+                .collect(Collectors.joining(",", "(", ")"));
+        return switch (expression.path("operator").asText()) {
+            case "In" -> key + " in " + values;
+            case "NotIn" -> key + " notin " + values;
+            case "DoesNotExist" -> "!" + key;
+            default -> key;
+        };
+    }
+
+    /** What a workload selects; a ReplicationController has plain labels where the others have a selector. */
+    public static String ofWorkload(JsonNode workload) {
+        JsonNode selector = workload.at("/spec/selector");
+        boolean plain = workload.path("kind").asText().equals("ReplicationController");
+        return text(plain ? Json.object().set("matchLabels", selector) : selector);
     }
 
     public boolean matches(JsonNode object) {
