@@ -24,7 +24,8 @@ struct node {
 struct pod {
     __be32 address;
     __u8 mac[ETH_ALEN];
-    __u8 unused[2];
+    __u8 reaches_api;
+    __u8 unused;
     __u32 counter;
     __u64 ingress, egress; /* rulesets; 0: open */
     __u64 project;

@@ -31,7 +31,7 @@ __noinline int allows(__u64 ruleset, __u32 remote, __u32 protocol, __u32 port)
         return 0;
     struct identity *found = bpf_map_lookup_elem(&groups, &remote);
     __u64 group = found ? found->group : 0;
-    bool outside = (remote & node->zone_mask) != node->zone;
+    bool outside = (remote & node->zone_mask) != node->zone || is_node(node, remote);
     for (__u32 i = 0; i < MAX_RULES; i++) {
         struct rule_key key = {.ruleset = ruleset, .index = i};
         struct rule *rule = bpf_map_lookup_elem(&rules, &key);
@@ -66,6 +66,17 @@ static __always_inline int refuse(__u32 link, __be32 remote, __u8 protocol, __u1
 }
 
 /*
+ * The API server is beside the nodes, behind the first address for Services. Policies are written for the port of that Service as often as
+ * for the server's own, which they cannot know.
+ */
+static __always_inline bool asks_api(const struct pod *pod, const struct node *node, const struct flow *flow, const struct target *as)
+{
+    return pod->reaches_api && as->address == node->services && flow->protocol == IPPROTO_TCP
+        && (allows(pod->egress, flow->remote, IPPROTO_TCP, bpf_ntohs(as->port))
+            || allows(pod->egress, flow->remote, IPPROTO_TCP, bpf_ntohs(flow->remote_port)));
+}
+
+/*
  * Whether a packet passes.
  *
  * as: going out, the Service that the pod sent it to; coming in, the one that it waits for an answer of
@@ -95,9 +106,10 @@ static __always_inline int decide(__u32 link, const struct pod *pod, const struc
     __u16 port = bpf_ntohs(packet->target_port);
     bool allowed;
     if (is_node(node, flow.remote)) {
-        /* of a node, pods need names and nothing else; at port 0 it says for a Service that nobody is there */
+        /* of a node, pods need names and the API; at port 0 it says for a Service that nobody is there */
         allowed = !outgoing || packet->protocol == IPPROTO_ICMP || (port == 0 && as->address)
-            || (port == DNS_PORT && (packet->protocol == IPPROTO_UDP || packet->protocol == IPPROTO_TCP));
+            || (port == DNS_PORT && (packet->protocol == IPPROTO_UDP || packet->protocol == IPPROTO_TCP))
+            || asks_api(pod, node, &flow, as);
     } else {
         allowed = allows(outgoing ? pod->egress : pod->ingress, flow.remote, packet->protocol, port);
         /* a connection that `flows` has forgotten goes on if it could begin now, whoever began it */

@@ -18,6 +18,7 @@ import net.statemesh.datapath.link.PodAddresses;
 import net.statemesh.machine.Ipv4Range;
 import net.statemesh.machine.Parts;
 import net.statemesh.node.container.Resolver;
+import net.statemesh.node.container.ServiceLinks;
 import net.statemesh.node.cri.ContainerRuntime;
 import net.statemesh.node.cri.CriChannel;
 import net.statemesh.node.cri.CriRuntime;
@@ -196,6 +197,11 @@ public final class Agent implements AutoCloseable {
             @Override
             public Resolver resolver(Pod pod) {
                 return dns.resolver(pod);
+            }
+
+            @Override
+            public Map<String, String> serviceLinks(Pod pod) {
+                return ServiceLinks.of(pod, dns.services());
             }
 
             @Override

@@ -14,12 +14,12 @@ import net.statemesh.api.error.StateMeshException;
 import net.statemesh.node.NodeErrors;
 import org.jspecify.annotations.Nullable;
 
-/** Environment variables of a container: {@code envFrom} first, then {@code env} in order, later ones win. */
+/** Environment variables of a container: those of Services first, then {@code envFrom}, then {@code env} in order, later ones win. */
 final class Environment {
     private Environment() {}
 
     static Map<String, String> of(Container container, PodFields fields, References references) {
-        Map<String, String> variables = new LinkedHashMap<>();
+        Map<String, String> variables = new LinkedHashMap<>(references.serviceLinks());
         container.getEnvFrom().forEach(source -> addAll(variables, source, references));
         for (EnvVar variable : container.getEnv()) {
             EnvVarSource from = variable.getValueFrom();

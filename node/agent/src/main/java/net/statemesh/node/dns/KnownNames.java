@@ -62,6 +62,10 @@ public final class KnownNames implements NodeApi.ServicesListener, NodeApi.Nodes
         parts.keep(Daemon.start("names-saver", Set.of(IOException.class), this::save));
     }
 
+    List<ServiceNames> all() {
+        return services;
+    }
+
     /** {@link ZoneNames#NONE} until something is known. */
     ZoneNames now() {
         return names;

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Predicate;
 import net.statemesh.dns.Authority;
+import net.statemesh.dns.ServiceNames;
 import net.statemesh.machine.Ipv4Range;
 import net.statemesh.machine.Parts;
 import net.statemesh.node.container.Resolver;
@@ -64,6 +65,11 @@ public final class NodeDns implements AutoCloseable {
                     e.getMessage());
             return false;
         }
+    }
+
+    /** All Services of the zone, as the API said last. */
+    public List<ServiceNames> services() {
+        return names.all();
     }
 
     /** Where a pod asks. */

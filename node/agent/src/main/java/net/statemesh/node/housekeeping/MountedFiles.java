@@ -2,6 +2,7 @@
 package net.statemesh.node.housekeeping;
 
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.ServiceAccountTokenProjection;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
@@ -24,7 +25,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Brings the files of mounted ConfigMaps, Secrets and pod fields to what the API says, round by round. Each object is followed once and
+ * Brings the files of mounted ConfigMaps, Secrets, tokens and pod fields to what the API says, round by round. Each object is followed once and
  * read once after a change, however many pods mount it.
  */
 final class MountedFiles {
@@ -54,14 +55,25 @@ final class MountedFiles {
 
         /** Empty when there is no such object; fails while the API is away. */
         Optional<Map<String, byte[]>> read(MountedObject object);
+
+        /** The same one until it is time for the next; empty when none can be had. */
+        default Optional<String> token(Pod pod, ServiceAccountTokenProjection wanted) {
+            return Optional.empty();
+        }
     }
 
     /** What volumes may show of a pod and can change while it runs. */
-    private record Changeable(Map<String, String> labels, Map<String, String> annotations) {
-        static Changeable of(Pod pod) {
+    private record Changeable(
+            Map<String, String> labels, Map<String, String> annotations, List<Optional<String>> tokens) {
+
+        static Changeable of(Pod pod, Source source) {
             return new Changeable(
                     Objects.requireNonNullElse(pod.getMetadata().getLabels(), Map.of()),
-                    Objects.requireNonNullElse(pod.getMetadata().getAnnotations(), Map.of()));
+                    Objects.requireNonNullElse(pod.getMetadata().getAnnotations(), Map.of()),
+                    pod.getSpec().getVolumes().stream()
+                            .flatMap(volume -> Volumes.tokens(volume).stream())
+                            .map(wanted -> source.token(pod, wanted))
+                            .toList());
         }
     }
 
@@ -77,7 +89,7 @@ final class MountedFiles {
         List<MountedObject> news = List.copyOf(changed);
         news.forEach(changed::remove);
         mounting.forEach((uid, fields) -> {
-            Changeable now = Changeable.of(fields.pod());
+            Changeable now = Changeable.of(fields.pod(), source);
             if (!now.equals(shown.put(uid, now)) || !Collections.disjoint(objects.getOrDefault(uid, Set.of()), news)) {
                 due.add(uid);
             }
@@ -124,6 +136,11 @@ final class MountedFiles {
                 @Override
                 public Optional<Map<String, byte[]>> secret(String name) {
                     return read.computeIfAbsent(new MountedObject(Kind.SECRET, namespace, name), source::read);
+                }
+
+                @Override
+                public Optional<String> token(ServiceAccountTokenProjection wanted) {
+                    return source.token(fields.pod(), wanted);
                 }
             });
         } catch (StateMeshException e) {

@@ -2,11 +2,13 @@
 package net.statemesh.node.housekeeping;
 
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.ServiceAccountTokenProjection;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import net.statemesh.daemon.Daemon;
 import net.statemesh.node.container.PodFields;
 import net.statemesh.node.cri.SandboxView;
@@ -23,6 +25,10 @@ public final class VolumeUpdates implements AutoCloseable {
     public VolumeUpdates(PodWorkers pods, NodeServices node) {
         MountedFiles files = new MountedFiles(node.volumes(), new ApiObjects(node));
         this.rounds = Daemon.start("volume-updates", Set.of(KubernetesClientException.class), () -> {
+            node.tokens()
+                    .keepOnly(pods.all().stream()
+                            .map(pod -> pod.getMetadata().getUid())
+                            .collect(Collectors.toSet()));
             files.round(pods.all().stream()
                     .filter(PodPhases::mayRun)
                     .map(pod -> fields(pod, pods, node))
@@ -57,6 +63,11 @@ public final class VolumeUpdates implements AutoCloseable {
             };
             node.known().learn(object.kind().word(), object.namespace(), object.name(), data);
             return data;
+        }
+
+        @Override
+        public Optional<String> token(Pod pod, ServiceAccountTokenProjection wanted) {
+            return node.tokens().of(pod, wanted);
         }
     }
 

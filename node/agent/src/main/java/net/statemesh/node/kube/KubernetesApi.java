@@ -29,6 +29,7 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
@@ -40,6 +41,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import net.statemesh.api.SystemNames;
 import net.statemesh.api.health.HealthDocument;
+import net.statemesh.node.kube.NodeApi.Following;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -346,6 +348,11 @@ public final class KubernetesApi implements NodeApi {
     public Optional<Map<String, byte[]>> secret(String namespace, String name) {
         Secret secret = client.secrets().inNamespace(namespace).withName(name).get();
         return Optional.ofNullable(secret).map(s -> decoded(s.getData()));
+    }
+
+    @Override
+    public String token(Pod pod, List<String> audiences, Duration lifetime) {
+        return AccountToken.request(client, pod, audiences, lifetime);
     }
 
     private static Map<String, byte[]> decoded(Map<String, String> base64) {

@@ -10,6 +10,8 @@ import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.coordination.v1.LeaseSpec;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -63,6 +65,11 @@ public interface NodeApi extends Claims, AutoCloseable {
 
     @Override
     Optional<Map<String, byte[]>> secret(String namespace, String name);
+
+    /** A new token of a pod's account, which ends with the pod. */
+    default String token(Pod pod, List<String> audiences, Duration lifetime) {
+        throw new KubernetesClientException("this API gives no tokens");
+    }
 
     /** Creates an event. */
     void record(Event event);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.node.network;
 
+import java.util.List;
 import net.statemesh.datapath.kernel.Place;
 import net.statemesh.machine.Ipv4Range;
 
@@ -21,6 +22,11 @@ public final class ZoneRanges {
     /** The addresses for Services in the zone that this address is in. */
     public static Ipv4Range ofServices(Ipv4Range address) {
         return Place.servicesOf(ofZone(address));
+    }
+
+    /** What is left for pods in the zone of this node. */
+    public static List<Ipv4Range> ofPods(Ipv4Range node) {
+        return ofZone(node).without(List.of(ofNodes(node), ofServices(node)));
     }
 
     /** The nodes beside this one. */

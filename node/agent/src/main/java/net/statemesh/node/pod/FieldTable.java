@@ -86,7 +86,8 @@ final class FieldTable {
             DownwardAPIVolumeFile: path mode fieldRef:ObjectFieldSelector resourceFieldRef:ResourceFieldSelector
             ProjectedVolumeSource: sources:VolumeProjection defaultMode
             VolumeProjection: configMap:ConfigMapProjection secret:SecretProjection downwardAPI:DownwardAPIProjection
-            VolumeProjection: !serviceAccountToken !clusterTrustBundle !podCertificate
+            VolumeProjection: serviceAccountToken:ServiceAccountTokenProjection !clusterTrustBundle !podCertificate
+            ServiceAccountTokenProjection: audience expirationSeconds path
             ConfigMapProjection: name items:KeyToPath optional
             SecretProjection: name items:KeyToPath optional
             DownwardAPIProjection: items:DownwardAPIVolumeFile

@@ -34,7 +34,40 @@ public record NodeServices(
         String hostIp,
         Map<String, Quantity> capacity,
         PodNetwork network,
-        KnownReferences known) {
+        KnownReferences known,
+        AccountTokens tokens) {
+
+    public NodeServices(
+            NodeApi api,
+            ContainerRuntime runtime,
+            PodPaths paths,
+            PodCgroups cgroups,
+            Volumes volumes,
+            ImagePull images,
+            Prober prober,
+            EventSink events,
+            Clock clock,
+            String hostIp,
+            Map<String, Quantity> capacity,
+            PodNetwork network,
+            KnownReferences known) {
+        this(
+                api,
+                runtime,
+                paths,
+                cgroups,
+                volumes,
+                images,
+                prober,
+                events,
+                clock,
+                hostIp,
+                capacity,
+                network,
+                known,
+                new AccountTokens(api::token, clock));
+    }
+
     public NodeServices(
             NodeApi api,
             ContainerRuntime runtime,

@@ -244,6 +244,6 @@ final class PodActions {
     }
 
     private References references(Pod pod) {
-        return new ApiReferences(node.api(), node.known(), pod.getMetadata().getNamespace());
+        return new ApiReferences(node, pod);
     }
 }

@@ -34,6 +34,10 @@ final class PublishedFiles {
         this.ownership = ownership;
     }
 
+    static boolean areIn(Path folder) {
+        return Files.isDirectory(folder.resolve(CURRENT));
+    }
+
     /** Answers whether anything had to be changed. */
     boolean replace(Map<String, Content> files) throws IOException {
         Path current = folder.resolve(CURRENT);

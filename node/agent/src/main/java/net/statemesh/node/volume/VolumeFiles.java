@@ -90,8 +90,15 @@ final class VolumeFiles {
                     mode);
         } else if (source.getDownwardAPI() != null) {
             fields(files, source.getDownwardAPI().getItems(), mode, fields);
+        } else if (source.getServiceAccountToken() != null) {
+            String token = references
+                    .token(source.getServiceAccountToken())
+                    .orElseThrow(() -> broken("the API gives no token of the service account "
+                            + fields.pod().getSpec().getServiceAccountName() + "; see whether that exists"));
+            put(files, source.getServiceAccountToken().getPath(), token.getBytes(StandardCharsets.UTF_8), mode);
         } else {
-            throw broken("a projected volume has a source other than configMap, secret or downwardAPI");
+            throw broken(
+                    "a projected volume has a source other than configMap, secret, downwardAPI or serviceAccountToken");
         }
     }
 

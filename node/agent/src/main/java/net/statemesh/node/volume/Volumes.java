@@ -4,8 +4,10 @@ package net.statemesh.node.volume;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.EmptyDirVolumeSource;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.ServiceAccountTokenProjection;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.VolumeMount;
+import io.fabric8.kubernetes.api.model.VolumeProjection;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -137,13 +139,40 @@ public final class Volumes {
         if (volume.getEmptyDir() != null) {
             layOutEmpty(volume.getEmptyDir(), folder, fields);
         } else {
+            layOutFiles(volume, folder, fields, references);
+        }
+        return folder;
+    }
+
+    private void layOutFiles(Volume volume, Path folder, PodFields fields, References references) {
+        try {
             Map<String, VolumeFiles.Content> files = VolumeFiles.of(volume, fields, references);
             synchronized (writing) {
                 PrivateFiles.directory(folder, READABLE_DIRECTORY);
                 replace(volume, folder, files, fields.pod());
             }
+        } catch (StateMeshException e) {
+            // nearly every pod has a token, whether it uses it or not: that must not keep it from restarting while the
+            // API is away
+            if (tokens(volume).isEmpty() || !PublishedFiles.areIn(folder)) {
+                throw e;
+            }
+            LOG.info(
+                    "pod={} volume={} stays as it is: {}",
+                    fields.pod().getMetadata().getName(),
+                    volume.getName(),
+                    e.sentence());
         }
-        return folder;
+    }
+
+    /** The tokens that a volume shows. */
+    public static List<ServiceAccountTokenProjection> tokens(Volume volume) {
+        return volume.getProjected() == null
+                ? List.of()
+                : volume.getProjected().getSources().stream()
+                        .map(VolumeProjection::getServiceAccountToken)
+                        .filter(Objects::nonNull)
+                        .toList();
     }
 
     private static void layOutEmpty(EmptyDirVolumeSource source, Path folder, PodFields fields) {
@@ -215,6 +244,7 @@ public final class Volumes {
 
     private static boolean holdsSecrets(Volume volume) {
         return volume.getSecret() != null
+                || !tokens(volume).isEmpty()
                 || (volume.getProjected() != null
                         && volume.getProjected().getSources().stream().anyMatch(s -> s.getSecret() != null));
     }

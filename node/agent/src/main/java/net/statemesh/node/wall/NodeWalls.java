@@ -37,6 +37,7 @@ import net.statemesh.datapath.service.ServicePort;
 import net.statemesh.machine.Ipv4Range;
 import net.statemesh.machine.Parts;
 import net.statemesh.node.NodeErrors;
+import net.statemesh.node.container.ServiceLinks;
 import net.statemesh.node.cri.ContainerRuntime;
 import net.statemesh.node.cri.SandboxLink;
 import net.statemesh.node.event.EventSink;
@@ -274,7 +275,9 @@ public final class NodeWalls
         links.forEach((uid, link) -> {
             Pod pod = Objects.requireNonNull(byUid.get(uid));
             walled.add(new Walled(
-                    link, latest.of(pod.getMetadata().getNamespace(), ZonePods.labels(pod), ZonePods.ports(pod))));
+                    link,
+                    latest.of(pod.getMetadata().getNamespace(), ZonePods.labels(pod), ZonePods.ports(pod)),
+                    ServiceLinks.knowsApi(pod)));
         });
         kernel.apply(walled, groups, latest.sets());
         compiler = latest;

@@ -91,8 +91,17 @@ public final class Datapath {
         forgetEarlier(pins);
     }
 
-    /** A pod and its walls. */
-    public record Walled(PodLink link, Walls walls) {}
+    /**
+     * A pod and its walls.
+     *
+     * @param reachesApi whether it may connect to the API server, as far as its policies let it
+     */
+    public record Walled(PodLink link, Walls walls, boolean reachesApi) {
+
+        public Walled(PodLink link, Walls walls) {
+            this(link, walls, false);
+        }
+    }
 
     /** Puts both programs on a pod's link, in the place of those that are there. Until {@link #apply} knows the pod, nothing passes. */
     public void attach(int link) {
@@ -293,7 +302,8 @@ public final class Datapath {
         return Layout.struct(40)
                 .put(address.duplicate())
                 .put(mac(pod.link()))
-                .putShort((short) 0)
+                .put((byte) (pod.reachesApi() ? 1 : 0))
+                .put((byte) 0)
                 .putInt(counter)
                 .putLong(pod.walls().ingress().id())
                 .putLong(pod.walls().egress().id())

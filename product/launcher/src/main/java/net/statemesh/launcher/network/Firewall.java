@@ -53,6 +53,12 @@ public final class Firewall {
         }
     }
 
+    /** Where the zone needed rules of its own, one more lets its pods in at the port of the API server. */
+    public static void openApiToPods(int octet, int apiPort) {
+        IptablesRules.addForApi(octet, apiPort);
+        NftablesRules.addForApi(octet, apiPort);
+    }
+
     /** Takes the zone's rules away. */
     static void forget(int octet) {
         IptablesRules.remove(octet);

@@ -2,6 +2,7 @@
 package net.statemesh.launcher.network;
 
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import net.statemesh.launcher.process.Command;
 
@@ -19,7 +20,43 @@ final class IptablesRules {
         }
     }
 
+    static void addForApi(int octet, int port) {
+        removeForApi(octet);
+        if (iptables("-C", rules(octet).getFirst())) {
+            iptables("-I", forApi(octet, Integer.toString(port)));
+        }
+    }
+
+    /** Whoever removes a zone's links need not know its ports any more. */
+    private static void removeForApi(int octet) {
+        apiPorts(Command.attempt(List.of("iptables", "-w", "-S", "INPUT")).output(), octet)
+                .forEach(port -> iptables("-D", forApi(octet, port)));
+    }
+
+    /** @param listed by {@code iptables -S} */
+    static List<String> apiPorts(String listed, int octet) {
+        return Pattern.compile(" -i " + NetworkPlan.bridgeOf(octet) + " .*--dport (\\d+) .*--comment \"?statemesh")
+                .matcher(listed)
+                .results()
+                .map(found -> found.group(1))
+                .toList();
+    }
+
+    private static List<String> forApi(int octet, String port) {
+        return rule(
+                "INPUT",
+                "-i",
+                NetworkPlan.bridgeOf(octet),
+                "-s",
+                NetworkPlan.zoneOf(octet),
+                "-p",
+                "tcp",
+                "--dport",
+                port);
+    }
+
     static void remove(int octet) {
+        removeForApi(octet);
         for (List<String> rule : rules(octet)) {
             for (int copy = 0; copy < MOST_COPIES && iptables("-D", rule); copy++) {}
         }

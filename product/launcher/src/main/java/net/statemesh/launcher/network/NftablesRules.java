@@ -31,6 +31,19 @@ final class NftablesRules {
         }
     }
 
+    static void addForApi(int octet, int port) {
+        String match = "iifname " + NetworkPlan.bridgeOf(octet) + " ip saddr " + NetworkPlan.zoneOf(octet);
+        String accept = "tcp dport " + port + " accept " + comment(octet);
+        for (JsonNode chain : chains()) {
+            String listed = nft("-a", "-nn", "list", "chain", place(chain)).output();
+            if (chain.path("hook").asText().equals("input")
+                    && !handles(listed, octet).isEmpty()
+                    && !listed.contains(accept)) {
+                nft("insert", "rule", place(chain), match + " " + accept);
+            }
+        }
+    }
+
     static void remove(int octet) {
         for (JsonNode chain : chains()) {
             for (String handle :

@@ -8,11 +8,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
+import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.stream.Stream;
@@ -88,7 +91,7 @@ public final class ZonePki {
     private boolean ensure(CertificateAuthority authority, ZoneIdentity wanted) throws IOException {
         Path certificate = folder.certificate(wanted.name());
         Path key = folder.key(wanted.name());
-        if (isGood(certificate, key)) {
+        if (isGood(certificate, key) && hasAllNames(certificate, wanted)) {
             return false;
         }
         List<InetAddress> addresses = new ArrayList<>();
@@ -114,6 +117,19 @@ public final class ZonePki {
         } catch (StateMeshException e) {
             LOG.log(Level.WARNING, "event=identity-made-anew reason=\"{0}\"", e.getMessage());
             return false;
+        }
+    }
+
+    /** A later version may reach a process by more names than the one that issued its certificate. */
+    private static boolean hasAllNames(Path certificate, ZoneIdentity wanted) throws IOException {
+        try {
+            Collection<List<?>> names = Objects.requireNonNullElse(
+                    PemFiles.readCertificates(certificate).getFirst().getSubjectAlternativeNames(), List.of());
+            List<String> values =
+                    names.stream().map(name -> String.valueOf(name.get(1))).toList();
+            return values.containsAll(wanted.dnsNames()) && values.containsAll(wanted.addresses());
+        } catch (CertificateParsingException e) {
+            throw new IOException("the names in " + certificate + " cannot be read", e);
         }
     }
 

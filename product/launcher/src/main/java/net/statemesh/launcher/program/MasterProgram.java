@@ -21,7 +21,9 @@ import net.statemesh.identity.Subject;
 import net.statemesh.identity.Usage;
 import net.statemesh.kube.embedded.ApiServer;
 import net.statemesh.kube.embedded.ApiServerConfig;
+import net.statemesh.kube.embedded.PodAccess;
 import net.statemesh.kube.embedded.authz.NodeLabels;
+import net.statemesh.kube.embedded.standing.ApiService;
 import net.statemesh.launcher.component.Component;
 import net.statemesh.launcher.component.Launch;
 import net.statemesh.launcher.component.Product;
@@ -36,6 +38,7 @@ import net.statemesh.launcher.role.RoleClient;
 import net.statemesh.launcher.role.RoleLife;
 import net.statemesh.launcher.role.RoleOptions;
 import net.statemesh.launcher.supervisor.ComponentSpec;
+import net.statemesh.launcher.up.Progress;
 import net.statemesh.machine.Ipv4Range;
 import net.statemesh.node.network.ZoneRanges;
 import net.statemesh.zone.Master;
@@ -141,6 +144,7 @@ public final class MasterProgram implements Program {
         Path authority = pki.resolve("zone-ca.crt");
         Path certificate = pki.resolve(API_SERVER + ".crt");
         Path key = pki.resolve(API_SERVER + ".key");
+        String host = reached(file).getHost();
         return new ApiServerConfig(
                         Path.of(file.stateFolder()),
                         file.listen(),
@@ -151,8 +155,8 @@ public final class MasterProgram implements Program {
                         key,
                         authority,
                         new NodeLabels(Labels.GIVEN_TO_NODES, Labels.SAID_ONCE_BY_NODES))
-                .withServiceAddresses(
-                        ZoneRanges.ofServices(Ipv4Range.of(reached(file).getHost())));
+                .withServiceAddresses(ZoneRanges.ofServices(Ipv4Range.of(host)))
+                .withPodAccess(new PodAccess(host, authority, ZoneRanges.ofPods(Ipv4Range.of(host))));
     }
 
     private static void install(String server, Path pki, MasterFile file) {
@@ -180,8 +184,16 @@ public final class MasterProgram implements Program {
                             API_SERVER,
                             new Subject("statemesh:api-server"),
                             Usage.CLIENT_AND_SERVER,
-                            List.of("localhost", "kubernetes", "kubernetes.default", "kubernetes.default.svc"),
-                            List.of("127.0.0.1", site.rootAddress())));
+                            List.of(
+                                    "localhost",
+                                    "kubernetes",
+                                    "kubernetes.default",
+                                    "kubernetes.default.svc",
+                                    "kubernetes.default.svc.cluster.local"),
+                            List.of(
+                                    "127.0.0.1",
+                                    site.rootAddress(),
+                                    ApiService.address(ZoneRanges.ofServices(Ipv4Range.of(site.rootAddress()))))));
         }
 
         @Override

@@ -19,6 +19,7 @@ import net.statemesh.launcher.folder.ChainRecord;
 import net.statemesh.launcher.folder.JsonFile;
 import net.statemesh.launcher.folder.ZoneFolder;
 import net.statemesh.launcher.folder.ZoneRecord;
+import net.statemesh.launcher.network.Firewall;
 import net.statemesh.launcher.network.NetworkPlan;
 import net.statemesh.launcher.network.NodeMounts;
 import net.statemesh.launcher.network.Underlay;
@@ -181,6 +182,7 @@ public final class Up {
                 folder.chainJson(),
                 ChainPlan.of(ChainRecord.in(folder), options.validators(), own).withElections(elections));
         Underlay.ensure(folder, new NetworkPlan(zone.network(), zone.nodes().size()));
+        Firewall.openApiToPods(zone.network(), zone.apiPort());
         NodeMounts.ensure(folder, zone.nodeNames());
         VirtualNode.restoreAll(folder, zone);
         long nodeBytes = NodeShare.memoryBytes(zone.nodes().size());

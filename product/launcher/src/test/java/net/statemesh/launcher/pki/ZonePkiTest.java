@@ -16,7 +16,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
+import net.statemesh.identity.AlternativeNames;
+import net.statemesh.identity.CertificateAuthority;
 import net.statemesh.identity.PemFiles;
+import net.statemesh.identity.Subject;
+import net.statemesh.identity.Usage;
 import net.statemesh.launcher.component.Site;
 import net.statemesh.launcher.folder.ZoneFolder;
 import net.statemesh.launcher.folder.ZoneRecord;
@@ -85,6 +89,26 @@ class ZonePkiTest {
         Files.copy(folder.key("node-2"), folder.key("node-1"), REPLACE_EXISTING);
         assertThat(ensure(START)).containsExactly("node-1");
         assertThat(ensure(START)).isEmpty();
+    }
+
+    @Test
+    void certificateOfAnEarlierVersionGetsTheNamesThatItLacks() throws Exception {
+        ensure(START);
+        ZoneFolder folder = new ZoneFolder(root);
+        CertificateAuthority.load(
+                        folder.certificate("zone-ca"),
+                        folder.key("zone-ca"),
+                        Clock.fixed(START, ZoneOffset.UTC),
+                        new SecureRandom())
+                .issue(
+                        new Subject("statemesh:api-server"),
+                        AlternativeNames.dns("localhost"),
+                        Usage.CLIENT_AND_SERVER,
+                        Duration.ofDays(90))
+                .store(folder.certificate("api-server"), folder.key("api-server"));
+
+        assertThat(ensure(START)).containsExactly("api-server");
+        assertThat(addresses("api-server")).contains("10.64.192.0", "kubernetes.default.svc.cluster.local");
     }
 
     @Test

@@ -5,11 +5,13 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
 import java.security.GeneralSecurityException;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import javax.crypto.SecretKey;
 import net.statemesh.daemon.Metrics;
 import net.statemesh.kube.embedded.authn.Authentication;
@@ -31,6 +33,7 @@ import net.statemesh.kube.embedded.crud.Admission;
 import net.statemesh.kube.embedded.crud.Deleter;
 import net.statemesh.kube.embedded.crud.Guard;
 import net.statemesh.kube.embedded.crud.ObjectWriter;
+import net.statemesh.kube.embedded.crud.OwnObjects;
 import net.statemesh.kube.embedded.crud.ResourceService;
 import net.statemesh.kube.embedded.crud.Validation;
 import net.statemesh.kube.embedded.discovery.Discovery;
@@ -45,6 +48,7 @@ import net.statemesh.kube.embedded.object.Meta;
 import net.statemesh.kube.embedded.pod.Binding;
 import net.statemesh.kube.embedded.pod.Eviction;
 import net.statemesh.kube.embedded.pod.ServiceAccountAdmission;
+import net.statemesh.kube.embedded.pod.TokenVolume;
 import net.statemesh.kube.embedded.proxy.KubeletConnector;
 import net.statemesh.kube.embedded.proxy.NodeProxy;
 import net.statemesh.kube.embedded.proxy.PodLogs;
@@ -58,6 +62,9 @@ import net.statemesh.kube.embedded.rules.BuiltinRules;
 import net.statemesh.kube.embedded.rules.KindRules;
 import net.statemesh.kube.embedded.rules.ServiceRules;
 import net.statemesh.kube.embedded.service.ServiceAddresses;
+import net.statemesh.kube.embedded.standing.ApiEndpoints;
+import net.statemesh.kube.embedded.standing.ApiService;
+import net.statemesh.kube.embedded.standing.RootCertificates;
 import net.statemesh.kube.embedded.store.ObjectStore;
 import net.statemesh.kube.embedded.watch.Watches;
 import net.statemesh.machine.Parts;
@@ -113,8 +120,16 @@ public final class ApiServer implements AutoCloseable {
         ObjectStore store = parts.keep(ObjectStore.open(config.dataDirectory()));
         ResourceRegistry registry = registry(store);
         ObjectWriter writer = new ObjectWriter(store);
-        Bootstrap bootstrap = new Bootstrap(registry, writer, clock);
+        OwnObjects own = new OwnObjects(writer, clock);
+        Bootstrap bootstrap = new Bootstrap(registry, own);
         bootstrap.run();
+        Optional<RootCertificates> roots = config.podAccess().isEmpty()
+                ? Optional.empty()
+                : Optional.of(parts.keep(new RootCertificates(
+                        writer,
+                        own,
+                        registry.builtin("", "configmaps"),
+                        Files.readString(config.podAccess().get().authority()))));
         Deleter deleter = new Deleter(writer, clock);
         QuotaAdmission quotas = new QuotaAdmission(writer, registry.builtin("", "resourcequotas"));
         Collector collector = new Collector(registry, writer, deleter, clock, gone -> {
@@ -130,7 +145,7 @@ public final class ApiServer implements AutoCloseable {
         ResourceService resources = new ResourceService(
                 writer,
                 validation(clock, config.serviceAddresses().isPresent()),
-                new Admission(store, steps(config, store, quotas)),
+                new Admission(store, mutations(config, store), steps(config, store, quotas)),
                 guard(new Escalation(rbac), new CreationRight(audited), new NodeRestriction(config.nodeLabels())),
                 watches,
                 deleter,
@@ -138,7 +153,10 @@ public final class ApiServer implements AutoCloseable {
                 clock);
         resources.afterCreate(object -> {
             switch (object.path("kind").asText()) {
-                case "Namespace" -> bootstrap.defaultAccount(Meta.name(object));
+                case "Namespace" -> {
+                    bootstrap.defaultAccount(Meta.name(object));
+                    roots.ifPresent(each -> each.publish(Meta.name(object)));
+                }
                 case "ResourceQuota" -> quotas.recount(Meta.namespace(object));
                 default -> {}
             }
@@ -168,7 +186,12 @@ public final class ApiServer implements AutoCloseable {
                                 "bindings", binding,
                                 "nodes.metrics.k8s.io", usage,
                                 "pods.metrics.k8s.io", usage)));
-        HttpServer http = parts.keep(new HttpServer(ServerTls.context(config.certificate(), config.key()), api));
+        HttpServer http = parts.keep(new HttpServer(
+                ServerTls.context(config.certificate(), config.key()),
+                api,
+                address -> config.podAccess()
+                        .filter(access -> access.isPod(address))
+                        .isPresent()));
         metrics.add(http.figures());
         // whoever watches is told the end before the connections go
         parts.keep(watches);
@@ -179,6 +202,13 @@ public final class ApiServer implements AutoCloseable {
         for (String address : config.listen()) {
             http.listen(address(address));
         }
+        config.podAccess()
+                .ifPresent(access -> parts.keep(new ApiEndpoints(
+                        store,
+                        own,
+                        registry,
+                        config.serviceAddresses(),
+                        InetSocketAddress.createUnresolved(access.host(), http.port()))));
         return new ApiServer(parts, http, metrics);
     }
 
@@ -217,6 +247,7 @@ public final class ApiServer implements AutoCloseable {
             nodes.check(call, before, after);
             if (after != null) {
                 escalation.check(call, before, after);
+                ApiService.guard(call, after);
             }
         };
     }
@@ -224,7 +255,13 @@ public final class ApiServer implements AutoCloseable {
     private static void registerTokens(ResourceService resources, TokenRequests requests) {
         resources.register(
                 "serviceaccounts/token",
-                call -> call.exchange().json(201, requests.answer(call.key(), Body.object(call.http()))));
+                call -> call.exchange()
+                        .json(
+                                201,
+                                requests.answer(
+                                        call.key(),
+                                        Body.object(call.http()),
+                                        call.user().node())));
     }
 
     /** What is answered by the kubelet of a pod's node. */
@@ -235,9 +272,15 @@ public final class ApiServer implements AutoCloseable {
         resources.register("nodes/proxy", new NodeProxy(store, kubelets));
     }
 
+    private static List<Admission.Mutation> mutations(ApiServerConfig config, ObjectStore store) {
+        List<Admission.Mutation> mutations = new ArrayList<>(List.of(new ServiceAccountAdmission(store)));
+        config.podAccess().ifPresent(_ -> mutations.add(new TokenVolume(store)));
+        return mutations;
+    }
+
     /** Addresses last: they are held until the Service is stored. */
     private static List<Admission.Step> steps(ApiServerConfig config, ObjectStore store, QuotaAdmission quotas) {
-        List<Admission.Step> steps = new ArrayList<>(List.of(new ServiceAccountAdmission(store), quotas));
+        List<Admission.Step> steps = new ArrayList<>(List.of(quotas));
         config.serviceAddresses().ifPresent(range -> steps.add(new ServiceAddresses(store, range)));
         return steps;
     }

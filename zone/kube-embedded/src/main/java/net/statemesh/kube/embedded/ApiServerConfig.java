@@ -17,6 +17,7 @@ import net.statemesh.machine.Ipv4Range;
  * @param kubeletCa authorities of the nodes' serving certificates
  * @param nodeLabels those that nodes may not change
  * @param serviceAddresses what Services get addresses from; without it all of them are headless
+ * @param podAccess without it pods do not find the server
  */
 public record ApiServerConfig(
         Path dataDirectory,
@@ -28,7 +29,8 @@ public record ApiServerConfig(
         Path kubeletClientKey,
         Path kubeletCa,
         NodeLabels nodeLabels,
-        Optional<Ipv4Range> serviceAddresses) {
+        Optional<Ipv4Range> serviceAddresses,
+        Optional<PodAccess> podAccess) {
     private static final NodeLabels OF_EARLIER_VERSIONS = new NodeLabels(
             List.of("statemesh.net/only-project", "statemesh.net/profile"),
             List.of("statemesh.net/operator", "topology.kubernetes.io/region", "topology.kubernetes.io/zone"));
@@ -38,6 +40,32 @@ public record ApiServerConfig(
         if (listen.isEmpty()) {
             throw new IllegalArgumentException("listen must name at least one host:port");
         }
+    }
+
+    /** Of a server that pods do not find. */
+    public ApiServerConfig(
+            Path dataDirectory,
+            List<String> listen,
+            Path certificate,
+            Path key,
+            Path clientCa,
+            Path kubeletClientCertificate,
+            Path kubeletClientKey,
+            Path kubeletCa,
+            NodeLabels nodeLabels,
+            Optional<Ipv4Range> serviceAddresses) {
+        this(
+                dataDirectory,
+                listen,
+                certificate,
+                key,
+                clientCa,
+                kubeletClientCertificate,
+                kubeletClientKey,
+                kubeletCa,
+                nodeLabels,
+                serviceAddresses,
+                Optional.empty());
     }
 
     /** Of a server whose Services are headless. */
@@ -76,7 +104,24 @@ public record ApiServerConfig(
                 kubeletClientKey,
                 kubeletCa,
                 nodeLabels,
-                Optional.of(range));
+                Optional.of(range),
+                podAccess);
+    }
+
+    /** The same for a server that pods find. */
+    public ApiServerConfig withPodAccess(PodAccess access) {
+        return new ApiServerConfig(
+                dataDirectory,
+                listen,
+                certificate,
+                key,
+                clientCa,
+                kubeletClientCertificate,
+                kubeletClientKey,
+                kubeletCa,
+                nodeLabels,
+                serviceAddresses,
+                Optional.of(access));
     }
 
     /**

@@ -6,15 +6,12 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.InputStream;
-import java.time.InstantSource;
 import java.util.List;
-import java.util.UUID;
-import net.statemesh.kube.embedded.crud.ObjectWriter;
+import net.statemesh.kube.embedded.crud.OwnObjects;
 import net.statemesh.kube.embedded.object.Json;
 import net.statemesh.kube.embedded.object.Meta;
 import net.statemesh.kube.embedded.resource.ResourceRegistry;
 import net.statemesh.kube.embedded.resource.ResourceType;
-import net.statemesh.kube.embedded.status.ApiException;
 import net.statemesh.kube.embedded.store.ObjectKey;
 
 /** Objects that every Kubernetes has from its first start: namespaces, service accounts, roles. */
@@ -23,13 +20,11 @@ final class Bootstrap {
     private static final String RBAC = "rbac.authorization.k8s.io";
 
     private final ResourceRegistry registry;
-    private final ObjectWriter writer;
-    private final InstantSource clock;
+    private final OwnObjects objects;
 
-    Bootstrap(ResourceRegistry registry, ObjectWriter writer, InstantSource clock) {
+    Bootstrap(ResourceRegistry registry, OwnObjects objects) {
         this.registry = registry;
-        this.writer = writer;
-        this.clock = clock;
+        this.objects = objects;
     }
 
     void run() throws IOException {
@@ -71,8 +66,23 @@ final class Bootstrap {
                             .put(RBAC + "/aggregate-to-" + to.asText(), "true"));
         }
         object.set("rules", role.path("rules"));
-        createUnlessThere(
-                registry.builtin(RBAC, "clusterroles"), "", role.path("name").asText(), object);
+        ResourceType roles = registry.builtin(RBAC, "clusterroles");
+        ObjectKey key = roles.key("", role.path("name").asText());
+        objects.createUnlessThere(roles, key, object);
+        objects.update(roles, key, present -> addRules(present, role.path("rules")));
+    }
+
+    /** As in Kubernetes, a role of an earlier version gets the rules that came since, unless it says that it wants none. */
+    private static void addRules(ObjectNode role, JsonNode rules) {
+        if (Json.text(role, "metadata", "annotations", "rbac.authorization.kubernetes.io/autoupdate")
+                .equals("false")) {
+            return;
+        }
+        for (JsonNode rule : rules) {
+            if (role.path("rules").valueStream().noneMatch(rule::equals)) {
+                role.withArrayProperty("rules").add(rule);
+            }
+        }
     }
 
     private void binding(JsonNode binding) {
@@ -95,24 +105,6 @@ final class Bootstrap {
     }
 
     private void createUnlessThere(ResourceType type, String namespace, String name, ObjectNode object) {
-        ObjectKey key = type.key(namespace, name);
-        if (writer.store().get(key) != null) {
-            return;
-        }
-        object.put("apiVersion", type.apiVersion()).put("kind", type.kind());
-        ObjectNode metadata = Meta.of(object);
-        metadata.put("name", name)
-                .put("uid", UUID.randomUUID().toString())
-                .put("creationTimestamp", Meta.time(clock.instant()));
-        if (type.namespaced()) {
-            metadata.put("namespace", namespace);
-        }
-        try {
-            writer.create(type, key, object);
-        } catch (ApiException e) {
-            if (!e.reason().equals("AlreadyExists")) {
-                throw e;
-            }
-        }
+        objects.createUnlessThere(type, type.key(namespace, name), object);
     }
 }

@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.UnaryOperator;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
@@ -33,6 +34,7 @@ import net.statemesh.identity.Subject;
 import net.statemesh.identity.Usage;
 import net.statemesh.kube.embedded.authz.NodeLabels;
 import net.statemesh.kube.embedded.object.Json;
+import net.statemesh.machine.Ipv4Range;
 
 /** A real server on a free port of loopback, with authorities of its own and a plain HTTP client per user. */
 public final class TestZone implements AutoCloseable {
@@ -43,6 +45,7 @@ public final class TestZone implements AutoCloseable {
     private final Map<String, HttpClient> clients = new ConcurrentHashMap<>();
     private ApiServer server;
     private int elsewhere;
+    private UnaryOperator<ApiServerConfig> configure = UnaryOperator.identity();
 
     private TestZone(Path folder, CertificateAuthority authority) {
         this.folder = folder;
@@ -66,6 +69,39 @@ public final class TestZone implements AutoCloseable {
         return zone;
     }
 
+    /** The same with all that a zone's server has; its pods have the addresses of loopback from 127.0.1.0 to 127.0.3.255. */
+    public static TestZone startForPods(Path folder) {
+        TestZone zone = new TestZone(folder);
+        zone.restartForPods();
+        return zone;
+    }
+
+    /** As when a later version takes over. */
+    public void restartForPods() {
+        configure = config -> config.withServiceAddresses(Ipv4Range.of("10.64.192.0/18"))
+                .withPodAccess(new PodAccess(
+                        "127.0.0.1",
+                        folder.resolve("ca.crt"),
+                        List.of(Ipv4Range.of("127.0.1.0/24"), Ipv4Range.of("127.0.2.0/23"))));
+        restart();
+    }
+
+    /** Creates what is written with single quotes for double ones. */
+    public Answer create(String path, String json) {
+        return post(path, json.replace('\'', '"'));
+    }
+
+    /** The same for a merge patch. */
+    public Answer merge(String path, String json) {
+        return patch(path, "application/merge-patch+json", json.replace('\'', '"'));
+    }
+
+    /** Creates a namespace and answers the path of what is in it. */
+    public String namespace(String name) {
+        create("/api/v1/namespaces", "{'metadata':{'name':'" + name + "'}}");
+        return "/api/v1/namespaces/" + name;
+    }
+
     /** Files and identities without a running server. */
     public static TestZone prepare(Path folder) {
         return new TestZone(folder);
@@ -86,7 +122,7 @@ public final class TestZone implements AutoCloseable {
             server.close();
         }
         try {
-            server = ApiServer.start(config(port));
+            server = ApiServer.start(configure.apply(config(port)));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -28,8 +28,12 @@ public final class TokenRequests {
         this.clock = clock;
     }
 
-    /** Completes a TokenRequest with a token of an account. */
-    public ObjectNode answer(ObjectKey account, ObjectNode request) {
+    /**
+     * Completes a TokenRequest with a token of an account.
+     *
+     * @param node that asks, else empty; it gets only tokens that end with a pod of its own
+     */
+    public ObjectNode answer(ObjectKey account, ObjectNode request, String node) {
         StoredObject found = store.get(account);
         if (found == null) {
             throw ApiException.notFound("", "serviceaccounts", account.name());
@@ -50,6 +54,13 @@ public final class TokenRequests {
                                     : "may not specify a duration larger than 2^32 seconds")));
         }
         ObjectNode bound = bound(account, spec.path("boundObjectRef"));
+        if (!node.isEmpty() && !isPodOf(node, account.namespace(), bound)) {
+            throw ApiException.forbidden(
+                    "",
+                    "serviceaccounts",
+                    account.name(),
+                    "node \"" + node + "\" can only request tokens that are bound to a pod that is scheduled to it");
+        }
         String token = tokens.issue(found.tree(), spec.path("audiences"), seconds, bound);
         Instant expires = clock.instant().plusSeconds(seconds);
         if (spec.path("audiences").isEmpty()) {
@@ -60,6 +71,14 @@ public final class TokenRequests {
         Json.child(request, "metadata").put("name", account.name()).put("namespace", account.namespace());
         request.putObject("status").put("token", token).put("expirationTimestamp", Meta.time(expires));
         return request;
+    }
+
+    private boolean isPodOf(String node, String namespace, JsonNode bound) {
+        StoredObject pod =
+                store.get(new ObjectKey("pods", namespace, bound.path("name").asText()));
+        return bound.path("kind").asText().equals("Pod")
+                && pod != null
+                && Json.text(pod.tree(), "spec", "nodeName").equals(node);
     }
 
     private ObjectNode bound(ObjectKey account, JsonNode reference) {

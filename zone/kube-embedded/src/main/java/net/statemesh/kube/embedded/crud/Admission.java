@@ -14,7 +14,14 @@ import net.statemesh.kube.embedded.store.StoredObject;
 /** What must hold around an object for it to be created: a living namespace, room in its quotas. */
 public final class Admission {
     private final ObjectStore store;
+    private final List<Mutation> mutations;
     private final List<Step> steps;
+
+    /** Completes an object that is about to be created, or refuses it. A second call changes nothing. */
+    @FunctionalInterface
+    public interface Mutation {
+        void mutate(ResourceCall call, ObjectNode tree);
+    }
 
     /** One named check; may complete the tree. It runs the rest of the creation itself, so that it can hold a lock over it. */
     @FunctionalInterface
@@ -22,9 +29,15 @@ public final class Admission {
         ObjectNode admit(ResourceCall call, ObjectNode tree, Supplier<ObjectNode> rest);
     }
 
-    public Admission(ObjectStore store, List<Step> steps) {
+    public Admission(ObjectStore store, List<Mutation> mutations, List<Step> steps) {
         this.store = store;
+        this.mutations = List.copyOf(mutations);
         this.steps = List.copyOf(steps);
+    }
+
+    void mutate(ResourceCall call, ObjectNode tree) {
+        namespaceLives(call, tree);
+        mutations.forEach(each -> each.mutate(call, tree));
     }
 
     ObjectNode admit(ResourceCall call, ObjectNode tree, Supplier<ObjectNode> create) {

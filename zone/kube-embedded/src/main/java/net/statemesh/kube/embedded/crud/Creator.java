@@ -84,6 +84,8 @@ public final class Creator {
         if (type.isCustom() && type.hasSubresource("status")) {
             tree.remove("status");
         }
+        validation.fillIn(type, tree);
+        admission.mutate(call, tree);
         validation.prepareCreate(type, tree);
         ObjectKey key = type.key(Meta.namespace(tree), Meta.name(tree));
         guard.check(call, null, tree);
@@ -139,7 +141,8 @@ public final class Creator {
         }
     }
 
-    private static String generate(String base) {
+    /** A name that begins with {@code base} and is probably free. */
+    public static String generate(String base) {
         StringBuilder name = new StringBuilder(base.substring(0, Math.min(base.length(), MAX_GENERATED_BASE)));
         for (int i = 0; i < SUFFIX_LENGTH; i++) {
             name.append(SUFFIX_LETTERS.charAt(ThreadLocalRandom.current().nextInt(SUFFIX_LETTERS.length())));

@@ -5,14 +5,17 @@ import io.netty.channel.Channel;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
 
 /** Counts open connections by where they come from. */
 final class ConnectionsByAddress {
-    private final int max;
+    private final Predicate<InetAddress> isPod;
+    private final AtomicInteger ofPods = new AtomicInteger();
     private final ConcurrentHashMap<InetAddress, Integer> open = new ConcurrentHashMap<>();
 
-    ConnectionsByAddress(int max) {
-        this.max = max;
+    ConnectionsByAddress(Predicate<InetAddress> isPod) {
+        this.isPod = isPod;
     }
 
     /** Counts a connection until it is closed; false when its address has too many. */
@@ -24,6 +27,11 @@ final class ConnectionsByAddress {
         int count = open.merge(address, 1, Integer::sum);
         channel.closeFuture()
                 .addListener(closed -> open.computeIfPresent(address, (a, have) -> have == 1 ? null : have - 1));
-        return count <= max;
+        if (!isPod.test(address)) {
+            return count <= HttpLimits.MAX_CONNECTIONS_PER_ADDRESS;
+        }
+        int all = ofPods.incrementAndGet();
+        channel.closeFuture().addListener(closed -> ofPods.decrementAndGet());
+        return count <= HttpLimits.MAX_CONNECTIONS_PER_POD && all <= HttpLimits.MAX_CONNECTIONS_OF_PODS;
     }
 }

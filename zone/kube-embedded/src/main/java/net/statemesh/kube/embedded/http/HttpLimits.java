@@ -12,6 +12,11 @@ final class HttpLimits {
     /** Connections from one address: no neighbour takes them all. */
     static final int MAX_CONNECTIONS_PER_ADDRESS = 1024;
 
+    /** Connections of one pod, and of all together: whatever pods do, there is room for nodes and people. */
+    static final int MAX_CONNECTIONS_PER_POD = 128;
+
+    static final int MAX_CONNECTIONS_OF_PODS = MAX_CONNECTIONS / 2;
+
     static final int MAX_STREAMS_PER_CONNECTION = 250;
     /** Requests being worked on, without those that stream. */
     static final int MAX_IN_FLIGHT = 64;

@@ -14,6 +14,7 @@ import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.concurrent.GlobalEventExecutor;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
@@ -24,6 +25,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import net.statemesh.kube.embedded.status.ApiException;
 import org.slf4j.Logger;
@@ -44,12 +46,14 @@ public final class HttpServer implements AutoCloseable {
             new RequestFigures(() -> HttpLimits.MAX_IN_FLIGHT - inFlight.availablePermits());
     private final BodyBudget bodies = new BodyBudget(HttpLimits.MAX_BODY_BYTES_HELD);
     private final ChannelGroup connections = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE, true);
-    private final ConnectionsByAddress addresses = new ConnectionsByAddress(HttpLimits.MAX_CONNECTIONS_PER_ADDRESS);
+    private final ConnectionsByAddress addresses;
     private final List<Channel> listeners = new ArrayList<>();
     private final RequestService service;
     private final SslContext tls;
 
-    public HttpServer(SslContext tls, RequestService service) {
+    /** @param isPod whether a client is one, by its address */
+    public HttpServer(SslContext tls, RequestService service, Predicate<InetAddress> isPod) {
+        this.addresses = new ConnectionsByAddress(isPod);
         this.tls = tls;
         this.service = service;
         this.loops = new MultiThreadIoEventLoopGroup(

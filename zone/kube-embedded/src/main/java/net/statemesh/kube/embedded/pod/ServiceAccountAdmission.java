@@ -3,7 +3,6 @@ package net.statemesh.kube.embedded.pod;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.util.function.Supplier;
 import net.statemesh.kube.embedded.crud.Admission;
 import net.statemesh.kube.embedded.object.Json;
 import net.statemesh.kube.embedded.object.Meta;
@@ -14,7 +13,7 @@ import net.statemesh.kube.embedded.store.ObjectStore;
 import net.statemesh.kube.embedded.store.StoredObject;
 
 /** Every pod runs as a service account that exists, {@code default} unless it names another, and pulls images with its secrets. */
-public final class ServiceAccountAdmission implements Admission.Step {
+public final class ServiceAccountAdmission implements Admission.Mutation {
     private final ObjectStore store;
 
     public ServiceAccountAdmission(ObjectStore store) {
@@ -22,10 +21,11 @@ public final class ServiceAccountAdmission implements Admission.Step {
     }
 
     @Override
-    public ObjectNode admit(ResourceCall call, ObjectNode tree, Supplier<ObjectNode> rest) {
+    public void mutate(ResourceCall call, ObjectNode tree) {
         if (call.type().id().equals("pods")) {
             ObjectNode spec = Json.child(tree, "spec");
-            String account = spec.path("serviceAccountName").asText("default");
+            String named = spec.path("serviceAccountName").asText("");
+            String account = named.isEmpty() ? "default" : named;
             spec.put("serviceAccountName", account).put("serviceAccount", account);
             String namespace = Meta.namespace(tree);
             StoredObject found = store.get(new ObjectKey("serviceaccounts", namespace, account));
@@ -42,6 +42,5 @@ public final class ServiceAccountAdmission implements Admission.Step {
                 spec.set("imagePullSecrets", secrets.deepCopy());
             }
         }
-        return rest.get();
     }
 }
