@@ -10,6 +10,8 @@ public final class SystemNames {
 
     /** ConfigMap with the {@link net.statemesh.api.node.NodeSet}; the master's alone. */
     public static final String NODE_SET_CONFIG_MAP = "node-set";
+    /** ConfigMap with a {@link net.statemesh.api.traffic.TrafficReport} of each router. */
+    public static final String TRAFFIC_CONFIG_MAP = "traffic";
     /** Secret with the key of the health protocol, from which those of nodes are derived; the master's alone. */
     public static final String HEALTH_SECRET = "health";
     /** {@code spec.schedulerName} of every pod that the master makes. */

@@ -1,0 +1,52 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.api.ingress;
+
+import io.fabric8.kubernetes.api.model.networking.v1.Ingress;
+import io.fabric8.kubernetes.api.model.networking.v1.IngressLoadBalancerIngress;
+import io.fabric8.kubernetes.api.model.networking.v1.IngressRule;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import net.statemesh.api.Hostnames;
+import net.statemesh.api.ZoneSettings;
+
+/** The hosts that an Ingress asks for, and those that it holds. */
+public final class IngressNames {
+    private static final int RADIX = 36;
+
+    private IngressNames() {}
+
+    /** Like an application's; the id comes from the uid, so it stays over every change and nobody chooses it. */
+    public static String generated(Ingress ingress, ZoneSettings zone) {
+        long digest = UUID.nameUUIDFromBytes(ingress.getMetadata().getUid().getBytes(StandardCharsets.UTF_8))
+                .getLeastSignificantBits();
+        String digits = Long.toUnsignedString(digest, RADIX);
+        String name = Hostnames.shortened(
+                ingress.getMetadata().getName().replace('.', '-'), Hostnames.MAX_APPLICATION_NAME_LENGTH);
+        return Hostnames.generated(name, digits.substring(digits.length() - Hostnames.ID_LENGTH), zone);
+    }
+
+    /** In the order of its rules, whether the zone can give them or not. */
+    public static List<String> wanted(Ingress ingress, ZoneSettings zone) {
+        List<IngressRule> rules =
+                ingress.getSpec() == null ? List.of() : ingress.getSpec().getRules();
+        return rules.isEmpty()
+                ? List.of(generated(ingress, zone))
+                : rules.stream().map(rule -> of(rule, ingress, zone)).distinct().toList();
+    }
+
+    static String of(IngressRule rule, Ingress ingress, ZoneSettings zone) {
+        return rule.getHost() == null || rule.getHost().isEmpty() ? generated(ingress, zone) : rule.getHost();
+    }
+
+    /** What its status names: the master has granted these, and routers answer for no others. */
+    public static List<String> held(Ingress ingress) {
+        return ingress.getStatus() == null || ingress.getStatus().getLoadBalancer() == null
+                ? List.of()
+                : ingress.getStatus().getLoadBalancer().getIngress().stream()
+                        .map(IngressLoadBalancerIngress::getHostname)
+                        .filter(Objects::nonNull)
+                        .toList();
+    }
+}
