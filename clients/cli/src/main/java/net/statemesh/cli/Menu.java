@@ -8,22 +8,26 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import net.statemesh.cli.apps.CancelRun;
 import net.statemesh.cli.apps.ConnectionsCommand;
 import net.statemesh.cli.apps.Copy;
 import net.statemesh.cli.apps.Delete;
 import net.statemesh.cli.apps.Deploy;
 import net.statemesh.cli.apps.Exec;
 import net.statemesh.cli.apps.Explain;
+import net.statemesh.cli.apps.FollowRun;
 import net.statemesh.cli.apps.HistoryCommand;
 import net.statemesh.cli.apps.InfoCommand;
 import net.statemesh.cli.apps.Install;
 import net.statemesh.cli.apps.ListApplications;
 import net.statemesh.cli.apps.ListReleases;
+import net.statemesh.cli.apps.ListRuns;
 import net.statemesh.cli.apps.LogsCommand;
 import net.statemesh.cli.apps.Restart;
 import net.statemesh.cli.apps.Rollback;
 import net.statemesh.cli.apps.Scale;
 import net.statemesh.cli.apps.Start;
+import net.statemesh.cli.apps.StartRun;
 import net.statemesh.cli.apps.Stop;
 import net.statemesh.cli.apps.Terminal;
 import net.statemesh.cli.apps.UsageCommand;
@@ -76,6 +80,13 @@ final class Menu {
             leaf("copy", "Copy files into a replica or out of it.", Copy::new),
             leaf("delete", "Delete applications with their replicas and addresses.", Delete::new));
 
+    private static final CommandEntry.Group RUNS = group(
+            "runs",
+            "Commands that ran or run: by hand, by a schedule, or before a release.",
+            leaf("list", "List the runs of a project, newest first.", ListRuns::new),
+            leaf("logs", "Print the output of a run until it ends, and end as it did.", FollowRun::new),
+            leaf("cancel", "End a run.", CancelRun::new));
+
     private static final CommandEntry.Group PROJECTS = group(
             "projects",
             "Separate applications, with owners and quotas.",
@@ -110,6 +121,11 @@ final class Menu {
     private static List<CommandEntry> own() {
         List<CommandEntry> own = new ArrayList<>(List.of(
                 APPS,
+                leaf(
+                        "run",
+                        "Run a command once, in an image or as an application, and show its output.",
+                        StartRun::new),
+                RUNS,
                 VolumeCommands.group(),
                 PROJECTS,
                 NODES,

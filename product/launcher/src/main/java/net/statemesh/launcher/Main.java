@@ -45,7 +45,11 @@ public final class Main {
     private Main() {}
 
     public static void main(String[] arguments) throws Exception {
-        if (arguments.length > 0 && arguments[0].equals(RUN)) {
+        // `run IMAGE -- COMMAND` is a command of people, also for an image that is called like a process
+        if (arguments.length > 1
+                && arguments[0].equals(RUN)
+                && Programs.isRole(arguments[1])
+                && !List.of(arguments).contains("--")) {
             become(List.of(arguments).subList(1, arguments.length));
             return;
         }

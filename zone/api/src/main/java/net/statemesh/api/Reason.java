@@ -26,6 +26,14 @@ public final class Reason {
     public static final String OUT_OF_MEMORY = "OutOfMemory";
     public static final String CONTAINER_NOT_STARTED = "ContainerNotStarted";
 
+    // what became of a run, and of the release that waits for one
+    public static final String RELEASE_COMMAND_RUNS = "ReleaseCommandRuns";
+    public static final String RELEASE_COMMAND_FAILED = "ReleaseCommandFailed";
+    public static final String RUN_SUCCEEDED = "RunSucceeded";
+    public static final String RUN_FAILED = "RunFailed";
+    public static final String RUN_CANCELLED = "RunCancelled";
+    public static final String RUN_LOST = "RunLost";
+
     // why a replica started or ended
     public static final String REPLICA_CREATED = "ReplicaCreated";
     public static final String REPLICA_NOT_CREATED = "ReplicaNotCreated";

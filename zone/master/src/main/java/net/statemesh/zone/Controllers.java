@@ -33,6 +33,7 @@ import net.statemesh.zone.node.OtherNodes;
 import net.statemesh.zone.project.ProjectController;
 import net.statemesh.zone.project.ProjectTriggers;
 import net.statemesh.zone.queue.WorkQueue;
+import net.statemesh.zone.run.RunController;
 import net.statemesh.zone.service.ServiceController;
 
 /** All that decides and acts while a master leads. */
@@ -105,6 +106,7 @@ final class Controllers implements AutoCloseable {
                 config.identity(),
                 clock));
         parts.keep(new ServiceController(guarded, cache));
+        parts.keep(new RunController(guarded, cache, view.settings(), nodes::life, events, clock));
         PublicAuthority authority = new PublicAuthority(guarded);
         parts.keep(Daemon.start("public-ca", Set.of(KubernetesClientException.class), () -> {
             // a rehearsal has none

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.zone;
 
+import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.ContainerStatusBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -16,17 +17,20 @@ import java.time.Instant;
 import java.time.ZonedDateTime;
 import java.time.temporal.ChronoUnit;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import net.statemesh.api.run.Run;
 import net.statemesh.zone.install.ZoneManifests;
 
 /**
  * Runs pods on every node without running anything. What becomes of a container is written in its image: {@code crash…} ends with code
- * 1 again and again, {@code missing…} cannot be pulled, {@code deaf…} runs and is never ready, everything else is ready at once.
+ * 1 again and again, {@code missing…} cannot be pulled, {@code deaf…} runs and is never ready, everything else is ready at once. The pod
+ * of a run ends at once instead, with code 1 or 0; a deaf one when its deadline is one second.
  */
 public final class FakeKubelet implements AutoCloseable {
     private static final int RENEWAL_SECONDS = 3;
@@ -116,7 +120,8 @@ public final class FakeKubelet implements AutoCloseable {
         try {
             if (ending) {
                 client.resource(pod).withGracePeriod(0).delete();
-            } else if (reported.add(pod.getMetadata().getUid())) {
+            } else if (reported.add(pod.getMetadata().getUid())
+                    || (isDue(pod) && !"Failed".equals(pod.getStatus().getPhase()))) {
                 client.pods()
                         .inNamespace(pod.getMetadata().getNamespace())
                         .withName(pod.getMetadata().getName())
@@ -135,6 +140,9 @@ public final class FakeKubelet implements AutoCloseable {
 
     private static PodStatus status(Pod pod) {
         String image = pod.getSpec().getContainers().getFirst().getImage();
+        if (Run.isPodOfOne(pod) && !image.startsWith("missing") && (!image.startsWith("deaf") || isDue(pod))) {
+            return ended(pod, isDue(pod) ? 143 : image.startsWith("crash") ? 1 : 0);
+        }
         boolean ready = !image.startsWith("crash") && !image.startsWith("missing") && !image.startsWith("deaf");
         return new PodStatusBuilder()
                 .withPhase(image.startsWith("missing") ? "Pending" : "Running")
@@ -145,6 +153,26 @@ public final class FakeKubelet implements AutoCloseable {
                 .withContainerStatuses(pod.getSpec().getContainers().stream()
                         .map(container -> containerStatus(container.getName(), container.getImage(), ready))
                         .toList())
+                .build();
+    }
+
+    private static boolean isDue(Pod pod) {
+        return Objects.equals(pod.getSpec().getActiveDeadlineSeconds(), 1L) && Run.isPodOfOne(pod);
+    }
+
+    private static PodStatus ended(Pod pod, int exitCode) {
+        Container container = pod.getSpec().getContainers().getFirst();
+        return new PodStatusBuilder()
+                .withPhase(exitCode == 0 ? "Succeeded" : "Failed")
+                .withReason(isDue(pod) ? "DeadlineExceeded" : null)
+                .addNewContainerStatusLike(containerStatus(container.getName(), container.getImage(), false))
+                .withNewState()
+                .withNewTerminated()
+                .withExitCode(exitCode)
+                .withMessage(exitCode == 0 ? null : "no such table: users")
+                .endTerminated()
+                .endState()
+                .endContainerStatus()
                 .build();
     }
 

@@ -55,8 +55,12 @@ final class DeployFlags {
     @Mixin
     final MountFlags mounts = new MountFlags();
 
+    @Mixin
+    final TaskFlags tasks = new TaskFlags();
+
     boolean isEmpty() {
         return port == null
+                && tasks.isEmpty()
                 && mounts.isEmpty()
                 && replicas == null
                 && cpu == null

@@ -56,10 +56,7 @@ public final class Rollback implements Callable<Integer> {
                     session.firstAnswer(),
                     new Deployment.Mode(false, false, wait.wanted(), wait.timeout()));
             ApplicationSpec now = Statuses.spec(application.object());
-            ApplicationSpec spec = target.template().toBuilder()
-                    .replicas(now.replicas())
-                    .stopped(now.stopped())
-                    .build();
+            ApplicationSpec spec = target.template().operatedAs(now);
             new DeployReport(session.console(), output.format(), false)
                     .print(List.of(deployment.fromSpec(application, spec)));
         }

@@ -83,7 +83,10 @@ final class Rollout {
     private StateMeshException failure(String name, RolloutVerdict.Failed failed, ApplicationStatus status) {
         List<String> evidence = new ArrayList<>();
         failed.message().lines().forEach(evidence::add);
-        if (hasRun(failed.reason())) {
+        ReleaseFailure kept = status.release() == null ? null : status.release().failure();
+        if (kept != null && failed.reason().equals(Reason.RELEASE_COMMAND_FAILED)) {
+            evidence.addAll(quoted(name, kept.logLines()));
+        } else if (hasRun(failed.reason())) {
             String writer = failed.replica().isEmpty() ? name : failed.replica();
             evidence.addAll(quoted(writer, logs.last(name, failed.replica(), LOG_LINES)));
         }
@@ -155,6 +158,7 @@ final class Rollout {
             case Reason.CONTAINER_NOT_STARTED -> "its container cannot be started";
             case Reason.PROBE_FAILED -> "it runs, but its probe fails";
             case Reason.DEADLINE_EXCEEDED -> "it was not ready in time";
+            case Reason.RELEASE_COMMAND_FAILED -> "its release command failed";
             default -> reason;
         };
     }

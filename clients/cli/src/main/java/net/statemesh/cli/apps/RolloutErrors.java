@@ -26,6 +26,8 @@ public final class RolloutErrors {
     public static final ErrorCode NOT_READY = new ErrorCode("SM-ROLLOUT-014", ErrorKind.PLATFORM);
     /** Its project may not have so high a priority. */
     public static final ErrorCode PRIORITY_NOT_ALLOWED = new ErrorCode("SM-ROLLOUT-015", ErrorKind.USER);
+    /** The command that comes before a release did not end well. */
+    public static final ErrorCode RELEASE_COMMAND_FAILED = new ErrorCode("SM-ROLLOUT-019", ErrorKind.PLATFORM);
     /** Not within the time given. */
     public static final ErrorCode TIMEOUT = new ErrorCode("SM-ROLLOUT-020", ErrorKind.TIMEOUT);
 
@@ -46,6 +48,7 @@ public final class RolloutErrors {
             case Reason.OUT_OF_MEMORY -> OUT_OF_MEMORY;
             case Reason.CONTAINER_NOT_STARTED -> NOT_STARTED;
             case Reason.PROBE_FAILED, Reason.DEADLINE_EXCEEDED -> NOT_READY;
+            case Reason.RELEASE_COMMAND_FAILED -> RELEASE_COMMAND_FAILED;
             default -> FAILED;
         };
     }

@@ -28,6 +28,7 @@ sealed interface RolloutVerdict {
             Reason.HOST_TAKEN,
             Reason.INVALID,
             Reason.OUT_OF_MEMORY,
+            Reason.RELEASE_COMMAND_FAILED,
             Reason.CONTAINER_NOT_STARTED);
 
     /** An application that loads for minutes looks like this: how long it may take is for the caller to say. */

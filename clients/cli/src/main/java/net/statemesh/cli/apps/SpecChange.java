@@ -55,21 +55,14 @@ final class SpecChange {
             spec.imagePullSecrets(flags.pullSecrets);
         }
         flags.placement.change(before, spec);
+        flags.tasks.change(before.map(ApplicationSpec::schedules).orElse(List.of()), spec);
         return spec.build();
     }
 
     private static ContainerSpec container(ContainerSpec before, String image, DeployFlags flags) {
-        ContainerSpec container = new ContainerSpec(
-                before.name(),
-                image,
-                before.command(),
-                before.args(),
-                environment(before.env(), flags),
-                resources(before.resources(), flags),
-                before.ports(),
-                before.readinessProbe(),
-                before.livenessProbe(),
-                before.startupProbe());
+        ContainerSpec container = before.withImage(image)
+                .withEnv(environment(before.env(), flags))
+                .withResources(resources(before.resources(), flags));
         return flags.port == null ? container : listening(container, flags.port);
     }
 
@@ -126,7 +119,7 @@ final class SpecChange {
     }
 
     /** Doubles the dollars that the node would expand: those before another one or before a name in brackets. */
-    private static String asTyped(String value) {
+    static String asTyped(String value) {
         return EXPANDED_DOLLAR.matcher(value).replaceAll("\\$\\$");
     }
 

@@ -43,13 +43,13 @@ final class Statuses {
         return JSON.valueToTree(spec);
     }
 
-    private static <T> T bind(JsonNode node, Class<T> type) {
+    static <T> T bind(JsonNode node, Class<T> type) {
         try {
             return JSON.treeToValue(node, type);
         } catch (JsonProcessingException e) {
             throw new StateMeshException(
                     ClientErrors.SERVER,
-                    "The zone sent an Application that this version of statemesh cannot read.",
+                    "The zone sent an object that this version of statemesh cannot read.",
                     List.of(String.valueOf(e.getOriginalMessage())),
                     List.of("use the version of statemesh that the zone runs"),
                     e);

@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import net.statemesh.api.ApiGroup;
 import net.statemesh.api.Labels;
 import net.statemesh.api.SystemNames;
+import net.statemesh.api.run.Run;
 
 /** Where objects are in the Kubernetes API. */
 public final class ApiPaths {
@@ -31,6 +32,10 @@ public final class ApiPaths {
     public static String releases(String project, String applicationId) {
         return STATEMESH + "/namespaces/" + encode(project) + "/releases?labelSelector="
                 + encode(Labels.APPLICATION_ID + "=" + applicationId);
+    }
+
+    public static String runs(String project) {
+        return STATEMESH + within(project) + "/runs";
     }
 
     public static String projects() {
@@ -61,13 +66,13 @@ public final class ApiPaths {
     /** Replicas of an application. */
     public static String replicas(String project, String application) {
         return CORE + "/namespaces/" + encode(project) + "/pods?labelSelector="
-                + encode(Labels.APPLICATION + "=" + application);
+                + encode(Labels.APPLICATION + "=" + application + ",!" + Run.LABEL);
     }
 
     /** What replicas of an application use now (Kubernetes' resource metrics API, which a metrics-server serves elsewhere). */
     public static String replicaUsage(String project, String application) {
         return "/apis/metrics.k8s.io/v1beta1/namespaces/" + encode(project) + "/pods?labelSelector="
-                + encode(Labels.APPLICATION + "=" + application);
+                + encode(Labels.APPLICATION + "=" + application + ",!" + Run.LABEL);
     }
 
     /** Events of a project. */

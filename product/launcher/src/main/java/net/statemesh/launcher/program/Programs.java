@@ -125,6 +125,12 @@ public final class Programs {
         return List.copyOf(pods);
     }
 
+    /** Whether {@code run WORD} names a process of the product. */
+    public static boolean isRole(String word) {
+        return all().anyMatch(
+                        program -> program.name().equals(word) && program.role().isPresent());
+    }
+
     /** Becomes the process that {@code run WORDS} names; returns when it was asked to end. */
     public static void run(List<String> words) throws Exception {
         Optional<Role> role = words.isEmpty()

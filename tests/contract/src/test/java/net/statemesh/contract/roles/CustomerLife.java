@@ -40,6 +40,7 @@ final class CustomerLife {
     void run() {
         applications();
         replicas();
+        runs();
         volumes();
         configuration();
         walls();
@@ -77,6 +78,13 @@ final class CustomerLife {
         kubectl("get", "pods", "--watch", "--request-timeout=1s");
         kubectl("delete", pod);
         type("delete", "played-mine", "--yes");
+    }
+
+    private void runs() {
+        type("run", "mine:1", "--", "true");
+        StateMeshCommand.Result started = statemesh.run("run", "deaf:1", "--no-wait", "--project", MasterLife.PROJECT);
+        type("runs", "cancel", started.out().strip());
+        kubectl("get", "runs", "--watch", "--request-timeout=1s");
     }
 
     /** No storage serves these claims: the owner asks for what the verbs of {@code volumes} would. */

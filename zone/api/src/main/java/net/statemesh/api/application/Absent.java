@@ -8,19 +8,19 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** What a component is when JSON leaves it out. */
-final class Absent {
+public final class Absent {
     private Absent() {}
 
-    static <T> List<T> list(@Nullable List<T> value) {
+    public static <T> List<T> list(@Nullable List<T> value) {
         return value == null ? List.of() : List.copyOf(value);
     }
 
     /** Keeps the order, so that the same object always gives the same JSON. */
-    static <V> Map<String, V> map(@Nullable Map<String, V> value) {
+    public static <V> Map<String, V> map(@Nullable Map<String, V> value) {
         return value == null ? Map.of() : Collections.unmodifiableMap(new LinkedHashMap<>(value));
     }
 
-    static <T> T or(@Nullable T value, T absent) {
+    public static <T> T or(@Nullable T value, T absent) {
         return value == null ? absent : value;
     }
 }

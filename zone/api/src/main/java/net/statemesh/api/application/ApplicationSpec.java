@@ -118,7 +118,15 @@ public record ApplicationSpec(
         @JsonPropertyDescription(
                 "Lets the load decide how many replicas run; replicas is then only how many it begins with.")
         @Nullable
-        Autoscaling autoscaling) {
+        Autoscaling autoscaling,
+
+        @JsonPropertyDescription(
+                "Runs once for each release with new replicas, which start only when it has succeeded.")
+        @Nullable
+        Task releaseCommand,
+
+        @Size(max = Schedule.MAX_OF_AN_APPLICATION) @JsonPropertyDescription("Commands that run at certain times.")
+        List<Schedule> schedules) {
     public static final int MAX_REPLICAS = 1000;
     public static final int MAX_CONTAINERS = 32;
     public static final int MAX_ENTRYPOINTS = 64;
@@ -150,6 +158,7 @@ public record ApplicationSpec(
         files = Absent.list(files);
         secrets = Absent.list(secrets);
         scratch = Absent.list(scratch);
+        schedules = Absent.list(schedules);
     }
 
     /**
@@ -205,7 +214,9 @@ public record ApplicationSpec(
                 files,
                 secrets,
                 scratch,
-                null);
+                null,
+                null,
+                List.of());
     }
 
     /**

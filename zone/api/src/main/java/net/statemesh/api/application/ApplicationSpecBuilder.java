@@ -30,6 +30,8 @@ public final class ApplicationSpecBuilder {
     private List<Mounts.Secret> secrets = List.of();
     private List<Mounts.Scratch> scratch = List.of();
     private @Nullable Autoscaling autoscaling;
+    private @Nullable Task releaseCommand;
+    private List<Schedule> schedules = List.of();
 
     ApplicationSpecBuilder(List<ContainerSpec> containers) {
         this.containers = containers;
@@ -59,6 +61,8 @@ public final class ApplicationSpecBuilder {
         secrets = spec.secrets();
         scratch = spec.scratch();
         autoscaling = spec.autoscaling();
+        releaseCommand = spec.releaseCommand();
+        schedules = spec.schedules();
     }
 
     public ApplicationSpecBuilder containers(List<ContainerSpec> value) {
@@ -176,6 +180,16 @@ public final class ApplicationSpecBuilder {
         return this;
     }
 
+    public ApplicationSpecBuilder releaseCommand(@Nullable Task value) {
+        releaseCommand = value;
+        return this;
+    }
+
+    public ApplicationSpecBuilder schedules(List<Schedule> value) {
+        schedules = value;
+        return this;
+    }
+
     public ApplicationSpec build() {
         return new ApplicationSpec(
                 containers,
@@ -200,6 +214,8 @@ public final class ApplicationSpecBuilder {
                 files,
                 secrets,
                 scratch,
-                autoscaling);
+                autoscaling,
+                releaseCommand,
+                schedules);
     }
 }

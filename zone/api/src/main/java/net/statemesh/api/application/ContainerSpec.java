@@ -36,7 +36,15 @@ public record ContainerSpec(
 
         @Nullable ProbeSpec livenessProbe,
 
-        @Nullable ProbeSpec startupProbe) {
+        @Nullable ProbeSpec startupProbe,
+
+        @Size(max = 1024) @Pattern("^/") @JsonPropertyDescription("Replaces the working folder of the image.") @Nullable
+        String workingDir,
+
+        @Pattern("^[0-9]{1,9}(:[0-9]{1,9})?$")
+        @JsonPropertyDescription("UID or UID:GID, in quotes; replaces the user of the image.")
+        @Nullable
+        String user) {
     public static final int MAX_ENV = 1000;
     public static final int MAX_PORTS = 100;
 
@@ -47,32 +55,136 @@ public record ContainerSpec(
         ports = Absent.list(ports);
     }
 
+    /** With the working folder and the user of the image. */
+    public ContainerSpec(
+            String name,
+            String image,
+            List<String> command,
+            List<String> args,
+            List<EnvVariable> env,
+            @Nullable ComputeResources resources,
+            List<PortSpec> ports,
+            @Nullable ProbeSpec readinessProbe,
+            @Nullable ProbeSpec livenessProbe,
+            @Nullable ProbeSpec startupProbe) {
+        this(
+                name,
+                image,
+                command,
+                args,
+                env,
+                resources,
+                ports,
+                readinessProbe,
+                livenessProbe,
+                startupProbe,
+                null,
+                null);
+    }
+
     public static ContainerSpec of(String name, String image) {
         return new ContainerSpec(name, image, List.of(), List.of(), List.of(), null, List.of(), null, null, null);
     }
 
     public ContainerSpec withCommand(List<String> newCommand, List<String> newArgs) {
         return new ContainerSpec(
-                name, image, newCommand, newArgs, env, resources, ports, readinessProbe, livenessProbe, startupProbe);
+                name,
+                image,
+                newCommand,
+                newArgs,
+                env,
+                resources,
+                ports,
+                readinessProbe,
+                livenessProbe,
+                startupProbe,
+                workingDir,
+                user);
+    }
+
+    public ContainerSpec withImage(String newImage) {
+        return new ContainerSpec(
+                name,
+                newImage,
+                command,
+                args,
+                env,
+                resources,
+                ports,
+                readinessProbe,
+                livenessProbe,
+                startupProbe,
+                workingDir,
+                user);
+    }
+
+    public ContainerSpec withProcess(@Nullable String newWorkingDir, @Nullable String newUser) {
+        return new ContainerSpec(
+                name,
+                image,
+                command,
+                args,
+                env,
+                resources,
+                ports,
+                readinessProbe,
+                livenessProbe,
+                startupProbe,
+                newWorkingDir,
+                newUser);
     }
 
     public ContainerSpec withEnv(List<EnvVariable> newEnv) {
         return new ContainerSpec(
-                name, image, command, args, newEnv, resources, ports, readinessProbe, livenessProbe, startupProbe);
+                name,
+                image,
+                command,
+                args,
+                newEnv,
+                resources,
+                ports,
+                readinessProbe,
+                livenessProbe,
+                startupProbe,
+                workingDir,
+                user);
     }
 
     public ContainerSpec withResources(@Nullable ComputeResources newResources) {
         return new ContainerSpec(
-                name, image, command, args, env, newResources, ports, readinessProbe, livenessProbe, startupProbe);
+                name,
+                image,
+                command,
+                args,
+                env,
+                newResources,
+                ports,
+                readinessProbe,
+                livenessProbe,
+                startupProbe,
+                workingDir,
+                user);
     }
 
     public ContainerSpec withPorts(List<PortSpec> newPorts) {
         return new ContainerSpec(
-                name, image, command, args, env, resources, newPorts, readinessProbe, livenessProbe, startupProbe);
+                name,
+                image,
+                command,
+                args,
+                env,
+                resources,
+                newPorts,
+                readinessProbe,
+                livenessProbe,
+                startupProbe,
+                workingDir,
+                user);
     }
 
     public ContainerSpec withProbes(
             @Nullable ProbeSpec readiness, @Nullable ProbeSpec liveness, @Nullable ProbeSpec startup) {
-        return new ContainerSpec(name, image, command, args, env, resources, ports, readiness, liveness, startup);
+        return new ContainerSpec(
+                name, image, command, args, env, resources, ports, readiness, liveness, startup, workingDir, user);
     }
 }

@@ -34,6 +34,7 @@ public final class ApplicationValidation {
         ofReplicas(spec, spec.replicas()).ifPresent(validation.violations::add);
         new AutoscalingValidation(validation.violations).check(spec);
         new MountValidation(validation.violations).check(name, spec);
+        new ScheduleValidation(validation.violations).check(spec.schedules());
         return validation.violations.list();
     }
 

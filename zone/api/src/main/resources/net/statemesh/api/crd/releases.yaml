@@ -456,6 +456,16 @@ spec:
                               minimum: 1.0
                               type: "integer"
                           type: "object"
+                        user:
+                          description: "UID or UID:GID, in quotes; replaces the user\
+                            \ of the image."
+                          pattern: "^[0-9]{1,9}(:[0-9]{1,9})?$"
+                          type: "string"
+                        workingDir:
+                          description: "Replaces the working folder of the image."
+                          maxLength: 1024
+                          pattern: "^/"
+                          type: "string"
                       required:
                       - "image"
                       - "name"
@@ -888,6 +898,16 @@ spec:
                               minimum: 1.0
                               type: "integer"
                           type: "object"
+                        user:
+                          description: "UID or UID:GID, in quotes; replaces the user\
+                            \ of the image."
+                          pattern: "^[0-9]{1,9}(:[0-9]{1,9})?$"
+                          type: "string"
+                        workingDir:
+                          description: "Replaces the working folder of the image."
+                          maxLength: 1024
+                          pattern: "^/"
+                          type: "string"
                       required:
                       - "image"
                       - "name"
@@ -1010,6 +1030,25 @@ spec:
                     maximum: 86400.0
                     minimum: 5.0
                     type: "integer"
+                  releaseCommand:
+                    description: "Runs once for each release with new replicas, which\
+                      \ start only when it has succeeded."
+                    properties:
+                      command:
+                        description: "Replaces entrypoint and arguments."
+                        items:
+                          type: "string"
+                        minItems: 1
+                        type: "array"
+                      timeoutSeconds:
+                        default: 3600
+                        description: "Seconds that it may run."
+                        maximum: 2592000.0
+                        minimum: 1.0
+                        type: "integer"
+                    required:
+                    - "command"
+                    type: "object"
                   replicas:
                     default: 1
                     description: "How many replicas run; 0 to 1000."
@@ -1072,6 +1111,49 @@ spec:
                     description: "Any text; a change restarts every replica."
                     maxLength: 63
                     type: "string"
+                  schedules:
+                    description: "Commands that run at certain times."
+                    items:
+                      properties:
+                        cron:
+                          description: "Minute, hour, day of the month, month and\
+                            \ day of the week; or @daily and the like."
+                          maxLength: 256
+                          type: "string"
+                        name:
+                          maxLength: 32
+                          minLength: 1
+                          pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?$"
+                          type: "string"
+                        run:
+                          properties:
+                            command:
+                              description: "Replaces entrypoint and arguments."
+                              items:
+                                type: "string"
+                              minItems: 1
+                              type: "array"
+                            timeoutSeconds:
+                              default: 3600
+                              description: "Seconds that it may run."
+                              maximum: 2592000.0
+                              minimum: 1.0
+                              type: "integer"
+                          required:
+                          - "command"
+                          type: "object"
+                        timeZone:
+                          default: "UTC"
+                          description: "A name like Europe/Berlin."
+                          maxLength: 64
+                          type: "string"
+                      required:
+                      - "cron"
+                      - "name"
+                      - "run"
+                      type: "object"
+                    maxItems: 32
+                    type: "array"
                   scratch:
                     description: "Folders that end with the replica."
                     items:

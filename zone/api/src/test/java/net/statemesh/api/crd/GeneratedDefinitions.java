@@ -24,6 +24,7 @@ import net.statemesh.api.application.Application;
 import net.statemesh.api.application.Release;
 import net.statemesh.api.history.History;
 import net.statemesh.api.project.Project;
+import net.statemesh.api.run.Run;
 import net.statemesh.api.volume.Volume;
 
 /** CustomResourceDefinitions as the Java types of today give them, and what the generator has no annotation for. */
@@ -58,7 +59,8 @@ final class GeneratedDefinitions {
                         return complete(definition);
                     }
                 })
-                .customResourceClasses(Application.class, Project.class, Release.class, History.class, Volume.class)
+                .customResourceClasses(
+                        Application.class, Project.class, Release.class, History.class, Volume.class, Run.class)
                 .generate();
         Map<String, String> byResource = new TreeMap<>();
         read(workFolder).forEach((file, text) -> byResource.put(file.substring(0, file.indexOf('.')) + ".yaml", text));

@@ -21,6 +21,7 @@ import net.statemesh.api.node.NodeLife;
 import net.statemesh.api.project.Project;
 import net.statemesh.api.project.ProjectQuota;
 import net.statemesh.api.project.ProjectSpec;
+import net.statemesh.api.run.Run;
 import net.statemesh.api.validation.ApplicationValidation;
 import net.statemesh.api.validation.Violation;
 import net.statemesh.zone.cache.ChangeHandler;
@@ -174,12 +175,18 @@ public final class ApplicationController implements AutoCloseable {
                 queue.addAfter(key, Refusals.PAUSE);
             }
         }
+        plan.runs().forEach(this::start);
         if (!plan.status().equals(status)) {
             writeStatus(application, plan.status());
         }
         if (plan.recheckAfter() != null) {
             queue.addAfter(key, plan.recheckAfter());
         }
+    }
+
+    /** One of that name is this one, which the watch has not shown yet. */
+    private void start(Run run) {
+        client.resource(run).createOr(_ -> run);
     }
 
     private Observation observe(ObjectKey key, Application application, String id, String refusal) {
@@ -202,7 +209,10 @@ public final class ApplicationController implements AutoCloseable {
                 refusal,
                 actor,
                 watchingSince,
-                clock.instant());
+                clock.instant(),
+                cache.runsOfApplication(key).stream()
+                        .filter(run -> isOwnedBy(run, uid))
+                        .toList());
     }
 
     private List<Violation> violations(Application application, @Nullable ProjectSpec project) {
@@ -220,8 +230,8 @@ public final class ApplicationController implements AutoCloseable {
         return project == null ? null : project.getSpec();
     }
 
-    private static boolean isOwnedBy(Pod pod, String uid) {
-        return pod.getMetadata().getOwnerReferences().stream()
+    private static boolean isOwnedBy(HasMetadata part, String uid) {
+        return part.getMetadata().getOwnerReferences().stream()
                 .anyMatch(owner -> Boolean.TRUE.equals(owner.getController()) && uid.equals(owner.getUid()));
     }
 

@@ -2,7 +2,6 @@
 package net.statemesh.zone.application;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.api.model.Pod;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -40,6 +39,7 @@ public final class ApplicationTriggers {
             addOwner(pod);
             addWaiting();
         }));
+        cache.runs().addEventHandler(ChangeHandler.of(this::addOwner, this::addOwner));
         cache.projects()
                 .addEventHandler(ChangeHandler.of(
                         project -> addProject(project.getMetadata().getName()), gone -> {}));
@@ -93,12 +93,12 @@ public final class ApplicationTriggers {
         queue.add(ObjectKey.of(object));
     }
 
-    private void addOwner(Pod pod) {
+    private void addOwner(HasMetadata part) {
         Map<String, String> labels =
-                Objects.requireNonNullElse(pod.getMetadata().getLabels(), Map.of());
+                Objects.requireNonNullElse(part.getMetadata().getLabels(), Map.of());
         String application = labels.get(Labels.APPLICATION);
         if (application != null) {
-            queue.add(new ObjectKey(pod.getMetadata().getNamespace(), application));
+            queue.add(new ObjectKey(part.getMetadata().getNamespace(), application));
         }
     }
 

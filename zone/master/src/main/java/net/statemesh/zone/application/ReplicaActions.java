@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
 /** Makes and ends pods as a plan says, and leaves an event for each. */
 public final class ReplicaActions {
     /** Answers after which the same request will not succeed: malformed, forbidden, unprocessable. */
-    static final Set<Integer> REFUSALS = Set.of(400, 403, 422);
+    public static final Set<Integer> REFUSALS = Set.of(400, 403, 422);
 
     /** Ends that somebody asked for. */
     private static final Set<String> ON_PURPOSE = Set.of(

@@ -25,6 +25,7 @@ import net.statemesh.api.SystemNames;
 import net.statemesh.api.application.Application;
 import net.statemesh.api.application.Release;
 import net.statemesh.api.project.Project;
+import net.statemesh.api.run.Run;
 import net.statemesh.zone.install.ZoneManifests;
 import net.statemesh.zone.plan.project.ProjectObjects;
 import org.slf4j.Logger;
@@ -45,6 +46,7 @@ public final class ZoneCache implements AutoCloseable {
 
     private final SharedIndexInformer<Application> applications;
     private final SharedIndexInformer<Release> releases;
+    private final SharedIndexInformer<Run> runs;
     private final SharedIndexInformer<Project> projects;
     private final SharedIndexInformer<Pod> pods;
     private final SharedIndexInformer<Node> nodes;
@@ -66,6 +68,8 @@ public final class ZoneCache implements AutoCloseable {
         applications = prepare(client.resources(Application.class).inAnyNamespace());
         releases = prepare(client.resources(Release.class).inAnyNamespace());
         releases.addIndexers(Map.of(BY_APPLICATION, release -> List.of(applicationKey(release))));
+        runs = prepare(client.resources(Run.class).inAnyNamespace());
+        runs.addIndexers(Map.of(BY_APPLICATION, run -> List.of(applicationKey(run))));
         projects = prepare(client.resources(Project.class));
         pods = prepare(client.pods().inAnyNamespace());
         pods.addIndexers(Map.of(
@@ -100,6 +104,10 @@ public final class ZoneCache implements AutoCloseable {
 
     public SharedIndexInformer<Release> releases() {
         return releases;
+    }
+
+    public SharedIndexInformer<Run> runs() {
+        return runs;
     }
 
     public SharedIndexInformer<Project> projects() {
@@ -149,6 +157,11 @@ public final class ZoneCache implements AutoCloseable {
         return ConsistentIndex.read(releases.getIndexer(), BY_APPLICATION, application.toString());
     }
 
+    /** The same of runs. */
+    public List<Run> runsOfApplication(ObjectKey application) {
+        return ConsistentIndex.read(runs.getIndexer(), BY_APPLICATION, application.toString());
+    }
+
     /** Pods labelled as replicas of this application, also those of a deleted one of the same name. */
     List<Pod> podsOfApplication(ObjectKey application) {
         return ConsistentIndex.read(pods.getIndexer(), BY_APPLICATION, application.toString());
@@ -162,11 +175,13 @@ public final class ZoneCache implements AutoCloseable {
         return ConsistentIndex.read(pods.getIndexer(), Cache.NAMESPACE_INDEX, project);
     }
 
-    /** {@code namespace/application} of what an application owns; empty for anything else. */
+    /** {@code namespace/application} of what an application owns; empty for anything else, such as the pod of a run. */
     public static String applicationKey(HasMetadata object) {
         Map<String, String> labels = object.getMetadata().getLabels();
         String application = labels == null ? null : labels.get(Labels.APPLICATION);
-        return application == null ? "" : new ObjectKey(object.getMetadata().getNamespace(), application).toString();
+        return application == null || (object instanceof Pod pod && Run.isPodOfOne(pod))
+                ? ""
+                : new ObjectKey(object.getMetadata().getNamespace(), application).toString();
     }
 
     @Override
@@ -178,6 +193,7 @@ public final class ZoneCache implements AutoCloseable {
         return List.of(
                 applications,
                 releases,
+                runs,
                 projects,
                 pods,
                 nodes,

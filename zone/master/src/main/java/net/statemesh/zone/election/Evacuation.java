@@ -17,6 +17,7 @@ import net.statemesh.api.Labels;
 import net.statemesh.api.application.Priority;
 import net.statemesh.api.node.NodeSet;
 import net.statemesh.api.node.Seat;
+import net.statemesh.api.run.Run;
 import net.statemesh.daemon.Daemon;
 import net.statemesh.zone.cache.ObjectKey;
 import net.statemesh.zone.cache.ZoneCache;
@@ -68,6 +69,7 @@ public final class Evacuation implements AutoCloseable {
         return set.seats().entrySet().stream()
                 .filter(seat -> seat.getValue().state().isExpelled())
                 .flatMap(seat -> cache.podsOnNode(seat.getKey()).stream())
+                .filter(pod -> !Run.isPodOfOne(pod))
                 .map(Pod::getMetadata)
                 .filter(pod ->
                         pod.getDeletionTimestamp() == null && pod.getLabels().containsKey(Labels.APPLICATION))

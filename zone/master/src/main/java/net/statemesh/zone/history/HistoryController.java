@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import net.statemesh.api.Labels;
 import net.statemesh.api.history.HistoryEntry;
+import net.statemesh.api.run.Run;
 import net.statemesh.daemon.Daemon;
 import net.statemesh.zone.cache.ChangeHandler;
 import net.statemesh.zone.cache.ObjectKey;
@@ -103,6 +104,7 @@ public final class HistoryController implements AutoCloseable {
         return Optional.ofNullable(cache.pods()
                         .getIndexer()
                         .getByKey(new ObjectKey(event.getMetadata().getNamespace(), pod).toString()))
+                .filter(found -> !Run.isPodOfOne(found))
                 .map(Pod::getMetadata)
                 .map(metadata -> metadata.getLabels() == null
                         ? null

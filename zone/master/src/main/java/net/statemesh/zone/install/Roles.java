@@ -52,6 +52,8 @@ public final class Roles {
                 rule(ApiGroup.GROUP, "applications", "list", "watch", "update", "patch", "delete"),
                 rule(ApiGroup.GROUP, "projects", "list", "watch", "update"),
                 rule(ApiGroup.GROUP, "releases", "list", "watch", "create", "delete"),
+                rule(ApiGroup.GROUP, "runs", "get", "list", "watch", "create", "delete"),
+                rule(ApiGroup.GROUP, "runs/status", "update"),
                 rule(
                         ApiGroup.GROUP,
                         List.of("applications/status", "projects/status", "releases/status"),
@@ -137,6 +139,7 @@ public final class Roles {
                 rule(ApiGroup.GROUP, "applications", "get", "list", "watch", "create", "patch", "delete"),
                 rule(ApiGroup.GROUP, "applications/scale", "patch"),
                 rule(ApiGroup.GROUP, "releases", "list"),
+                rule(ApiGroup.GROUP, "runs", "list", "watch", "create", "patch"),
                 rule(ApiGroup.GROUP, "volumes", "list", "watch", "patch"),
                 rule("", "persistentvolumeclaims", "get", "list", "create", "patch", "delete"),
                 rule(ApiGroup.GROUP, "histories", "get", "list"),

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -15,6 +16,7 @@ import java.util.stream.Stream;
 import net.statemesh.api.Hostnames;
 import net.statemesh.api.Reason;
 import net.statemesh.api.application.ApplicationSpec;
+import net.statemesh.api.application.Release;
 import net.statemesh.api.application.ReplicaState;
 import net.statemesh.api.application.UpdateStrategy;
 import net.statemesh.api.node.NodeLife;
@@ -52,18 +54,31 @@ public final class ApplicationPlanner {
                 seen.nodes(),
                 seen.now(),
                 Duration.ofSeconds(seen.application().getSpec().progressDeadlineSeconds()));
-        ReleasePlan releases = ReleasePlan.of(seen, replicas, revision);
-        if (!releases.rollsBack()) {
-            replicas(spec, revision, replicas);
+        ReleaseCommand command = ReleaseCommand.of(seen, replicas, revision);
+        ReleasePlan releases = ReleasePlan.of(seen, replicas, revision, command);
+        Optional<Release> serving = new ReleaseHistory(seen.releases()).serving(seen.application(), command.holds());
+        ApplicationPlanner keeper = command.holds()
+                ? serving.map(seen::at).map(ApplicationPlanner::new).orElse(null)
+                : this;
+        if (keeper != null && !releases.rollsBack()) {
+            // while a release command runs, the release before stays whole, also when a node dies
+            ApplicationSpec kept = keeper.seen.application().getSpec();
+            keeper.replicas(kept, keeper == this ? revision : Revision.of(kept), replicas);
         }
-        StatusSummary summary =
-                new StatusSummary(seen, replicas, leaving, releases.current(), revision, withheldByQuota);
+        ApplicationPlanner done = Objects.requireNonNullElse(keeper, this);
+        Timetable timetable = serving.filter(_ -> !spec.stopped())
+                .map(release -> Timetable.of(seen, release))
+                .orElse(Timetable.NONE);
+        StatusSummary summary = new StatusSummary(
+                seen, replicas, done.leaving, releases.current(), revision, withheldByQuota, command.obstacle());
         return new Plan(
-                List.copyOf(actions),
+                List.copyOf(done.actions),
                 releases.actions(),
                 releases.rollsBack(),
                 summary.status(),
-                recheckAfter(replicas, releases));
+                recheckAfter(replicas, releases, timetable),
+                Stream.concat(Stream.ofNullable(command.start()), timetable.due().stream())
+                        .toList());
     }
 
     private void replicas(ApplicationSpec spec, String revision, List<Replica> replicas) {
@@ -243,7 +258,7 @@ public final class ApplicationPlanner {
     }
 
     /** Time alone changes a plan when a pause, a drain or a release's deadline ends, or a container has run long enough to be judged. */
-    private @Nullable Duration recheckAfter(List<Replica> replicas, ReleasePlan releases) {
+    private @Nullable Duration recheckAfter(List<Replica> replicas, ReleasePlan releases, Timetable timetable) {
         boolean starting = replicas.stream()
                 .anyMatch(replica -> replica.state() == ReplicaState.NOT_READY
                         && (replica.trouble() == null || !replica.trouble().lasting()));
@@ -251,6 +266,7 @@ public final class ApplicationPlanner {
                         replicas.stream().map(this::pauseLeft).flatMap(Optional::stream),
                         replicas.stream().map(this::drainLeft).flatMap(Optional::stream),
                         Stream.ofNullable(releases.recheckAfter()),
+                        Stream.ofNullable(timetable.recheckAfter()),
                         starting ? Stream.of(Readiness.PATIENCE) : Stream.<Duration>empty())
                 .flatMap(Function.identity())
                 .filter(Duration::isPositive)

@@ -58,6 +58,7 @@ final class ContainerBlueprint {
                 .withImage(spec.image())
                 .withCommand(spec.command())
                 .withArgs(spec.args())
+                .withWorkingDir(spec.workingDir())
                 .withEnv(environment(spec))
                 .withVolumeMounts(mounts)
                 .withResources(resources(spec))
@@ -67,12 +68,20 @@ final class ContainerBlueprint {
                 .withStartupProbe(probe(spec.startupProbe()))
                 .withTerminationMessagePolicy("FallbackToLogsOnError")
                 .withNewSecurityContext()
+                .withRunAsUser(id(spec.user(), 0))
+                .withRunAsGroup(id(spec.user(), 1))
                 .withNewCapabilities()
                 .withDrop(UNNEEDED_CAPABILITIES)
                 .endCapabilities()
                 .withAllowPrivilegeEscalation(false)
                 .endSecurityContext()
                 .build();
+    }
+
+    /** Of {@code UID[:GID]}. */
+    private static @Nullable Long id(@Nullable String user, int position) {
+        String[] ids = user == null ? new String[0] : user.split(":", -1);
+        return position < ids.length ? Long.valueOf(ids[position]) : null;
     }
 
     private List<EnvVar> environment(ContainerSpec spec) {

@@ -16,7 +16,7 @@ import net.statemesh.api.StatusConditions;
 import org.jspecify.annotations.Nullable;
 
 /** Reads from a pod's status why it does not serve, in words for its owner. */
-final class Diagnosis {
+public final class Diagnosis {
     private static final Set<String> PULL_FAILURES = Set.of(
             "ErrImagePull",
             "ImagePullBackOff",
@@ -32,7 +32,7 @@ final class Diagnosis {
 
     private Diagnosis() {}
 
-    static Optional<Trouble> of(Pod pod) {
+    public static Optional<Trouble> of(Pod pod) {
         if (pod.getSpec().getNodeName() == null) {
             return unscheduled(pod);
         }

@@ -10,6 +10,7 @@ import net.statemesh.api.ZoneSettings;
 import net.statemesh.api.application.Application;
 import net.statemesh.api.application.Release;
 import net.statemesh.api.node.NodeLife;
+import net.statemesh.api.run.Run;
 import net.statemesh.api.validation.Violation;
 
 /**
@@ -18,6 +19,7 @@ import net.statemesh.api.validation.Violation;
  * @param id of the application, given once
  * @param pods all pods that the application owns, also ended ones
  * @param releases all releases that the application owns, in any order
+ * @param runs those that the master has started for it
  * @param violations why the spec cannot be accepted; empty when it can
  * @param nodes what each node is now, by name
  * @param drainedBy who wants all replicas moved away from the node of this name; empty: nobody
@@ -38,4 +40,60 @@ public record Observation(
         String refusal,
         String actor,
         Instant watchingSince,
-        Instant now) {}
+        Instant now,
+        List<Run> runs) {
+    /** Of an application without runs. */
+    public Observation(
+            Application application,
+            String id,
+            List<Pod> pods,
+            List<Release> releases,
+            ZoneSettings zone,
+            List<Violation> violations,
+            Allowance allowance,
+            Function<String, NodeLife> nodes,
+            Function<String, Optional<String>> drainedBy,
+            String refusal,
+            String actor,
+            Instant watchingSince,
+            Instant now) {
+        this(
+                application,
+                id,
+                pods,
+                releases,
+                zone,
+                violations,
+                allowance,
+                nodes,
+                drainedBy,
+                refusal,
+                actor,
+                watchingSince,
+                now,
+                List.of());
+    }
+
+    /** As if the application had the spec of this release. */
+    Observation at(Release release) {
+        Application earlier = new Application();
+        earlier.setMetadata(application.getMetadata());
+        earlier.setSpec(release.getSpec().template().operatedAs(application.getSpec()));
+        earlier.setStatus(application.getStatus());
+        return new Observation(
+                earlier,
+                id,
+                pods,
+                releases,
+                zone,
+                violations,
+                allowance,
+                nodes,
+                drainedBy,
+                refusal,
+                actor,
+                watchingSince,
+                now,
+                runs);
+    }
+}

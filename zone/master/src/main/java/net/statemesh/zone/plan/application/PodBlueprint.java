@@ -17,8 +17,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import net.statemesh.api.Annotations;
+import net.statemesh.api.Hostnames;
 import net.statemesh.api.Labels;
 import net.statemesh.api.SystemNames;
+import net.statemesh.api.ZoneSettings;
 import net.statemesh.api.application.Application;
 import net.statemesh.api.application.ApplicationSpec;
 import net.statemesh.api.application.Entrypoint;
@@ -27,7 +29,7 @@ import net.statemesh.api.application.ReplicaPorts;
 import net.statemesh.api.application.Requirements;
 
 /** From an application to one of its pods; the same every time but for the name. */
-final class PodBlueprint {
+public final class PodBlueprint {
     private static final ObjectMapper JSON = new ObjectMapper();
     /** RFC 1123. */
     private static final int MAX_HOST_NAME = 63;
@@ -54,6 +56,14 @@ final class PodBlueprint {
         this.id = id;
         this.revision = revision;
         this.host = host;
+    }
+
+    /** What any pod of this application has, also one that is no replica. */
+    public static PodSpec podSpec(Application application, String id, ZoneSettings zone) {
+        String host = id.isEmpty()
+                ? ""
+                : Hostnames.generated(application.getMetadata().getName(), id, zone);
+        return new PodBlueprint(application, id, "", host).podSpec(application.getSpec());
     }
 
     /** @param number no other pod of this application has it */

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
+import net.statemesh.api.application.Application;
 import net.statemesh.api.application.ApplicationSpec;
 import net.statemesh.api.application.CurrentRelease;
 import net.statemesh.api.application.Release;
@@ -67,6 +68,26 @@ final class ReleaseHistory {
                         .filter(release -> hasContent(release, spec)))
                 .or(() -> newest().filter(release -> status(release).state() != ReleaseState.ROLLED_BACK)
                         .filter(release -> hasContent(release, spec)));
+    }
+
+    /** The release of the application's spec; empty while that is not kept. */
+    Optional<Release> current(Application application) {
+        return of(
+                application.getSpec(),
+                application.getStatus() == null ? null : application.getStatus().release());
+    }
+
+    /**
+     * The release that is in force: the last one that served, or the current one of an application that wants no replicas to show it by.
+     *
+     * @param isHeld whether the current one waits for its release command
+     */
+    Optional<Release> serving(Application application, boolean isHeld) {
+        return current(application)
+                .filter(release -> served(release) || (application.wantedReplicas() == 0 && !isHeld))
+                .or(() -> releases.reversed().stream()
+                        .filter(ReleaseHistory::served)
+                        .findFirst());
     }
 
     long nextNumber(@Nullable CurrentRelease said) {

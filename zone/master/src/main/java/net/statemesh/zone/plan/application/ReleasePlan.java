@@ -2,6 +2,7 @@
 package net.statemesh.zone.plan.application;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -31,7 +32,7 @@ record ReleasePlan(
         @Nullable Duration recheckAfter) {
 
     /** @param replicas all of them */
-    static ReleasePlan of(Observation seen, List<Replica> replicas, String revision) {
+    static ReleasePlan of(Observation seen, List<Replica> replicas, String revision, ReleaseCommand command) {
         ApplicationStatus before = Objects.requireNonNullElse(seen.application().getStatus(), ApplicationStatus.NONE);
         if (!seen.violations().isEmpty()) {
             return new ReleasePlan(List.of(), before.release(), false, null);
@@ -44,7 +45,7 @@ record ReleasePlan(
         if (known.isEmpty()) {
             actions.add(new ReleaseAction.Keep(release));
         }
-        return new Judgement(seen, history, release, replicas).plan(actions);
+        return new Judgement(seen, history, release, replicas, command).plan(actions);
     }
 
     /** Of one release that is there, or about to be. */
@@ -56,9 +57,16 @@ record ReleasePlan(
         private final int wanted;
         private final List<Replica> updated;
         private final boolean othersRun;
+        private final ReleaseCommand command;
 
-        Judgement(Observation seen, ReleaseHistory history, Release release, List<Replica> replicas) {
+        Judgement(
+                Observation seen,
+                ReleaseHistory history,
+                Release release,
+                List<Replica> replicas,
+                ReleaseCommand command) {
             this.seen = seen;
+            this.command = command;
             this.history = history;
             this.release = release;
             this.before = ReleaseHistory.status(release);
@@ -82,6 +90,12 @@ record ReleasePlan(
                     next.servedAt() != null || !seen.application().getSpec().automaticRollback()
                             ? Optional.empty()
                             : history.fallback(release);
+            if (fallback.isPresent() && command.holds()) {
+                // it has a time limit of its own
+                return command.hasFailed() && next.failure() != null
+                        ? rollBack(actions, next, next.failure().rolledBack(number(fallback.get())), fallback.get())
+                        : steady(actions, next, number(fallback.get()), null);
+            }
             if (fallback.isPresent() && wanted > 0) {
                 RollbackRule rule = new RollbackRule(seen, next, updated);
                 Optional<ReleaseFailure> failed = rule.failure(release);
@@ -151,9 +165,18 @@ record ReleasePlan(
             return new ReleaseStatus(
                     servedAt == null ? ReleaseState.ROLLING_OUT : ReleaseState.SERVING,
                     progress ? (Integer) ready : before.readyReplicas(),
-                    progress ? now : before.progressedAt(),
+                    progress ? now : progressedAt(),
                     servedAt,
                     servedAt == null ? failure() : null);
+        }
+
+        /** The time that replicas have begins when the release command has ended. */
+        private @Nullable String progressedAt() {
+            Instant passed = command.passedAt();
+            return passed != null
+                            && (before.progressedAt() == null || passed.isAfter(Instant.parse(before.progressedAt())))
+                    ? passed.toString()
+                    : before.progressedAt();
         }
 
         /** A change of routes alone rolls nothing out. */
@@ -176,10 +199,12 @@ record ReleasePlan(
                     .filter(replica ->
                             replica.trouble() != null && replica.trouble().lasting())
                     .min(Comparator.comparing(replica -> !RollbackRule.endsARollout(replica)));
-            if (worst.isEmpty()) {
+            Trouble trouble = command.hasFailed()
+                    ? command.obstacle()
+                    : worst.map(Replica::trouble).orElse(null);
+            if (trouble == null) {
                 return before.failure();
             }
-            Trouble trouble = Objects.requireNonNull(worst.get().trouble());
             boolean same = Stream.ofNullable(before.failure())
                     .anyMatch(failure -> failure.reason().equals(trouble.reason()));
             return same
@@ -190,7 +215,7 @@ record ReleasePlan(
                             null,
                             trouble.reason(),
                             trouble.message(),
-                            worst.get().name(),
+                            worst.map(Replica::name).orElse(null),
                             trouble.logLines(),
                             seen.actor(),
                             Conditions.timestamp(seen.now()));

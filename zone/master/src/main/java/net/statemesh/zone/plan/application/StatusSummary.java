@@ -33,6 +33,7 @@ final class StatusSummary {
     private final @Nullable CurrentRelease release;
     private final String revision;
     private final int withheldByQuota;
+    private final @Nullable Trouble heldBy;
     private final int wanted;
     private final int ready;
     private final int readyUpdated;
@@ -44,6 +45,7 @@ final class StatusSummary {
      *
      * @param replicas all of them, before the plan's actions
      * @param leaving uids of those that the plan drains or ends
+     * @param heldBy what keeps all replicas of this revision from being made
      */
     StatusSummary(
             Observation seen,
@@ -51,7 +53,9 @@ final class StatusSummary {
             Set<String> leaving,
             @Nullable CurrentRelease release,
             String revision,
-            int withheldByQuota) {
+            int withheldByQuota,
+            @Nullable Trouble heldBy) {
+        this.heldBy = heldBy;
         this.seen = seen;
         this.spec = seen.application().getSpec();
         this.before = Objects.requireNonNullElse(seen.application().getStatus(), ApplicationStatus.NONE);
@@ -71,7 +75,7 @@ final class StatusSummary {
     }
 
     ApplicationStatus status() {
-        Optional<Trouble> trouble = trouble();
+        Optional<Trouble> trouble = Optional.ofNullable(heldBy).or(this::trouble);
         Phase phase = phase(trouble);
         Hosts hosts = Hosts.of(seen, seen.violations().isEmpty());
         return new ApplicationStatus(

@@ -11,7 +11,7 @@ import java.util.List;
  * @param lasting whether time alone will not repair it
  * @param logLines what its container printed last, oldest first
  */
-record Trouble(String reason, String message, boolean lasting, List<String> logLines) {
+public record Trouble(String reason, String message, boolean lasting, List<String> logLines) {
     Trouble(String reason, String message, boolean lasting) {
         this(reason, message, lasting, List.of());
     }

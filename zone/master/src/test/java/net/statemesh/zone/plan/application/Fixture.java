@@ -23,6 +23,9 @@ import net.statemesh.api.application.Release;
 import net.statemesh.api.application.ReleaseFailure;
 import net.statemesh.api.application.ReleaseStatus;
 import net.statemesh.api.node.NodeLife;
+import net.statemesh.api.run.Run;
+import net.statemesh.api.run.RunPhase;
+import net.statemesh.api.run.RunStatus;
 import net.statemesh.api.validation.Violation;
 
 /** An application, its pods, and what a kubelet would make of them; tests change it step by step. */
@@ -34,6 +37,7 @@ final class Fixture {
     final Application application = new Application();
     List<Pod> pods = new ArrayList<>();
     List<Release> releases = new ArrayList<>();
+    List<Run> runs = new ArrayList<>();
     Function<String, Optional<String>> drainedBy = node -> Optional.empty();
     Instant watchingSince = T0;
     List<Violation> violations = List.of();
@@ -75,7 +79,8 @@ final class Fixture {
                 refusal,
                 "master",
                 watchingSince,
-                now));
+                now,
+                List.copyOf(runs)));
     }
 
     /** Plans, does it, keeps the status; ended pods are gone at once. */
@@ -105,6 +110,7 @@ final class Fixture {
                     pods.removeIf(pod -> pod.getMetadata().getUid().equals(end.uid()));
             }
         }
+        runs.addAll(plan.runs());
         application.setStatus(plan.status());
         return plan;
     }
@@ -124,6 +130,13 @@ final class Fixture {
                         .build());
             case ReleaseAction.Forget(Release release) -> releases.remove(release);
         }
+    }
+
+    /** The newest run ends now. */
+    void endRun(RunPhase phase, String... logLines) {
+        runs.getLast()
+                .setStatus(
+                        new RunStatus(phase, null, "it exited", now.toString(), "pod", null, null, List.of(logLines)));
     }
 
     /** Those that are not on their way out. */

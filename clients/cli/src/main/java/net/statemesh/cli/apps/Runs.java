@@ -1,0 +1,127 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.cli.apps;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import net.statemesh.api.Reason;
+import net.statemesh.api.error.StateMeshException;
+import net.statemesh.api.run.RunPhase;
+import net.statemesh.cli.client.ApiClient;
+import net.statemesh.cli.client.ApiPaths;
+import net.statemesh.cli.client.ClientErrors;
+import net.statemesh.cli.client.ObjectStates;
+import net.statemesh.cli.output.Console;
+import net.statemesh.cli.text.Nearest;
+
+/** The runs of one project. */
+record Runs(ApiClient api, String project) {
+    /** For a zone whose master is away: it would have ended the run long before. */
+    private static final Duration GRACE = Duration.ofMinutes(5);
+
+    private static final Duration BETWEEN_READS = Duration.ofSeconds(2);
+
+    /** Newest first. */
+    List<RunView> all() {
+        return api.list(ApiPaths.runs(project)).stream()
+                .map(RunView::of)
+                .sorted(Comparator.comparing(RunView::created)
+                        .thenComparing(RunView::name)
+                        .reversed())
+                .toList();
+    }
+
+    RunView find(String name) {
+        List<RunView> all = all();
+        return all.stream()
+                .filter(run -> run.name().equals(name))
+                .findFirst()
+                .orElseThrow(() -> new StateMeshException(
+                        ClientErrors.NOT_FOUND,
+                        "There is no run '" + name + "' in project '" + project + "'.",
+                        Nearest.didYouMean(name, all.stream().map(RunView::name).toList()),
+                        List.of("statemesh runs list")));
+    }
+
+    /** Prints its output as it comes, each line once, also when the connection breaks; gives the command's exit code. */
+    int follow(RunView first, Console console) {
+        RunView run = awaitStart(first, console);
+        LogPosition position = new LogPosition();
+        print(run, position, console);
+        while (!run.status().phase().isOver()) {
+            run = await(run.name(), BETWEEN_READS, now -> now.status().phase().isOver())
+                    .orElse(run);
+            print(run, position, console);
+        }
+        return exitCode(run);
+    }
+
+    private RunView awaitStart(RunView run, Console console) {
+        Set<String> said = new HashSet<>(Set.of(""));
+        Duration patience = GRACE.plusSeconds(run.spec().timeoutSeconds());
+        return await(run.name(), patience, now -> {
+                    boolean waits = now.status().phase() == RunPhase.PENDING;
+                    if (waits && said.add(now.why())) {
+                        console.progress("  it waits: " + now.why());
+                    }
+                    return !waits;
+                })
+                .orElseThrow(() -> new StateMeshException(
+                        RunErrors.TIMEOUT,
+                        "The zone has not started '" + run.name() + "' within " + patience.toSeconds() + " s.",
+                        List.of(),
+                        List.of("statemesh status", "statemesh runs cancel " + run.name())));
+    }
+
+    Optional<RunView> await(String name, Duration patience, Predicate<RunView> wanted) {
+        return new ObjectStates(api, ApiPaths.runs(project), name)
+                .await(
+                        patience,
+                        state -> Optional.of(RunView.of(state.orElseThrow(() -> new StateMeshException(
+                                        RunErrors.CANCELLED,
+                                        "'" + name + "' was deleted meanwhile.",
+                                        List.of(),
+                                        List.of("statemesh runs list")))))
+                                .filter(wanted));
+    }
+
+    private void print(RunView run, LogPosition position, Console console) {
+        String pod = run.status().pod();
+        if (pod == null || (run.status().phase().isOver() && run.status().exitCode() == null)) {
+            return;
+        }
+        Instant from = position.resume();
+        String since = from.equals(Instant.MIN) ? "" : "&sinceTime=" + ApiPaths.encode(from.toString());
+        try {
+            new Logs(api, project).follow(new Logs.Source(pod, "", true, 0, true), since + "&follow=true", line -> {
+                if (position.advance(line)) {
+                    console.result(line.text());
+                }
+            });
+        } catch (StateMeshException e) {
+            if (run.status().phase().isOver()) {
+                console.progress("  its output cannot be read: " + e.sentence());
+            }
+        }
+    }
+
+    private static int exitCode(RunView run) {
+        String reason = Objects.requireNonNullElse(run.status().reason(), "");
+        if (reason.equals(Reason.RUN_SUCCEEDED) || reason.equals(Reason.RUN_FAILED)) {
+            return Objects.requireNonNullElse(run.status().exitCode(), 0);
+        }
+        throw new StateMeshException(
+                RunErrors.forReason(reason),
+                "'" + run.name() + "' failed: " + run.why() + ".",
+                List.of(),
+                reason.equals(Reason.DEADLINE_EXCEEDED)
+                        ? List.of("statemesh run --timeout 12h …")
+                        : List.of("statemesh runs list"));
+    }
+}

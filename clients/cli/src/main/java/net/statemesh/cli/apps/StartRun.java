@@ -1,0 +1,154 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.cli.apps;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.fabric8.kubernetes.api.model.Quantity;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import net.statemesh.api.ApiGroup;
+import net.statemesh.api.Quantities;
+import net.statemesh.api.application.ComputeResources;
+import net.statemesh.api.application.EnvVariable;
+import net.statemesh.api.application.Task;
+import net.statemesh.api.error.StateMeshException;
+import net.statemesh.api.run.RunSpec;
+import net.statemesh.cli.CliErrors;
+import net.statemesh.cli.ProjectOption;
+import net.statemesh.cli.Session;
+import net.statemesh.cli.WaitOptions;
+import net.statemesh.cli.client.ApiClient;
+import net.statemesh.cli.client.ApiPaths;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code run}: the command's exit code is this command's exit code. */
+@Command(
+        mixinStandardHelpOptions = true,
+        customSynopsis = {
+            "statemesh run [OPTIONS] IMAGE [-- COMMAND...]",
+            "       statemesh run [OPTIONS] --app NAME [-- COMMAND...]"
+        })
+public final class StartRun implements Callable<Integer> {
+    private final Session session;
+
+    @Parameters(
+            paramLabel = "WORD",
+            description = "The image, unless --app is given; then what replaces entrypoint and arguments.")
+    private List<String> words = new ArrayList<>();
+
+    @Option(
+            names = {"-a", "--app"},
+            paramLabel = "NAME",
+            description =
+                    "With the image, variables, files, secrets and walls of this application; not with its volumes.")
+    private @Nullable String application;
+
+    @Option(
+            names = {"-e", "--env"},
+            paramLabel = "NAME=VALUE",
+            description = "Environment variable. Repeatable.")
+    private Map<String, String> env = new LinkedHashMap<>();
+
+    @Option(names = "--cpu", paramLabel = "CORES", description = "500m, 2.")
+    private @Nullable String cpu;
+
+    @Option(names = "--memory", paramLabel = "BYTES", description = "128Mi, 2Gi.")
+    private @Nullable String memory;
+
+    @Option(
+            names = "--pull-secret",
+            paramLabel = "NAME",
+            description = "Secret with the credentials of a registry. Repeatable.")
+    private List<String> pullSecrets = new ArrayList<>();
+
+    @Option(
+            names = "--timeout",
+            paramLabel = "TIME",
+            converter = WaitOptions.Converter.class,
+            description = "How long it may run: 30s, 5m, 12h (default: 1h).")
+    private Duration timeout = Duration.ofSeconds(Task.DEFAULT_TIMEOUT_SECONDS);
+
+    @Option(names = "--no-wait", description = "Print the run's name and return.")
+    private boolean noWait;
+
+    @Mixin
+    private final ProjectOption project = new ProjectOption();
+
+    public StartRun(Session session) {
+        this.session = session;
+    }
+
+    @Override
+    public Integer call() {
+        if (application == null && words.isEmpty()) {
+            throw usage("IMAGE is missing.");
+        }
+        if (timeout.toSeconds() < 1 || timeout.toSeconds() > Task.MAX_TIMEOUT_SECONDS) {
+            throw usage("--timeout is " + timeout.toSeconds() + " s: accepted is 1s to "
+                    + Duration.ofSeconds(Task.MAX_TIMEOUT_SECONDS).toDays() + "d.");
+        }
+        try (ApiClient api = session.api()) {
+            Applications applications = new Applications(api, project.name(session));
+            RunView run = RunView.of(api.create(
+                    ApiPaths.runs(applications.project()),
+                    manifest(
+                            application == null
+                                    ? null
+                                    : applications.find(application).name())));
+            if (noWait) {
+                session.console().result(run.name());
+                return 0;
+            }
+            session.console().progress(run.name() + "  goes on without this command; statemesh runs cancel ends it");
+            return new Runs(api, applications.project()).follow(run, session.console());
+        }
+    }
+
+    private ObjectNode manifest(@Nullable String of) {
+        RunSpec spec = new RunSpec(
+                of,
+                null,
+                of == null ? words.getFirst() : null,
+                words.stream().skip(of == null ? 1 : 0).map(SpecChange::asTyped).toList(),
+                env.entrySet().stream()
+                        .map(each -> EnvVariable.of(each.getKey(), SpecChange.asTyped(each.getValue())))
+                        .toList(),
+                cpu == null && memory == null
+                        ? null
+                        : ComputeResources.exactly(amount("--cpu", cpu), amount("--memory", memory)),
+                pullSecrets,
+                (int) timeout.toSeconds(),
+                false,
+                null,
+                null);
+        ObjectMapper json = new ObjectMapper();
+        ObjectNode manifest =
+                json.createObjectNode().put("apiVersion", ApiGroup.API_VERSION).put("kind", "Run");
+        manifest.putObject("metadata").put("generateName", of == null ? "run-" : of + "-run-");
+        return manifest.set("spec", json.valueToTree(spec));
+    }
+
+    private static @Nullable Quantity amount(String flag, @Nullable String text) {
+        if (text != null && !text.matches(Quantities.PATTERN)) {
+            throw usage(flag + " is '" + text
+                    + "': accepted is an amount like 500m or 2 for cores, 128Mi or 2Gi for memory.");
+        }
+        return text == null ? null : new Quantity(text);
+    }
+
+    private static StateMeshException usage(String sentence) {
+        return new StateMeshException(
+                CliErrors.USAGE,
+                sentence,
+                List.of(),
+                List.of("statemesh run IMAGE -- COMMAND", "statemesh run --app NAME -- COMMAND"));
+    }
+}

@@ -1,0 +1,20 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.api.run;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+
+/** How far a run has come. */
+public enum RunPhase {
+    @JsonProperty("Pending")
+    PENDING,
+    @JsonProperty("Running")
+    RUNNING,
+    @JsonProperty("Succeeded")
+    SUCCEEDED,
+    @JsonProperty("Failed")
+    FAILED;
+
+    public boolean isOver() {
+        return this == SUCCEEDED || this == FAILED;
+    }
+}

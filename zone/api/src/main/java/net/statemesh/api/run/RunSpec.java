@@ -1,0 +1,98 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.api.run;
+
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.fabric8.generator.annotation.Default;
+import io.fabric8.generator.annotation.Max;
+import io.fabric8.generator.annotation.Min;
+import io.fabric8.generator.annotation.Size;
+import java.time.Instant;
+import java.util.List;
+import net.statemesh.api.Hostnames;
+import net.statemesh.api.application.Absent;
+import net.statemesh.api.application.ApplicationSpec;
+import net.statemesh.api.application.ComputeResources;
+import net.statemesh.api.application.ContainerSpec;
+import net.statemesh.api.application.EnvVariable;
+import net.statemesh.api.application.Schedule;
+import net.statemesh.api.application.Task;
+import org.jspecify.annotations.Nullable;
+
+/** What is to run: an image, or the first container of an application, with its variables, files and secrets and behind its walls. */
+@JsonInclude(JsonInclude.Include.NON_EMPTY)
+@JsonIgnoreProperties(ignoreUnknown = true)
+public record RunSpec(
+        @Size(min = 1, max = Hostnames.MAX_APPLICATION_NAME_LENGTH)
+        @JsonPropertyDescription("Application whose first container runs.")
+        @Nullable
+        String application,
+
+        @JsonPropertyDescription("Number of its release; without it the one that serves.") @Nullable
+        Long release,
+
+        @Size(min = 1, max = 1024)
+        @JsonPropertyDescription("Image; with an application, in place of its own.")
+        @Nullable
+        String image,
+
+        @JsonPropertyDescription("Replaces entrypoint and arguments.")
+        List<String> command,
+
+        @Size(max = ContainerSpec.MAX_ENV) @JsonPropertyDescription("More variables, or other values.")
+        List<EnvVariable> env,
+
+        @Nullable ComputeResources resources,
+
+        @Size(max = ApplicationSpec.MAX_PULL_SECRETS) List<String> imagePullSecrets,
+
+        @Min(1)
+        @Max(Task.MAX_TIMEOUT_SECONDS)
+        @Default("3600")
+        @JsonPropertyDescription("Seconds that it may run, and that it may wait for its start.")
+        Integer timeoutSeconds,
+
+        @JsonPropertyDescription("true ends it.") Boolean cancelled,
+
+        @Size(max = 63) @JsonPropertyDescription("Set by the master: release, or schedule/NAME.") @Nullable
+        String cause,
+
+        @Min(0)
+        @Max(LAST_EPOCH_SECOND)
+        @JsonPropertyDescription("Set by the master: when its schedule was due.")
+        @Nullable
+        Long dueEpochSecond) {
+    public static final String RELEASE = "release";
+
+    /** Of the year 9999. */
+    private static final long LAST_EPOCH_SECOND = 253_402_300_799L;
+
+    public RunSpec {
+        command = Absent.list(command);
+        env = Absent.list(env);
+        imagePullSecrets = Absent.list(imagePullSecrets);
+        timeoutSeconds = Absent.or(timeoutSeconds, Task.DEFAULT_TIMEOUT_SECONDS);
+        cancelled = Absent.or(cancelled, false);
+    }
+
+    /** One that the master starts for an application. */
+    public static RunSpec of(String application, long release, Task task, String cause, @Nullable Instant due) {
+        return new RunSpec(
+                application,
+                release,
+                null,
+                task.command(),
+                List.of(),
+                null,
+                List.of(),
+                task.timeoutSeconds(),
+                false,
+                cause,
+                due == null ? null : due.getEpochSecond());
+    }
+
+    public static String causeOf(Schedule schedule) {
+        return "schedule/" + schedule.name();
+    }
+}

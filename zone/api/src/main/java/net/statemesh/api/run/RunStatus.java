@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.api.run;
+
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.fabric8.generator.annotation.Size;
+import java.util.List;
+import net.statemesh.api.application.Absent;
+import net.statemesh.api.application.ReleaseFailure;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How a run fares. Once it is over, this never changes.
+ *
+ * @param reason one of {@link net.statemesh.api.Reason}: why it waits, or why it ended
+ * @param since RFC 3339: since when phase and reason are these
+ * @param pod absent until one was made
+ * @param exitCode absent where the command has not ended by itself or by a signal
+ * @param logLines what a command that failed printed last
+ */
+@JsonInclude(JsonInclude.Include.NON_EMPTY)
+@JsonIgnoreProperties(ignoreUnknown = true)
+public record RunStatus(
+        RunPhase phase,
+        @Nullable String reason,
+        @Nullable String message,
+        @Nullable String since,
+        @Nullable String pod,
+        @Nullable String node,
+        @Nullable Integer exitCode,
+        @Size(max = ReleaseFailure.MAX_LOG_LINES) List<String> logLines) {
+    public static final RunStatus NEW = new RunStatus(RunPhase.PENDING, null, null, null, null, null, null, List.of());
+
+    public RunStatus {
+        phase = Absent.or(phase, RunPhase.PENDING);
+        logLines = Absent.list(logLines);
+    }
+}

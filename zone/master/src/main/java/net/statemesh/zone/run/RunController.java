@@ -1,0 +1,197 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.zone.run;
+
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import java.net.HttpURLConnection;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import net.statemesh.api.ZoneSettings;
+import net.statemesh.api.application.Application;
+import net.statemesh.api.application.Release;
+import net.statemesh.api.node.NodeLife;
+import net.statemesh.api.run.Run;
+import net.statemesh.api.run.RunPhase;
+import net.statemesh.api.run.RunStatus;
+import net.statemesh.daemon.Daemon;
+import net.statemesh.machine.Parts;
+import net.statemesh.zone.application.ReplicaActions;
+import net.statemesh.zone.cache.ChangeHandler;
+import net.statemesh.zone.cache.ObjectKey;
+import net.statemesh.zone.cache.ZoneCache;
+import net.statemesh.zone.event.EventRecorder;
+import net.statemesh.zone.exact.ExactDeletion;
+import net.statemesh.zone.plan.run.RunPlan;
+import net.statemesh.zone.plan.run.RunPlanner;
+import net.statemesh.zone.plan.run.RunPod;
+import net.statemesh.zone.plan.run.RunRetention;
+import net.statemesh.zone.queue.WorkQueue;
+import net.statemesh.zone.queue.Workers;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Gives every run its pod, says what becomes of it, and removes old ones. */
+public final class RunController implements AutoCloseable {
+    private static final int WORKERS = 2;
+
+    /** While it waits for something that time alone decides. */
+    private static final Duration LOOKS = Duration.ofSeconds(2);
+
+    private static final Duration TIDIES = Duration.ofMinutes(1);
+
+    private static final Logger LOG = LoggerFactory.getLogger(RunController.class);
+
+    private final KubernetesClient client;
+    private final ZoneCache cache;
+    private final Supplier<ZoneSettings> zone;
+    private final Function<String, NodeLife> nodes;
+    private final EventRecorder events;
+    private final Clock clock;
+    private final WorkQueue<ObjectKey> queue = new WorkQueue<>();
+    private final Parts parts = new Parts();
+
+    public RunController(
+            KubernetesClient client,
+            ZoneCache cache,
+            Supplier<ZoneSettings> zone,
+            Function<String, NodeLife> nodes,
+            EventRecorder events,
+            Clock clock) {
+        this.client = client;
+        this.cache = cache;
+        this.zone = zone;
+        this.nodes = nodes;
+        this.events = events;
+        this.clock = clock;
+        cache.runs().addEventHandler(ChangeHandler.of(run -> queue.add(ObjectKey.of(run)), _ -> {}));
+        cache.pods().addEventHandler(ChangeHandler.of(this::podChanged, this::podChanged));
+        parts.keep(Workers.start("run", WORKERS, queue, this::reconcile));
+        parts.keep(Daemon.start("old-runs", Set.of(KubernetesClientException.class), this::tidy));
+    }
+
+    private void podChanged(Pod pod) {
+        if (Run.isPodOfOne(pod)) {
+            queue.add(ObjectKey.of(pod));
+        }
+    }
+
+    private void reconcile(ObjectKey key) {
+        Run run = cache.runs().getIndexer().getByKey(key.toString());
+        if (run == null || run.getMetadata().getDeletionTimestamp() != null) {
+            return;
+        }
+        Pod pod = own(run, cache.pods().getIndexer().getByKey(key.toString()));
+        if (pod == null && !run.state().phase().isOver()) {
+            // neither a second pod nor a verdict may rest on watches that are behind
+            pod = own(
+                    run,
+                    client.pods()
+                            .inNamespace(key.namespace())
+                            .withName(key.name())
+                            .get());
+            run = client.resource(run).get();
+        }
+        if (run == null) {
+            return;
+        }
+        RunStatus status = pod == null ? begin(run) : follow(run, pod);
+        if (!status.equals(run.state())) {
+            report(run, status);
+        }
+        if (!status.phase().isOver()) {
+            queue.addAfter(key, LOOKS);
+        }
+    }
+
+    private static @Nullable Pod own(Run run, @Nullable Pod pod) {
+        return pod != null
+                        && run.getMetadata()
+                                .getUid()
+                                .equals(pod.getMetadata().getLabels().get(Run.LABEL))
+                ? pod
+                : null;
+    }
+
+    private RunStatus begin(Run run) {
+        Application application = application(run);
+        List<Release> releases =
+                application == null ? List.of() : cache.releasesOfApplication(ObjectKey.of(application));
+        RunPod wanted = RunPod.of(run, application, releases, zone.get());
+        RunPlan plan = RunPlanner.withoutPod(run, wanted, "", clock.instant());
+        if (plan.step() != RunPlan.Step.CREATE || !(wanted instanceof RunPod.Possible(Pod pod))) {
+            return plan.status();
+        }
+        try {
+            return follow(run, client.resource(pod).create());
+        } catch (KubernetesClientException e) {
+            if (e.getStatus() == null
+                    || !(ReplicaActions.REFUSALS.contains(e.getCode())
+                            || e.getCode() == HttpURLConnection.HTTP_CONFLICT)) {
+                throw e;
+            }
+            return RunPlanner.withoutPod(run, wanted, e.getStatus().getMessage(), clock.instant())
+                    .status();
+        }
+    }
+
+    private RunStatus follow(Run run, Pod pod) {
+        String node = pod.getSpec().getNodeName();
+        RunPlan plan = RunPlanner.withPod(run, pod, node == null ? NodeLife.READY : nodes.apply(node), clock.instant());
+        switch (plan.step()) {
+            case NOTHING, CREATE -> {}
+            case STOP ->
+                client.resource(pod)
+                        .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"spec\":{\"activeDeadlineSeconds\":1}}");
+            case DELETE -> ExactDeletion.end(client, pod);
+            case DELETE_AT_ONCE -> ExactDeletion.endAtOnce(client, pod);
+        }
+        return plan.status();
+    }
+
+    /** A failure goes into the history of its application; what ends well every minute would push all else out of it. */
+    private void report(Run run, RunStatus status) {
+        Run changed = new Run();
+        changed.setMetadata(run.getMetadata());
+        changed.setSpec(run.getSpec());
+        changed.setStatus(status);
+        client.resource(changed).updateStatus();
+        if (status.phase().isOver() && status.reason() != null) {
+            LOG.info("ended run={} reason={}", ObjectKey.of(run), status.reason());
+            boolean failed = status.phase() == RunPhase.FAILED;
+            Application application = failed ? application(run) : null;
+            events.record(
+                    application == null ? run : application,
+                    failed ? EventRecorder.WARNING : EventRecorder.NORMAL,
+                    status.reason(),
+                    "run " + run.getMetadata().getName() + (failed ? " failed: " + status.message() : " succeeded"));
+        }
+    }
+
+    private @Nullable Application application(Run run) {
+        String name = run.getSpec().application();
+        return name == null
+                ? null
+                : cache.applications()
+                        .getIndexer()
+                        .getByKey(new ObjectKey(run.getMetadata().getNamespace(), name).toString());
+    }
+
+    private Duration tidy() {
+        RunRetention.surplus(cache.runs().getIndexer().list(), clock.instant())
+                .forEach(run -> ExactDeletion.delete(client, run));
+        return TIDIES;
+    }
+
+    @Override
+    public void close() {
+        parts.close();
+    }
+}
