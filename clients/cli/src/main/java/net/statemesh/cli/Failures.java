@@ -85,8 +85,11 @@ final class Failures implements IParameterExceptionHandler, IExecutionExceptionH
     }
 
     private static String sentence(ParameterException problem) {
-        String message =
-                String.valueOf(problem.getMessage()).lines().findFirst().orElse("wrong usage");
+        String message = String.valueOf(problem.getMessage())
+                .lines()
+                .findFirst()
+                .orElse("wrong usage")
+                .replaceAll("(?<=://)\\S*@", "***@"); // a stray address may have a password in it
         return message.endsWith(".") ? message : message + ".";
     }
 

@@ -46,6 +46,9 @@ import net.statemesh.cli.projects.CreateProject;
 import net.statemesh.cli.projects.DeleteProject;
 import net.statemesh.cli.projects.ListProjects;
 import net.statemesh.cli.projects.UseProject;
+import net.statemesh.cli.tokens.CreateToken;
+import net.statemesh.cli.tokens.ListTokens;
+import net.statemesh.cli.tokens.RevokeToken;
 import net.statemesh.cli.vdf.VdfCommands;
 import net.statemesh.cli.volumes.VolumeCommands;
 
@@ -95,6 +98,13 @@ final class Menu {
             leaf("use", "Make a project the current one.", UseProject::new),
             leaf("delete", "Delete a project and everything in it.", DeleteProject::new));
 
+    private static final CommandEntry.Group TOKENS = group(
+            "tokens",
+            "Let a build server deploy one application.",
+            leaf("create", "Make a deploy token, and print it once.", CreateToken::new),
+            leaf("list", "List the deploy tokens of a project.", ListTokens::new),
+            leaf("revoke", "End a deploy token.", RevokeToken::new));
+
     private static final CommandEntry.Group NODES = group(
             "node",
             "Machines of the zone.",
@@ -128,6 +138,7 @@ final class Menu {
                 RUNS,
                 VolumeCommands.group(),
                 PROJECTS,
+                TOKENS,
                 NODES,
                 leaf("towers", "List the Time Towers of the zone, and who is elected.", ListTowers::new),
                 ChainCommands.group(),

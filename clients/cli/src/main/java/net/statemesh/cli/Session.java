@@ -2,7 +2,6 @@
 package net.statemesh.cli;
 
 import net.statemesh.cli.client.ApiClient;
-import net.statemesh.cli.client.Kubeconfig;
 import net.statemesh.cli.output.Console;
 import net.statemesh.cli.url.FirstAnswer;
 
@@ -36,7 +35,7 @@ public final class Session {
 
     /** The zone's API; close it. */
     public ApiClient api() {
-        return new ApiClient(Kubeconfig.read(context().kubeconfig()));
+        return new ApiClient(context().identity());
     }
 
     /** Asks applications for answers as customers do; trusts the zone's public CA where the zone's folder has it. */

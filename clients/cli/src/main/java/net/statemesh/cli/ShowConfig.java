@@ -4,6 +4,7 @@ package net.statemesh.cli;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import net.statemesh.cli.ZoneContext.Setting;
+import net.statemesh.cli.client.DeployToken;
 import net.statemesh.cli.output.Table;
 import picocli.CommandLine.ParseResult;
 
@@ -20,6 +21,8 @@ final class ShowConfig {
             Path kubeconfig = context.zoneFolder().resolve("kubeconfig");
             table.row("kubeconfig", kubeconfig.toString(), Files.exists(kubeconfig) ? "data" : "data; it is not there");
         }
+        context.token()
+                .ifPresent(token -> table.row("token", token.name() + " at " + token.server(), DeployToken.VARIABLE));
         String flag = projectFlag(parsed);
         Setting project = flag.isEmpty() ? context.project() : new Setting(flag, "--project");
         table.row("project", project.value(), project.source());

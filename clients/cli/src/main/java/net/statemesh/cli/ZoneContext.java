@@ -8,10 +8,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import net.statemesh.api.SystemNames;
 import net.statemesh.api.error.StateMeshException;
+import net.statemesh.cli.client.DeployToken;
+import net.statemesh.cli.client.Kubeconfig;
 import net.statemesh.machine.AtomicFile;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +33,7 @@ public final class ZoneContext {
     private final Path file;
     private final @Nullable Setting data;
     private final Setting project;
+    private final @Nullable DeployToken token;
 
     /**
      * A value and where it came from.
@@ -38,7 +42,8 @@ public final class ZoneContext {
      */
     public record Setting(String value, String source) {}
 
-    private ZoneContext(Path file, @Nullable Setting data, Setting project) {
+    private ZoneContext(Path file, @Nullable Setting data, Setting project, @Nullable DeployToken token) {
+        this.token = token;
         this.file = file;
         this.data = data;
         this.project = project;
@@ -47,6 +52,8 @@ public final class ZoneContext {
     static ZoneContext resolve(Environment environment, @Nullable Path dataFlag) {
         Path file = fileIn(environment.home());
         JsonNode stored = read(file);
+        String given = environment.variables().getOrDefault(DeployToken.VARIABLE, "");
+        DeployToken token = dataFlag != null || given.isBlank() ? null : DeployToken.read(given);
         Setting data = null;
         if (dataFlag != null) {
             data = new Setting(dataFlag.toAbsolutePath().normalize().toString(), "--data");
@@ -60,12 +67,14 @@ public final class ZoneContext {
         Setting project;
         if (!variable.isEmpty()) {
             project = new Setting(variable, PROJECT_VARIABLE);
+        } else if (token != null) {
+            project = new Setting(token.project(), DeployToken.VARIABLE);
         } else if (stored.hasNonNull("project")) {
             project = new Setting(stored.get("project").asText(), file.toString());
         } else {
             project = new Setting(SystemNames.DEFAULT_PROJECT, "default");
         }
-        return new ZoneContext(file, data, project);
+        return new ZoneContext(file, data, project, token);
     }
 
     /** Where contexts are kept below a home folder. */
@@ -94,6 +103,15 @@ public final class ZoneContext {
         return Path.of(data.value());
     }
 
+    /** Who speaks to the zone's API: a deploy token goes before every folder but that of {@code --data}. */
+    Kubeconfig identity() {
+        return token == null ? Kubeconfig.read(kubeconfig()) : token.identity(Instant.now());
+    }
+
+    Optional<DeployToken> token() {
+        return Optional.ofNullable(token);
+    }
+
     /** The kubeconfig of {@link #zoneFolder}. */
     public Path kubeconfig() {
         Path file = zoneFolder().resolve("kubeconfig");
@@ -108,7 +126,10 @@ public final class ZoneContext {
     }
 
     /** Certificates of the CA that signs the router's, in PEM; empty: one that everybody trusts. */
-    Optional<String> publicAuthority() {
+    public Optional<String> publicAuthority() {
+        if (token != null) {
+            return Optional.ofNullable(token.publicAuthority());
+        }
         Path file = zoneFolder().resolve("ca.crt");
         try {
             return Optional.of(Files.readString(file));

@@ -28,6 +28,8 @@ public final class ClientErrors {
     public static final ErrorCode KUBECONFIG = new ErrorCode("SM-CLIENT-010", ErrorKind.USER);
     /** Nothing tells the API server what pods use. */
     public static final ErrorCode NO_METRICS = new ErrorCode("SM-CLIENT-011", ErrorKind.PLATFORM);
+    /** The deploy token in STATEMESH_TOKEN is damaged or has expired. */
+    public static final ErrorCode TOKEN = new ErrorCode("SM-CLIENT-020", ErrorKind.NOT_AUTHORISED);
 
     private ClientErrors() {}
 }

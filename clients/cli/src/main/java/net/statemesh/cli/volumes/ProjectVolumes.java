@@ -143,6 +143,17 @@ public record ProjectVolumes(ApiClient api, String project) {
 
     /** What only the zone's other objects show: a volume that is not there, or is another application's. */
     public List<Violation> check(String application, List<Mounts.Volume> wanted) {
+        try {
+            return violations(application, wanted);
+        } catch (StateMeshException e) {
+            if (!e.code().equals(ClientErrors.FORBIDDEN)) {
+                throw e;
+            }
+            return List.of(); // a deploy token sees its application alone; the replica will say what it waits for
+        }
+    }
+
+    private List<Violation> violations(String application, List<Mounts.Volume> wanted) {
         List<Violation> violations = new ArrayList<>();
         for (int i = 0; i < wanted.size(); i++) {
             String field = "spec.volumes[" + i + "].name";

@@ -46,13 +46,17 @@ abstract class EndToEndFixture {
     }
 
     final Run run(String... arguments) {
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        ByteArrayOutputStream err = new ByteArrayOutputStream();
         if (!Files.exists(ZoneContext.fileIn(home))) {
             ZoneContext.useZone(home, zone.folder());
         }
+        return run(Map.of(), home, arguments);
+    }
+
+    static Run run(Map<String, String> variables, Path home, String... arguments) {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        ByteArrayOutputStream err = new ByteArrayOutputStream();
         Environment environment = new Environment(
-                Map.of(),
+                variables,
                 home,
                 new ByteArrayInputStream(new byte[0]),
                 new PrintStream(out, true, StandardCharsets.UTF_8),
