@@ -113,19 +113,21 @@ public final class Ownership {
         Typed.Difference difference = Typed.compare(base, merged, writer.type().schema());
         List.of(difference.added(), difference.modified(), difference.removed()).forEach(set -> ignore(set, writer));
         if (!force) {
-            refuseConflicts(managers, me, difference);
+            FieldSet contested = difference.touched();
+            contested.removeAll(LastApplied.stillOwned(base, writer));
+            refuseConflicts(managers, me, contested);
         }
         release(managers, me, difference);
         if (applied.isEmpty()) {
             managers.remove(me);
         }
         ObjectNode result = live == null ? merged : withIdentity(merged, live);
+        LastApplied.record(result, config, writer);
         store(result, managers);
         return result;
     }
 
-    private static void refuseConflicts(Map<Manager, ManagedField> managers, Manager me, Typed.Difference difference) {
-        FieldSet touched = difference.touched();
+    private static void refuseConflicts(Map<Manager, ManagedField> managers, Manager me, FieldSet touched) {
         Map<String, List<String>> conflicts = new TreeMap<>();
         managers.forEach((manager, entry) -> {
             if (!manager.equals(me)) {

@@ -54,6 +54,16 @@ public final class Validation {
 
     void validateUpdate(ResourceType type, ObjectNode next, ObjectNode before, List<Cause> causes) {
         MetadataRules.validateUpdate(next, before, causes);
-        rules.apply(type).validateUpdate(next, before, causes);
+        rules.apply(type).validateUpdate(next, asStoredToday(type, before, next), causes);
+    }
+
+    /** A default that came later is no change by the one who writes now. */
+    private ObjectNode asStoredToday(ResourceType type, ObjectNode before, ObjectNode next) {
+        if (type.isCustom() || next.path("spec").equals(before.path("spec"))) {
+            return before;
+        }
+        ObjectNode today = before.deepCopy();
+        fillIn(type, today);
+        return today;
     }
 }

@@ -88,19 +88,15 @@ final class MergeList {
 
     /** Items in the wanted order; items that the order does not name stay where they were relative to the others. */
     static ArrayNode ordered(ArrayNode list, ArrayNode before, JsonNode order, String key) {
+        // Keys may repeat, as the port of a name server does for TCP and UDP: each mention takes the next such item.
         List<JsonNode> wanted = new ArrayList<>();
+        ArrayNode others = Json.array().addAll(list);
         for (JsonNode each : order) {
-            int at = indexOf(list, each, key);
+            int at = indexOf(others, each, key);
             if (at >= 0) {
-                wanted.add(list.get(at));
+                wanted.add(others.remove(at));
             }
         }
-        List<JsonNode> others = new ArrayList<>();
-        list.forEach(each -> {
-            if (indexOf(order, each, key) < 0) {
-                others.add(each);
-            }
-        });
         ArrayNode result = Json.array();
         int next = 0;
         for (JsonNode each : wanted) {
@@ -110,7 +106,7 @@ final class MergeList {
             }
             result.add(each);
         }
-        others.subList(next, others.size()).forEach(result::add);
+        others.valueStream().skip(next).forEach(result::add);
         return result;
     }
 

@@ -59,16 +59,11 @@ public final class StrategicMerge {
             @Nullable JsonNode have, JsonNode change, String name, @Nullable Schema schema, JsonNode order) {
         Schema property = schema == null ? null : schema.property(name);
         Schema type = schema == null ? null : schema.field(name);
-        boolean retains = property != null && property.patchRetainsKeys();
         if (change instanceof ObjectNode object) {
             if (object.path(DIRECTIVE).asText("").equals("delete")) {
                 return null;
             }
-            ObjectNode base = have instanceof ObjectNode present ? present : Json.object();
-            if (retains && !object.has(RETAIN_KEYS) && have == null) {
-                base = Json.object();
-            }
-            return apply(base, object, type);
+            return apply(have instanceof ObjectNode present ? present : Json.object(), object, type);
         }
         if (change instanceof ArrayNode items && property != null && property.patchMerges()) {
             ArrayNode base = have instanceof ArrayNode present ? present : Json.array();

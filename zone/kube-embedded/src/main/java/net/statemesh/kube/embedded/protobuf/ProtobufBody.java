@@ -33,13 +33,13 @@ public final class ProtobufBody {
     private static final String MICRO_TIME = "apimachinery.pkg.apis.meta.v1.MicroTime";
     private static final String FIELDS = "apimachinery.pkg.apis.meta.v1.FieldsV1";
     private static final String RAW = "apimachinery.pkg.runtime.RawExtension";
+    private static final String DEFINITIONS = "apiextensions-apiserver.pkg.apis.apiextensions.v1.";
     private static final String INT_OR_STRING = "apimachinery.pkg.util.intstr.IntOrString";
 
     /** Fields that say something when they are zero or false, though no pointer holds them in Kubernetes' types. */
     private static final Set<String> ZERO_COUNTS = Set.of("replicas", "allowed");
 
     private static final class Tables {
-        static final BuiltinTypes TYPES = BuiltinTypes.load();
         static final JsonNode FIELD_NUMBERS = read();
 
         private static JsonNode read() {
@@ -90,7 +90,7 @@ public final class ProtobufBody {
             return "apimachinery.pkg.apis.meta.v1.DeleteOptions";
         }
         try {
-            return Tables.TYPES.nameOf(group, version, kind);
+            return BuiltinTypes.load().nameOf(group, version, kind);
         } catch (IllegalArgumentException e) {
             throw unknown(kind);
         }
@@ -108,7 +108,7 @@ public final class ProtobufBody {
             if (field.isMissingNode() && skipsZero(wire, wireType)) {
                 continue;
             }
-            if (field.isMissingNode() || (wireType != Wire.VARINT && wireType != Wire.LENGTH)) {
+            if (field.isMissingNode() || wireType > Wire.LENGTH) {
                 throw ApiException.of(
                         415,
                         "UnsupportedMediaType",
@@ -163,13 +163,25 @@ public final class ProtobufBody {
             long number = wire.varint();
             return type.equals("bool") ? nodes.booleanNode(number != 0) : nodes.numberNode(number);
         }
+        if (wireType == Wire.FIXED64) {
+            double real = wire.real();
+            return real == (long) real ? nodes.numberNode((long) real) : nodes.numberNode(real);
+        }
         Wire content = wire.message();
         return switch (type) {
             case "string" -> nodes.textNode(content.text());
             case "bytes" -> nodes.textNode(Base64.getEncoder().encodeToString(content.rest()));
             case QUANTITY -> nodes.textNode(plain(content, type).path("string").asText(""));
             case TIME, MICRO_TIME -> time(plain(content, type), type.equals(MICRO_TIME));
-            case FIELDS, RAW -> embedded(plain(content, type));
+            case FIELDS, RAW, DEFINITIONS + "JSON" -> embedded(plain(content, type));
+            case DEFINITIONS + "JSONSchemaPropsOrArray",
+                    DEFINITIONS + "JSONSchemaPropsOrBool",
+                    DEFINITIONS + "JSONSchemaPropsOrStringArray" -> {
+                ObjectNode either = plain(content, type);
+                yield either.has("schema")
+                        ? either.get("schema")
+                        : either.valueStream().findFirst().orElse(nodes.booleanNode(false));
+            }
             case INT_OR_STRING -> {
                 ObjectNode either = plain(content, type);
                 yield either.path("type").asInt(0) == 1

@@ -1,12 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.kube.embedded.protobuf;
 
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import net.statemesh.kube.embedded.status.ApiException;
 
 /** Reads the protobuf wire format (protobuf.dev/programming-guides/encoding), within the bounds of its bytes. */
 final class Wire {
     static final int VARINT = 0;
+    static final int FIXED64 = 1;
     static final int LENGTH = 2;
 
     private static final int MAX_VARINT_BITS = 64;
@@ -38,6 +41,18 @@ final class Wire {
             }
         }
         throw malformed();
+    }
+
+    double real() {
+        if (end - at < Double.BYTES) {
+            throw malformed();
+        }
+        double value = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN).getDouble(at);
+        at += Double.BYTES;
+        if (!Double.isFinite(value)) {
+            throw malformed();
+        }
+        return value;
     }
 
     /** The content of a length-delimited field. */

@@ -3,8 +3,8 @@ package net.statemesh.kube.embedded.rules;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.time.ZoneId;
 import java.util.List;
+import net.statemesh.cron.Cron;
 import net.statemesh.kube.embedded.status.Cause;
 
 /** CronJobs. */
@@ -23,12 +23,14 @@ final class CronJobRules extends SpecRules {
     void check(ObjectNode cronJob, FieldChecks fields) {
         JsonNode spec = cronJob.path("spec");
         fields.nameAtMost(cronJob, MAX_NAME);
-        fields.required(spec, "spec", "schedule");
+        if (fields.required(spec, "spec", "schedule")) {
+            checkSchedule(spec.path("schedule").asText(), fields);
+        }
         fields.oneOf(spec, "spec", "concurrencyPolicy", "Allow", "Forbid", "Replace");
         fields.notNegative(
                 spec, "spec", "startingDeadlineSeconds", "successfulJobsHistoryLimit", "failedJobsHistoryLimit");
         String zone = spec.path("timeZone").asText("");
-        if (spec.has("timeZone") && !ZoneId.getAvailableZoneIds().contains(zone)) {
+        if (spec.has("timeZone") && Cron.timeZone(zone).isEmpty()) {
             fields.add(Cause.invalidText(
                     "spec.timeZone",
                     zone,
@@ -42,6 +44,19 @@ final class CronJobRules extends SpecRules {
         }
         if (job.path("manualSelector").asBoolean(false)) {
             fields.add(Cause.notSupported(JOB + ".manualSelector", "true", List.of("false")));
+        }
+    }
+
+    private static void checkSchedule(String schedule, FieldChecks fields) {
+        if (schedule.contains("TZ=")) {
+            fields.add(Cause.invalidText(
+                    "spec.schedule", schedule, "cannot use TZ or CRON_TZ in schedule, use timeZone field instead"));
+            return;
+        }
+        try {
+            Cron.parse(schedule);
+        } catch (IllegalArgumentException e) {
+            fields.add(Cause.invalidText("spec.schedule", schedule, String.valueOf(e.getMessage())));
         }
     }
 }

@@ -6,8 +6,11 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import net.statemesh.kube.embedded.object.Json;
+import net.statemesh.kube.embedded.schema.EmptyValues;
+import net.statemesh.kube.embedded.schema.Schema;
 import net.statemesh.kube.embedded.status.Cause;
 
 /** Pods. */
@@ -15,6 +18,11 @@ final class PodRules implements KindRules {
     private static final Set<String> NO_EXECUTE =
             Set.of("node.kubernetes.io/not-ready", "node.kubernetes.io/unreachable");
     private static final int TOLERATED_SECONDS = 300;
+
+    @Override
+    public void normalize(ObjectNode pod, Schema schema) {
+        EmptyValues.normalize(pod.path("spec"), Objects.requireNonNull(schema.field("spec")));
+    }
 
     @Override
     public void fillIn(ObjectNode pod) {
@@ -59,7 +67,7 @@ final class PodRules implements KindRules {
             return;
         }
         ObjectNode mutable = (ObjectNode) next.path("spec").deepCopy();
-        JsonNode old = Json.child(filledIn(before), "spec");
+        JsonNode old = before.path("spec");
         images(mutable, old);
         for (String field : List.of("activeDeadlineSeconds", "terminationGracePeriodSeconds", "schedulingGates")) {
             copy(mutable, old, field);
@@ -75,13 +83,6 @@ final class PodRules implements KindRules {
                             + " existing tolerations),`spec.terminationGracePeriodSeconds` (allow it to be set to 1 if it was"
                             + " previously negative); changed: " + String.join(", ", changed(mutable, old))));
         }
-    }
-
-    /** As it would be stored today: a default that came later is no change by the one who writes now. */
-    private static ObjectNode filledIn(ObjectNode before) {
-        ObjectNode pod = before.deepCopy();
-        PodDefaults.fillIn(pod);
-        return pod;
     }
 
     private static Set<String> changed(JsonNode now, JsonNode old) {
