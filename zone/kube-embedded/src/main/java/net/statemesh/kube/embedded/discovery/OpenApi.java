@@ -24,19 +24,28 @@ public final class OpenApi {
     private static final String V2 = "#/definitions/";
 
     private final ResourceRegistry registry;
+    private List<ResourceType> indexed = List.of();
+    private ObjectNode index = Json.object();
 
     public OpenApi(ResourceRegistry registry) {
         this.registry = registry;
     }
 
-    /** {@code /openapi/v3}: where the documents are, with a hash that changes with their content. */
-    public ObjectNode index() {
-        ObjectNode index = Json.object();
-        ObjectNode paths = index.putObject("paths");
-        for (String path : groupVersions()) {
-            paths.putObject(path).put("serverRelativeURL", "/openapi/v3/" + path + "?hash=" + hash(document(path)));
+    /**
+     * {@code /openapi/v3}: where the documents are, with a hash that changes with their content. Kept, because each kubectl apply asks for
+     * it and it takes all documents to make it.
+     */
+    public synchronized ObjectNode index() {
+        List<ResourceType> types = registry.all();
+        if (!types.equals(indexed)) {
+            index = Json.object();
+            ObjectNode paths = index.putObject("paths");
+            for (String path : groupVersions()) {
+                paths.putObject(path).put("serverRelativeURL", "/openapi/v3/" + path + "?hash=" + hash(document(path)));
+            }
+            indexed = types;
         }
-        return index;
+        return index.deepCopy();
     }
 
     /** {@code /openapi/v3/api/v1} and {@code /openapi/v3/apis/GROUP/VERSION}; {@code path} without the prefix. */

@@ -2,11 +2,13 @@
 package net.statemesh.kube.embedded.schema;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Function;
 import net.statemesh.kube.embedded.object.Json;
 
 /** Schemas of the kinds of Kubernetes, from {@code builtin-types.json} (derived by {@code src/schema/derive.py}). */
@@ -16,14 +18,33 @@ public final class BuiltinTypes {
     private final JsonNode definitions;
     private final Map<String, Schema> schemas = new HashMap<>();
 
-    private BuiltinTypes(JsonNode definitions) {
-        this.definitions = definitions;
-        definitions
-                .properties()
-                .forEach(each -> schemas.put(each.getKey(), Schema.parse(each.getValue(), this::schema)));
+    private static final class Shared {
+        static final BuiltinTypes TYPES = read();
     }
 
+    private BuiltinTypes(JsonNode definitions) {
+        this.definitions = withEqualPartsShared(definitions, new HashMap<>());
+        Function<String, Schema> byName = this::schema;
+        definitions.properties().forEach(each -> schemas.put(each.getKey(), Schema.parse(each.getValue(), byName)));
+    }
+
+    /** Read once for the process. */
     public static BuiltinTypes load() {
+        return Shared.TYPES;
+    }
+
+    /** Most fields are one of a few dozen schemas, like {@code {"type": "string"}}: each is kept once. */
+    private static JsonNode withEqualPartsShared(JsonNode node, Map<JsonNode, JsonNode> seen) {
+        node.properties().forEach(each -> each.setValue(withEqualPartsShared(each.getValue(), seen)));
+        if (node instanceof ArrayNode list) {
+            for (int i = 0; i < list.size(); i++) {
+                list.set(i, withEqualPartsShared(list.get(i), seen));
+            }
+        }
+        return seen.computeIfAbsent(node, Function.identity());
+    }
+
+    private static BuiltinTypes read() {
         try (InputStream in = BuiltinTypes.class.getResourceAsStream("builtin-types.json")) {
             if (in == null) {
                 throw new IllegalStateException("builtin-types.json is missing from the jar");
