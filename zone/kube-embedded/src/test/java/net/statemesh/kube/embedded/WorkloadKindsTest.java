@@ -5,8 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import net.statemesh.kube.embedded.TestZone.Answer;
+import net.statemesh.kube.embedded.object.Json;
+import net.statemesh.kube.embedded.protobuf.ProtobufBody;
+import net.statemesh.kube.embedded.protobuf.ProtobufObject;
+import net.statemesh.kube.embedded.schema.BuiltinTypes;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -40,6 +48,69 @@ class WorkloadKindsTest {
     void objectThatIsWrittenBackAsItWasReadStaysAsItIs(String resource) {
         JsonNode made = create(resource, Manifests.of(resource, "same"));
         assertThat(zone.put(path(resource, "same"), made.toString()).body()).isEqualTo(made);
+    }
+
+    @ParameterizedTest
+    @MethodSource("net.statemesh.kube.embedded.Manifests#resources")
+    void objectThatIsWrittenBackAsProtobufStaysAsItIs(String resource) throws IOException, InterruptedException {
+        ObjectNode made = (ObjectNode) create(resource, Manifests.of(resource, "encoded"));
+        String[] version = ("/" + made.path("apiVersion").asText()).split("/", -1);
+        String type = BuiltinTypes.load()
+                .nameOf(
+                        version[version.length - 2],
+                        version[version.length - 1],
+                        made.path("kind").asText());
+        HttpRequest request = HttpRequest.newBuilder(URI.create(zone.url() + path(resource, "encoded")))
+                .header("Content-Type", ProtobufBody.MEDIA_TYPE)
+                .PUT(HttpRequest.BodyPublishers.ofByteArray(ProtobufObject.of(made, type)))
+                .build();
+        byte[] answer = zone.client(TestZone.ADMIN)
+                .send(request, HttpResponse.BodyHandlers.ofByteArray())
+                .body();
+        assertThat(Json.parseTrusted(answer)).isEqualTo(made);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            deployments | {readyReplicas: 1, updatedReplicas: 2} | 1/1,2,0,AGE,web,web:1,app=web
+            replicationcontrollers | {replicas: 3} | 1,3,0,AGE,web,web:1,app=web
+            daemonsets | {desiredNumberScheduled: 3, numberReady: 2} | 3,0,2,0,0,<none>,AGE,web,web:1,app=web
+            cronjobs | {active: [{name: a}]} | 0 3 * * *,<none>,False,1,<none>,AGE,web,web:1,<none>
+            horizontalpodautoscalers | {currentReplicas: 2} | Deployment/web,cpu: <unknown>/80%,1,3,2,AGE
+            poddisruptionbudgets | {disruptionsAllowed: 2} | 1,N/A,2,AGE
+            ingresses | {loadBalancer: {ingress: [{ip: 192.0.2.1}]}} | <none>,shop.example.org,192.0.2.1,80,AGE
+            """)
+    void tableHasKubernetesColumns(String resource, String status, String cells) {
+        create(resource, Manifests.of(resource, "row"));
+        zone.patch(
+                path(resource, "row/status"),
+                MERGE,
+                Manifests.yaml("{status: " + status + "}").toString());
+        Answer table = zone.call(
+                TestZone.ADMIN,
+                "GET",
+                path(resource, "row"),
+                null,
+                null,
+                "Accept",
+                "application/json;as=Table;v=v1;g=meta.k8s.io");
+        assertThat(table.body()
+                        .at("/rows/0/cells")
+                        .valueStream()
+                        .map(cell -> cell.asText().replaceFirst("^\\d+s$", "AGE")))
+                .containsExactly(("row," + cells).split(",", -1));
+    }
+
+    @Test
+    void jobsAreSelectedByHowManyPodsSucceeded() {
+        create("jobs", Manifests.of("jobs", "done"));
+        create("jobs", Manifests.of("jobs", "busy"));
+        zone.patch(path("jobs", "done/status"), MERGE, "{\"status\":{\"succeeded\":1}}");
+        String selected = Manifests.collection("jobs") + "?fieldSelector=status.successful=";
+        assertThat(zone.get(selected + 1).body().findValuesAsText("job-name")).containsOnly("done");
+        assertThat(zone.get(selected + 0).body().findValuesAsText("job-name"))
+                .contains("busy")
+                .doesNotContain("done");
     }
 
     @ParameterizedTest

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param subresources names after the object's name, for example {@code status}
  * @param verbs what can be done with it and its collection
  * @param custom the version of a CustomResourceDefinition this comes from; null for built-in kinds
+ * @param viewOf the resource whose objects this one shows in another form; null for all that keep their own
  */
 public record ResourceType(
         String group,
@@ -27,11 +28,59 @@ public record ResourceType(
         Set<String> subresources,
         List<String> verbs,
         Schema schema,
-        @Nullable JsonNode custom) {
+        @Nullable JsonNode custom,
+        @Nullable ResourceType viewOf) {
 
     /** What every kind can do whose objects are kept. */
     public static final List<String> STORED =
             List.of("create", "delete", "deletecollection", "get", "list", "patch", "update", "watch");
+
+    public ResourceType(
+            String group,
+            String version,
+            String plural,
+            String singular,
+            String kind,
+            boolean namespaced,
+            List<String> shortNames,
+            List<String> categories,
+            Set<String> subresources,
+            List<String> verbs,
+            Schema schema,
+            @Nullable JsonNode custom) {
+        this(
+                group,
+                version,
+                plural,
+                singular,
+                kind,
+                namespaced,
+                shortNames,
+                categories,
+                subresources,
+                verbs,
+                schema,
+                custom,
+                null);
+    }
+
+    /** The same objects under another group and version. */
+    ResourceType viewedAs(String otherGroup, String otherVersion, Schema otherSchema) {
+        return new ResourceType(
+                otherGroup,
+                otherVersion,
+                plural,
+                singular,
+                kind,
+                namespaced,
+                shortNames,
+                categories,
+                subresources,
+                verbs,
+                otherSchema,
+                null,
+                this);
+    }
 
     /** False for kinds that are only answered: reviews, bindings, metrics. */
     public boolean stored() {
@@ -42,8 +91,11 @@ public record ResourceType(
         return group.isEmpty() ? version : group + "/" + version;
     }
 
-    /** {@code plural} or {@code plural.group}: the same for every version. */
+    /** {@code plural} or {@code plural.group}: the same for every version and view. */
     public String id() {
+        if (viewOf != null) {
+            return viewOf.id();
+        }
         return group.isEmpty() ? plural : plural + "." + group;
     }
 

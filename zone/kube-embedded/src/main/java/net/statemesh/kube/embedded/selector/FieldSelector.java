@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import net.statemesh.kube.embedded.object.Json;
 import net.statemesh.kube.embedded.resource.ResourceType;
 import net.statemesh.kube.embedded.status.ApiException;
+import net.statemesh.kube.embedded.view.Conversion;
 
 /** A field selector; each resource accepts a fixed set of fields. */
 public record FieldSelector(List<Term> terms) {
@@ -41,6 +42,12 @@ public record FieldSelector(List<Term> terms) {
                     "reportingComponent",
                     "source",
                     "type"),
+            "jobs.batch",
+            Set.of("status.successful"),
+            "replicasets.apps",
+            Set.of("status.replicas"),
+            "replicationcontrollers",
+            Set.of("status.replicas"),
             "secrets",
             Set.of("type"),
             "nodes",
@@ -100,7 +107,9 @@ public record FieldSelector(List<Term> terms) {
                     "invalid field selector: \"" + part + "\"; accepted: field=value, field==value, field!=value");
         }
         boolean equal = part.charAt(sign - 1) != '!';
-        String field = part.substring(0, equal ? sign : sign - 1).strip();
+        String named = part.substring(0, equal ? sign : sign - 1).strip();
+        Conversion view = Conversion.of(type);
+        String field = view == null ? named : view.storedField(named);
         String value = part.substring(part.startsWith("==", sign) ? sign + 2 : sign + 1)
                 .strip();
         Set<String> accepted = accepted(type);
@@ -122,14 +131,16 @@ public record FieldSelector(List<Term> terms) {
                     .map(each -> each.path("jsonPath").asText().replaceFirst("^\\.", ""))
                     .collect(Collectors.toSet());
         }
-        return type.group().isEmpty() ? ACCEPTED.getOrDefault(type.plural(), Set.of()) : Set.of();
+        return ACCEPTED.getOrDefault(type.id(), Set.of());
     }
 
     private static String value(JsonNode object, String field) {
         JsonNode value = Json.at(object, field.split("\\.", -1));
-        if (field.equals("spec.unschedulable") || field.equals("spec.hostNetwork")) {
-            return String.valueOf(value.asBoolean(false));
-        }
-        return field.equals("source") ? Json.text(object, "source", "component") : value.asText("");
+        return switch (field) {
+            case "spec.unschedulable", "spec.hostNetwork" -> String.valueOf(value.asBoolean(false));
+            case "status.successful" -> object.at("/status/succeeded").asText("0");
+            case "source" -> value.path("component").asText(Json.text(object, "reportingComponent"));
+            default -> value.asText("");
+        };
     }
 }

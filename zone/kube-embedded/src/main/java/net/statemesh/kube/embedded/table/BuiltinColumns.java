@@ -9,8 +9,10 @@ import java.util.stream.Collectors;
 
 /** The columns of built-in kinds, as Kubernetes has them. */
 final class BuiltinColumns {
+    static final String NONE = "<none>";
+
     private static final String RBAC = ".rbac.authorization.k8s.io";
-    private static final String NONE = "<none>";
+    private static final String WEBHOOKS = "webhookconfigurations.admissionregistration.k8s.io";
     private static final List<Column> PLAIN = List.of(Column.objectName(), Column.age());
     private static final List<Column> CREATED = List.of(Column.objectName(), Column.createdAt());
 
@@ -19,6 +21,27 @@ final class BuiltinColumns {
             Map.entry("nodes", NodeCells.columns()),
             Map.entry("events", EventCells.columns()),
             Map.entry("namespaces", List.of(Column.objectName(), at("Status", "/status/phase"), Column.age())),
+            Map.entry("deployments.apps", WorkloadColumns.deployments()),
+            Map.entry("replicasets.apps", WorkloadColumns.replicaSets()),
+            Map.entry("replicationcontrollers", WorkloadColumns.replicaSets()),
+            Map.entry("statefulsets.apps", WorkloadColumns.statefulSets()),
+            Map.entry("daemonsets.apps", WorkloadColumns.daemonSets()),
+            Map.entry("controllerrevisions.apps", WorkloadColumns.revisions()),
+            Map.entry("podtemplates", WorkloadColumns.podTemplates()),
+            Map.entry("jobs.batch", WorkloadColumns.jobs()),
+            Map.entry("cronjobs.batch", WorkloadColumns.cronJobs()),
+            Map.entry("horizontalpodautoscalers.autoscaling", PolicyColumns.autoscalers()),
+            Map.entry("poddisruptionbudgets.policy", PolicyColumns.budgets()),
+            Map.entry("ingresses.networking.k8s.io", PolicyColumns.ingresses()),
+            Map.entry("ingressclasses.networking.k8s.io", PolicyColumns.ingressClasses()),
+            Map.entry("priorityclasses.scheduling.k8s.io", PolicyColumns.priorityClasses()),
+            Map.entry(
+                    "runtimeclasses.node.k8s.io",
+                    List.of(Column.objectName(), at("Handler", "/handler"), Column.age())),
+            Map.entry("mutating" + WEBHOOKS, List.of(Column.objectName(), size("Webhooks", "webhooks"), Column.age())),
+            Map.entry(
+                    "validating" + WEBHOOKS, List.of(Column.objectName(), size("Webhooks", "webhooks"), Column.age())),
+            Map.entry("limitranges", CREATED),
             Map.entry("services", services()),
             Map.entry(
                     "endpoints",
@@ -160,7 +183,7 @@ final class BuiltinColumns {
     }
 
     /** Up to three, then how many more. */
-    private static String some(List<String> texts) {
+    static String some(List<String> texts) {
         if (texts.isEmpty()) {
             return NONE;
         }

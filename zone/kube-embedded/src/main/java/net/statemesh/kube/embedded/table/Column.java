@@ -29,6 +29,16 @@ record Column(
         return new Column(name, "string", "", "", 1, value);
     }
 
+    static Column textOr(String name, String pointer, String absent) {
+        return text(name, (object, now) -> object.at(pointer).asText(absent));
+    }
+
+    /** The number at a JSON pointer, 0 where there is none. */
+    static Column number(String name, String pointer) {
+        return new Column(
+                name, "integer", "", "", 0, (object, now) -> object.at(pointer).asLong());
+    }
+
     static Column objectName() {
         return new Column(
                 "Name",

@@ -23,13 +23,6 @@ public final class Table {
         this.include = include;
     }
 
-    /** A table of one object. */
-    public ObjectNode of(ObjectNode object, ObjectNode metadata, Instant now) {
-        ObjectNode table = head(metadata);
-        table.putArray("rows").add(row(object, now));
-        return table;
-    }
-
     /** A table without its {@code rows}. */
     public ObjectNode head(ObjectNode metadata) {
         ObjectNode table = Json.object().put("kind", "Table").put("apiVersion", "meta.k8s.io/v1");
@@ -54,8 +47,8 @@ public final class Table {
         return partial;
     }
 
-    /** One object as a row. */
-    public ObjectNode row(ObjectNode object, Instant now) {
+    /** A row with the cells of {@code object}, which carries {@code shown} or its metadata. */
+    public ObjectNode row(ObjectNode object, ObjectNode shown, Instant now) {
         ObjectNode row = Json.object();
         ArrayNode cells = row.putArray("cells");
         for (Column column : columns) {
@@ -63,7 +56,7 @@ public final class Table {
         }
         switch (include.toLowerCase(Locale.ROOT)) {
             case "none" -> {}
-            case "object" -> row.set("object", object);
+            case "object" -> row.set("object", shown);
             default -> row.set("object", metadata(object));
         }
         return row;

@@ -17,16 +17,19 @@ import net.statemesh.kube.embedded.store.Change;
 import net.statemesh.kube.embedded.store.EventType;
 import net.statemesh.kube.embedded.store.StoredObject;
 import net.statemesh.kube.embedded.table.Table;
+import org.jspecify.annotations.Nullable;
 
 /** Turns objects of one resource into the bytes of an answer, in the version and form the client asked for. */
 public final class Presenter {
     private final ResourceType type;
+    private final @Nullable Conversion conversion;
     private final Form form;
     private final Table table;
     private final InstantSource clock;
 
     public Presenter(ResourceCall call, InstantSource clock) {
         this.type = call.type();
+        this.conversion = Conversion.of(type);
         this.form = Form.of(call.http().header("Accept"));
         this.table = new Table(type, call.http().parameter("includeObject"));
         this.clock = clock;
@@ -59,7 +62,7 @@ public final class Presenter {
                 out.accept(new byte[] {','});
             }
             StoredObject each = objects.get(i);
-            out.accept(form == Form.TABLE ? Json.bytes(table.row(inVersion(each.tree()), clock.instant())) : one(each));
+            out.accept(form == Form.TABLE ? Json.bytes(row(each.tree())) : one(each));
         }
         out.accept("]}\n".getBytes(StandardCharsets.UTF_8));
     }
@@ -74,10 +77,8 @@ public final class Presenter {
             case WHOLE -> inVersion(tree);
             case METADATA -> Table.metadata(tree);
             case TABLE ->
-                table.of(
-                        inVersion(tree),
-                        Json.object().put("resourceVersion", Meta.resourceVersion(tree)),
-                        clock.instant());
+                table.head(Json.object().put("resourceVersion", Meta.resourceVersion(tree)))
+                        .set("rows", Json.array().add(row(tree)));
         };
     }
 
@@ -93,12 +94,23 @@ public final class Presenter {
         return EventType.frame("ADDED", one(object));
     }
 
+    /** The columns of a view are those of the stored form. */
+    private ObjectNode row(ObjectNode tree) {
+        ObjectNode shown = inVersion(tree);
+        return table.row(conversion == null ? shown : tree, shown, clock.instant());
+    }
+
     private boolean shares(StoredObject object) {
-        return form == Form.WHOLE && (!type.isCustom() || isCurrent(object.tree()));
+        return form == Form.WHOLE && conversion == null && (!type.isCustom() || isCurrent(object.tree()));
     }
 
     /** In the version that was asked for, with the defaults that its definition has now. */
     private ObjectNode inVersion(ObjectNode tree) {
+        if (conversion != null) {
+            ObjectNode shown = tree.deepCopy().put("apiVersion", type.apiVersion());
+            conversion.show(shown);
+            return shown;
+        }
         if (!type.isCustom() || isCurrent(tree)) {
             return tree;
         }

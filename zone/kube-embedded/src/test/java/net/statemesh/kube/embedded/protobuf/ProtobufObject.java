@@ -64,7 +64,7 @@ public final class ProtobufObject {
                     new WireWriter().number(1, Instant.parse(value.asText()).getEpochSecond()));
         } else if (type.endsWith(".Quantity")) {
             out.message(number, new WireWriter().text(1, value.asText()));
-        } else if (type.endsWith(".FieldsV1")) {
+        } else if (type.endsWith(".FieldsV1") || type.endsWith(".RawExtension")) {
             out.message(number, new WireWriter().text(1, value.toString()));
         } else if (type.endsWith(".IntOrString")) {
             out.message(
