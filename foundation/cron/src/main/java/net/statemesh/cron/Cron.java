@@ -9,7 +9,7 @@ import java.util.Optional;
 
 /** A schedule as Kubernetes reads it: five fields, a word like {@code @daily}, or {@code @every 1h30m}. */
 public sealed interface Cron permits Calendar, Interval {
-    /** @throws IllegalArgumentException whose message says what is wrong and what is accepted */
+    /** An IllegalArgumentException says what is wrong and what is accepted. */
     static Cron parse(String text) {
         String schedule = text.strip();
         if (schedule.startsWith(Interval.WORD)) {

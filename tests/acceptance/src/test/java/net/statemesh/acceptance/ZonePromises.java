@@ -32,6 +32,14 @@ abstract class ZonePromises<Z extends Zone> extends ZoneSubjects<Z> {
 
     @Nested
     @Execution(CONCURRENT)
+    class RunningCommands extends Runs {
+        RunningCommands() {
+            super(zone());
+        }
+    }
+
+    @Nested
+    @Execution(CONCURRENT)
     class Placing extends Placement {
         Placing() {
             super(zone());
