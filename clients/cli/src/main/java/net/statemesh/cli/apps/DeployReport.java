@@ -2,6 +2,8 @@
 package net.statemesh.cli.apps;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.util.ArrayList;
 import java.util.List;
 import net.statemesh.cli.output.Console;
@@ -20,6 +22,27 @@ record DeployReport(Console console, Format format, boolean dryRun) {
                 outcomes.stream()
                         .filter(outcome -> !outcome.view().urls().isEmpty())
                         .forEach(outcome -> console.result(outcome.view().url()));
+        }
+    }
+
+    /** Of a deploy with objects of other kinds. For programs it is always a list. */
+    void print(List<ObjectWrites.Write> objects, List<Deployment.Outcome> outcomes) {
+        ArrayNode all = JsonNodeFactory.instance.arrayNode();
+        objects.forEach(object -> all.add(object.document()));
+        outcomes.forEach(outcome -> all.add(outcome.document().put("kind", "Application")));
+        if (format == Format.YAML && dryRun) {
+            objects.stream()
+                    .map(ObjectWrites.Write::manifest)
+                    .filter(manifest -> !manifest.kind().equals("Secret"))
+                    .forEach(manifest -> console.result(Documents.text(manifest.object(), format) + "\n---"));
+            print(outcomes);
+        } else if (format.isDocument()) {
+            console.result(Documents.text(all, format));
+        } else {
+            objects.stream()
+                    .filter(object -> format == Format.NAME)
+                    .forEach(object -> console.result(object.manifest().toString()));
+            print(outcomes);
         }
     }
 

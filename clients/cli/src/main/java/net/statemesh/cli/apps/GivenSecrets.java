@@ -7,13 +7,14 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
 import net.statemesh.api.ApiGroup;
 import net.statemesh.api.application.EnvVariable;
 import net.statemesh.cli.client.ApiPaths;
 
-/** The Secrets that {@code --secret} makes. Each content has one of its own, so that a change is a release, and a rollback finds the old one. */
+/** The Secrets that {@code --secret} and compose files make. Each content has one of its own, so that a change is a release, and a rollback finds the old one. */
 final class GivenSecrets {
     private static final String LABEL = ApiGroup.GROUP + "/given-to";
     private static final String KEY = "value";
@@ -27,11 +28,16 @@ final class GivenSecrets {
         this.application = application;
     }
 
-    /** Changes nothing. The name is random: a hash would let its readers guess the content. */
     EnvVariable.SecretKey place(byte[] content) {
-        String encoded = Base64.getEncoder().encodeToString(content);
+        return new EnvVariable.SecretKey(place(Map.of(KEY, content)), KEY);
+    }
+
+    /** Changes nothing. The name is random: a hash would let its readers guess the content. */
+    String place(Map<String, byte[]> contents) {
+        ObjectNode data = JsonNodeFactory.instance.objectNode();
+        contents.forEach((key, content) -> data.put(key, Base64.getEncoder().encodeToString(content)));
         JsonNode secret = Stream.concat(present().stream(), unwritten.stream())
-                .filter(each -> each.path("data").path(KEY).asText().equals(encoded))
+                .filter(each -> each.path("data").equals(data))
                 .findFirst()
                 .orElseGet(() -> {
                     ObjectNode made = JsonNodeFactory.instance
@@ -45,11 +51,11 @@ final class GivenSecrets {
                                             + UUID.randomUUID().toString().substring(0, 8))
                             .putObject("labels")
                             .put(LABEL, application);
-                    made.putObject("data").put(KEY, encoded);
+                    made.set("data", data);
                     unwritten.add(made);
                     return made;
                 });
-        return new EnvVariable.SecretKey(secret.at("/metadata/name").asText(), KEY);
+        return secret.at("/metadata/name").asText();
     }
 
     void write() {

@@ -27,8 +27,15 @@ final class Rollout {
     private final Applications applications;
     private final ReplicaLines lines;
     private final Logs logs;
+    private final int toleratedRestarts;
 
     Rollout(Applications applications, Console console) {
+        this(applications, console, 0);
+    }
+
+    /** @param toleratedRestarts so often a replica may end before that counts as failure: what it needs may still be starting */
+    Rollout(Applications applications, Console console, int toleratedRestarts) {
+        this.toleratedRestarts = toleratedRestarts;
         this.applications = applications;
         this.lines = new ReplicaLines(console);
         this.logs = new Logs(applications.api(), applications.project());
@@ -43,7 +50,7 @@ final class Rollout {
                 .await(timeout, state -> {
                     JsonNode object = state.orElseThrow(() -> gone(name));
                     ApplicationStatus status = Statuses.status(object);
-                    RolloutVerdict verdict = RolloutVerdict.of(status, generation, wanted);
+                    RolloutVerdict verdict = patiently(RolloutVerdict.of(status, generation, wanted), status);
                     seen.set(status);
                     if (status.observedGeneration() >= generation) {
                         lines.show(status.replicaStatuses());
@@ -60,6 +67,15 @@ final class Rollout {
                 })
                 .orElseThrow(() -> outOfTime(
                         name, wanted, timeout, Objects.requireNonNull(last.get()), Objects.requireNonNull(seen.get())));
+    }
+
+    private RolloutVerdict patiently(RolloutVerdict verdict, ApplicationStatus status) {
+        return verdict instanceof RolloutVerdict.Failed failed
+                        && failed.reason().equals(Reason.CRASH_LOOPING)
+                        && status.replicaStatuses().stream().allMatch(replica -> replica.restarts() < toleratedRestarts)
+                        && toleratedRestarts > 0
+                ? new RolloutVerdict.Underway(failed.message(), Optional.of(failed))
+                : verdict;
     }
 
     /** Waits until an application is gone. */
@@ -124,7 +140,7 @@ final class Rollout {
                         "statemesh apps explain " + name));
     }
 
-    private static List<String> quoted(String writer, List<String> logLines) {
+    static List<String> quoted(String writer, List<String> logLines) {
         Stream<String> title = logLines.isEmpty() ? Stream.empty() : Stream.of("last log lines of " + writer + ":");
         return Stream.concat(title, logLines.stream().map(line -> "  | " + line))
                 .toList();

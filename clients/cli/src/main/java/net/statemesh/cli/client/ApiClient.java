@@ -90,6 +90,12 @@ public final class ApiClient implements AutoCloseable {
         return Optional.of(checked(answer, body, path));
     }
 
+    /** The same where the path itself may be unknown to the server: a group, a version, a namespace. */
+    public Optional<JsonNode> findPath(String path) {
+        HttpResponse<byte[]> answer = send(request(path).GET());
+        return answer.statusCode() == 404 ? Optional.empty() : Optional.of(checked(answer, tree(answer.body()), path));
+    }
+
     /** All items of a collection, page by page, as long as the server says that there are more. */
     public List<JsonNode> list(String path) {
         List<JsonNode> items = new ArrayList<>();

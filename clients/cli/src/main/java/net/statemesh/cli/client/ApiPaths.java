@@ -65,8 +65,12 @@ public final class ApiPaths {
 
     /** Replicas of an application. */
     public static String replicas(String project, String application) {
-        return CORE + "/namespaces/" + encode(project) + "/pods?labelSelector="
-                + encode(Labels.APPLICATION + "=" + application + ",!" + Run.LABEL);
+        return pods(project, Labels.APPLICATION + "=" + application + ",!" + Run.LABEL);
+    }
+
+    /** Pods with these labels. */
+    public static String pods(String project, String selector) {
+        return CORE + "/namespaces/" + encode(project) + "/pods?labelSelector=" + encode(selector);
     }
 
     /** What replicas of an application use now (Kubernetes' resource metrics API, which a metrics-server serves elsewhere). */
@@ -98,6 +102,10 @@ public final class ApiPaths {
     /** Of all projects for an empty name. */
     public static String volumes(String project) {
         return "/apis/" + ApiGroup.API_VERSION + within(project) + "/volumes";
+    }
+
+    public static String services(String project) {
+        return CORE + within(project) + "/services";
     }
 
     public static String secrets(String project) {

@@ -46,11 +46,20 @@ public final class Manifests {
 
     /** Applications of a file, or of {@code in} where the file is {@code -}. Status and what the server set are left out. */
     public static List<ObjectNode> applications(Path file, InputStream in) {
-        String source = file.toString().equals("-") ? "standard input" : file.toString();
+        return applications(text(file, in, MAX_BYTES), source(file));
+    }
+
+    /** What messages call a file. */
+    public static String source(Path file) {
+        return file.toString().equals("-") ? "standard input" : file.toString();
+    }
+
+    /** The same of a text that was read already. */
+    public static List<ObjectNode> applications(String text, String source) {
         List<ObjectNode> applications = new ArrayList<>();
         List<String> problems = new ArrayList<>();
         Schema schema = Schema.ofApplications();
-        for (YamlTree document : YamlTree.parse(text(file, in, source), source)) {
+        for (YamlTree document : YamlTree.parse(text, source)) {
             for (String problem : problemsOf(document, schema)) {
                 problems.add(problem);
             }
@@ -75,7 +84,7 @@ public final class Manifests {
         return applications;
     }
 
-    private static List<String> problemsOf(YamlTree document, Schema schema) {
+    static List<String> problemsOf(YamlTree document, Schema schema) {
         List<Violation> found = new ArrayList<>();
         JsonNode value = document.value();
         if (!value.isObject()) {
@@ -132,7 +141,7 @@ public final class Manifests {
         }
     }
 
-    private static ObjectNode applicable(ObjectNode object) {
+    static ObjectNode applicable(ObjectNode object) {
         ObjectNode copy = object.deepCopy();
         copy.remove("status");
         if (copy.path("metadata") instanceof ObjectNode metadata) {
@@ -143,20 +152,22 @@ public final class Manifests {
     }
 
     /** A field without a value is as absent, and the API server may not take it for that. */
-    private static void dropNulls(JsonNode node) {
+    static void dropNulls(JsonNode node) {
         if (node instanceof ObjectNode object) {
             object.properties().removeIf(field -> field.getValue().isNull());
         }
         node.forEach(Manifests::dropNulls);
     }
 
-    private static String text(Path file, InputStream in, String source) {
+    /** Of a file, or of {@code in} where the file is {@code -}. */
+    public static String text(Path file, InputStream in, int maxBytes) {
+        String source = source(file);
         try {
-            byte[] bytes = file.toString().equals("-") ? in.readNBytes(MAX_BYTES + 1) : bounded(file);
-            if (bytes.length > MAX_BYTES) {
+            byte[] bytes = file.toString().equals("-") ? in.readNBytes(maxBytes + 1) : bounded(file, maxBytes);
+            if (bytes.length > maxBytes) {
                 throw new StateMeshException(
                         CliErrors.MANIFEST,
-                        "'" + source + "' is larger than " + MAX_BYTES + " bytes.",
+                        "'" + source + "' is larger than " + maxBytes + " bytes.",
                         List.of(),
                         List.of("one manifest for each few applications"));
             }
@@ -180,9 +191,9 @@ public final class Manifests {
         }
     }
 
-    private static byte[] bounded(Path file) throws IOException {
+    private static byte[] bounded(Path file, int maxBytes) throws IOException {
         try (InputStream content = Files.newInputStream(file)) {
-            return content.readNBytes(MAX_BYTES + 1);
+            return content.readNBytes(maxBytes + 1);
         }
     }
 }

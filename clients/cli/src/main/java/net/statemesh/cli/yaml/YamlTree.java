@@ -10,10 +10,10 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.CliErrors;
 import org.jspecify.annotations.Nullable;
-import org.yaml.snakeyaml.DumperOptions;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.error.Mark;
@@ -24,7 +24,6 @@ import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.nodes.NodeTuple;
 import org.yaml.snakeyaml.nodes.ScalarNode;
 import org.yaml.snakeyaml.nodes.SequenceNode;
-import org.yaml.snakeyaml.representer.Representer;
 
 /**
  * One document of a YAML text (of which JSON is a part) as a tree that remembers lines.
@@ -50,20 +49,34 @@ public record YamlTree(JsonNode value, Map<String, Integer> lines) {
                     List.of(),
                     List.of("split it"));
         }
+        return parseAnySize(text, source);
+    }
+
+    /** The same for callers that have a limit of their own. */
+    public static List<YamlTree> parseAnySize(String text, String source) {
+        Scalars scalars = new Scalars(new LoaderOptions());
+        return documents(text, source, MAX_ALIASES, node -> {
+                    Map<String, Integer> lines = new HashMap<>();
+                    return new YamlTree(new Reader(source, scalars, lines).tree(node, "", 0), lines);
+                })
+                .stream()
+                .filter(document -> !document.value().isNull())
+                .toList();
+    }
+
+    /** The documents as they are written, for formats that read words and tags in their own way. Who follows aliases bounds them. */
+    public static List<Node> nodes(String text, String source) {
+        return documents(text, source, Integer.MAX_VALUE, node -> node);
+    }
+
+    private static <T> List<T> documents(String text, String source, int maxAliases, Function<Node, T> reader) {
         LoaderOptions options = new LoaderOptions();
-        options.setMaxAliasesForCollections(MAX_ALIASES);
+        options.setMaxAliasesForCollections(maxAliases);
         options.setNestingDepthLimit(MAX_DEPTH);
-        Scalars scalars = new Scalars(options);
-        DumperOptions none = new DumperOptions();
-        List<YamlTree> documents = new ArrayList<>();
+        List<T> documents = new ArrayList<>();
         try {
-            for (Node node :
-                    new Yaml(scalars, new Representer(none), none, options).composeAll(new StringReader(text))) {
-                Map<String, Integer> lines = new HashMap<>();
-                JsonNode value = new Reader(source, scalars, lines).tree(node, "", 0);
-                if (!value.isNull()) {
-                    documents.add(new YamlTree(value, lines));
-                }
+            for (Node node : new Yaml(options).composeAll(new StringReader(text))) {
+                documents.add(reader.apply(node));
             }
             return documents;
         } catch (MarkedYAMLException e) {
@@ -81,6 +94,18 @@ public record YamlTree(JsonNode value, Map<String, Integer> lines) {
             at = at.substring(0, Math.max(Math.max(at.lastIndexOf('.'), at.lastIndexOf('[')), 0));
         }
         return lines.getOrDefault(at, 1);
+    }
+
+    /** An item of a list at the top, as a document of its own. */
+    public YamlTree item(String list, int index) {
+        String prefix = list + "[" + index + "]";
+        Map<String, Integer> own = new HashMap<>(Map.of("", lineOf(prefix)));
+        lines.forEach((path, line) -> {
+            if (path.startsWith(prefix + ".")) {
+                own.put(path.substring(prefix.length() + 1), line);
+            }
+        });
+        return new YamlTree(value.path(list).path(index), own);
     }
 
     /** A word on blanks that look like others, as text from web pages has them; the parser may stumble one line later. */

@@ -1,0 +1,168 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.cli.apps;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.BiPredicate;
+import java.util.stream.Collectors;
+import net.statemesh.api.application.Phase;
+import net.statemesh.api.error.StateMeshException;
+import net.statemesh.cli.Session;
+import net.statemesh.cli.client.ClientErrors;
+import net.statemesh.cli.manifest.Manifest;
+import net.statemesh.cli.manifest.Progress;
+import net.statemesh.cli.output.Console;
+import net.statemesh.cli.output.Format;
+import net.statemesh.cli.volumes.ProjectVolumes;
+
+/** Applications and objects of other kinds in one deploy: all are checked, then each is written and waited for. */
+final class ObjectDeployment {
+    private final Session session;
+    private final Applications applications;
+    private final Deployment.Mode mode;
+    private final ObjectWrites writes;
+    private final Map<String, ObjectWrites.Write> checked = new HashMap<>();
+    private final Map<String, Runnable> waits = new LinkedHashMap<>();
+    private final Map<String, Deployment.Outcome> outcomes = new LinkedHashMap<>();
+    private final List<ObjectWrites.Write> written = new ArrayList<>();
+
+    ObjectDeployment(Session session, Applications applications, Deployment.Mode mode) {
+        this.session = session;
+        this.applications = applications;
+        this.mode = mode;
+        this.writes = new ObjectWrites(applications);
+    }
+
+    /** Changes nothing; throws with what the zone would refuse. */
+    void check(List<Manifest> manifests, BiPredicate<JsonNode, Manifest> replaces) {
+        for (ObjectWrites.Write write : writes.check(
+                manifests.stream().filter(each -> !each.isApplication()).toList(), replaces)) {
+            if (mode.onlyNew() && write.change() == Plan.Kind.UPDATED) {
+                throw new StateMeshException(
+                        ClientErrors.CONFLICT,
+                        "The name of " + write.manifest() + " is taken.",
+                        List.of(),
+                        List.of("leave --new out to update it"));
+            }
+            checked.put(key(write.manifest()), write);
+        }
+        // an application may name a volume that is written before it, which no dry run can see
+        Set<String> claims = manifests.stream()
+                .filter(each -> each.kind().equals("PersistentVolumeClaim"))
+                .map(Manifest::name)
+                .collect(Collectors.toSet());
+        boolean newProject = checked.values().stream()
+                .anyMatch(write -> write.change() == Plan.Kind.CREATED
+                        && write.manifest().kind().equals("Project")
+                        && write.manifest().name().equals(applications.project()));
+        List<ObjectNode> checkable = manifests.stream()
+                .filter(each -> each.isApplication()
+                        && !newProject
+                        && Collections.disjoint(claims, ProjectVolumes.namedBy(each.object())))
+                .map(each -> each.object().deepCopy())
+                .toList();
+        Console silent =
+                new Console(session.environment().out(), session.environment().err(), false, true, false);
+        deployment(silent, true).fromManifests(checkable);
+    }
+
+    /** In a dry run, only says so. */
+    void write(Manifest manifest, int toleratedRestarts) {
+        Console console = session.console();
+        if (manifest.isApplication()) {
+            Deployment.Outcome outcome = deployment(console, mode.dryRun())
+                    .fromManifests(List.of(manifest.object()))
+                    .getFirst();
+            outcomes.put(manifest.name(), outcome);
+            waits.put(key(manifest), () -> outcomes.put(manifest.name(), served(outcome, toleratedRestarts)));
+            return;
+        }
+        ObjectWrites.Write write = checked.remove(key(manifest));
+        if (write == null) {
+            return; // the same object twice
+        }
+        boolean neededAtOnce = manifest.kind().matches("CustomResourceDefinition|Project");
+        if (!mode.dryRun()) {
+            ObjectRollout rollout = new ObjectRollout(applications.api(), console, write);
+            writes.write(write);
+            if (neededAtOnce || Progress.hasPods(manifest)) {
+                waits.put(key(manifest), () -> rollout.await(mode.timeout()));
+            }
+        }
+        written.add(write);
+        console.progress(write.line(mode.dryRun()));
+        if (neededAtOnce) {
+            await(manifest);
+        }
+    }
+
+    /** From then on, to wait for this application is to wait for its one run. */
+    void runOnce(Manifest application) {
+        if (mode.dryRun()) {
+            session.console().progress(application.name() + "  would run once, unless it has completed as it is");
+            return;
+        }
+        ApplicationView stopped =
+                awaited(Objects.requireNonNull(outcomes.get(application.name())).view(), 0);
+        OneOffRun run = OneOffRun.of(applications, stopped);
+        waits.put(key(application), () -> run.await(mode.timeout(), session.console()));
+    }
+
+    /** Until it serves or has completed, also with {@code --no-wait}: something else needs it. */
+    void await(Manifest manifest) {
+        Runnable wait = waits.remove(key(manifest));
+        if (wait != null && !mode.dryRun()) {
+            wait.run();
+        }
+    }
+
+    /** Waits for the rest, if that is wanted. */
+    void finish() {
+        if (mode.waits() && !mode.dryRun()) {
+            waits.values().forEach(Runnable::run);
+        }
+    }
+
+    void report(Format format) {
+        new DeployReport(session.console(), format, mode.dryRun()).print(written, List.copyOf(outcomes.values()));
+    }
+
+    private Deployment.Outcome served(Deployment.Outcome outcome, int toleratedRestarts) {
+        Console console = session.console();
+        ApplicationView view = awaited(outcome.view(), toleratedRestarts);
+        UrlCheck.await(session.firstAnswer(), view, console, mode.timeout());
+        console.done(view.name() + "  " + view.phaseOrPending().toLowerCase(Locale.ROOT) + "  " + view.ready()
+                + " replicas");
+        return new Deployment.Outcome(view, outcome.change(), outcome.manifest());
+    }
+
+    private ApplicationView awaited(ApplicationView written, int toleratedRestarts) {
+        return new Rollout(applications, session.console(), toleratedRestarts)
+                .await(
+                        written.name(),
+                        written.object().at("/metadata/generation").asLong(),
+                        written.wantedReplicas() == 0 ? Phase.STOPPED : Phase.SERVING,
+                        mode.timeout());
+    }
+
+    private Deployment deployment(Console console, boolean dryRun) {
+        return new Deployment(
+                applications,
+                console,
+                session.firstAnswer(),
+                new Deployment.Mode(mode.onlyNew(), dryRun, false, mode.timeout()));
+    }
+
+    private String key(Manifest manifest) {
+        return manifest.apiVersion() + " " + manifest.namespace(applications.project()) + " " + manifest;
+    }
+}

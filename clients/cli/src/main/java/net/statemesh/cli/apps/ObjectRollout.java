@@ -1,0 +1,143 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.cli.apps;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import net.statemesh.api.error.ErrorCode;
+import net.statemesh.api.error.StateMeshException;
+import net.statemesh.cli.client.ApiClient;
+import net.statemesh.cli.client.ApiPaths;
+import net.statemesh.cli.client.ObjectStates;
+import net.statemesh.cli.manifest.Manifest;
+import net.statemesh.cli.manifest.PodTrouble;
+import net.statemesh.cli.manifest.Progress;
+import net.statemesh.cli.output.Console;
+
+/** Follows an object of Kubernetes' own kinds until it is there, hopeless or out of time. */
+final class ObjectRollout {
+    /** Pods are looked at this often; the object itself is watched. */
+    private static final Duration LOOK = Duration.ofSeconds(2);
+
+    private static final int LOG_LINES = 20;
+    private static final int MAX_PODS_SHOWN = 5;
+
+    private final ApiClient api;
+    private final Console console;
+    private final ObjectWrites.Write write;
+    private final Manifest manifest;
+    private final Set<String> earlierPods;
+    private JsonNode object = MissingNode.getInstance();
+
+    /** Made before the object is written: what is wrong with the pods of that time may be what this deploy mends. */
+    ObjectRollout(ApiClient api, Console console, ObjectWrites.Write write) {
+        this.api = api;
+        this.console = console;
+        this.write = write;
+        this.manifest = write.manifest();
+        if (write.change() != Plan.Kind.CREATED && Progress.hasPods(manifest)) {
+            object = api.find(write.path()).orElse(object);
+        }
+        this.earlierPods = pods().map(pod -> pod.at("/metadata/uid").asText()).collect(Collectors.toSet());
+    }
+
+    void await(Duration timeout) {
+        long deadlineNanos = System.nanoTime() + timeout.toNanos();
+        ObjectStates states = new ObjectStates(api, write.collection(), manifest.name());
+        String said = "";
+        while (true) {
+            Optional<Progress> over = states.await(LOOK, this::judge);
+            if (over.isPresent() && over.get().state() == Progress.State.DONE) {
+                console.done(manifest + "  " + over.get().words());
+                return;
+            }
+            if (over.isPresent()) {
+                throw failure(RolloutErrors.FAILED, "does not come up", troubles(pods()));
+            }
+            List<PodTrouble> ofNewPods = troubles(pods().filter(
+                            pod -> !earlierPods.contains(pod.at("/metadata/uid").asText())));
+            if (!ofNewPods.isEmpty() && !ofNewPods.getFirst().reason().isEmpty()) {
+                throw failure(RolloutErrors.forReason(ofNewPods.getFirst().reason()), "does not come up", ofNewPods);
+            }
+            List<PodTrouble> troubles = troubles(pods());
+            if (System.nanoTime() - deadlineNanos > 0) {
+                throw failure(RolloutErrors.TIMEOUT, "is not there after " + timeout.toSeconds() + " s", troubles);
+            }
+            String line = "    " + manifest + "  " + words() + (troubles.isEmpty() ? "" : "; " + troubles.getFirst());
+            if (!line.equals(said)) {
+                console.progress(line);
+                said = line;
+            }
+        }
+    }
+
+    private Optional<Progress> judge(Optional<JsonNode> state) {
+        object = state.orElseThrow(() ->
+                new StateMeshException(RolloutErrors.GONE, manifest + " was deleted meanwhile.", List.of(), List.of()));
+        return Optional.of(Progress.of(manifest.kind(), object))
+                .filter(progress -> progress.state() != Progress.State.UNDERWAY);
+    }
+
+    private String words() {
+        return Progress.of(manifest.kind(), object).words();
+    }
+
+    private Stream<JsonNode> pods() {
+        if (manifest.kind().equals("Pod")) {
+            return Stream.of(object);
+        }
+        JsonNode selected = object.at("/spec/selector/matchLabels");
+        String selector = (selected.isEmpty() ? object.at("/spec/template/metadata/labels") : selected)
+                .propertyStream()
+                .map(label -> label.getKey() + "=" + label.getValue().asText())
+                .collect(Collectors.joining(","));
+        return selector.isEmpty()
+                ? Stream.empty()
+                : api.list(ApiPaths.pods(write.namespace(), selector)).stream()
+                        .filter(pod -> !pod.path("metadata").has("deletionTimestamp"));
+    }
+
+    /** The hopeless ones first. */
+    private static List<PodTrouble> troubles(Stream<JsonNode> pods) {
+        return pods.flatMap(pod -> PodTrouble.of(pod).stream())
+                .sorted(Comparator.comparing(trouble -> trouble.reason().isEmpty()))
+                .limit(MAX_PODS_SHOWN)
+                .toList();
+    }
+
+    private StateMeshException failure(ErrorCode code, String what, List<PodTrouble> troubles) {
+        List<String> evidence = new ArrayList<>(List.of(words()));
+        troubles.forEach(trouble -> evidence.add(trouble.toString()));
+        troubles.stream()
+                .filter(trouble -> !trouble.container().isEmpty())
+                .findFirst()
+                .ifPresent(trouble -> evidence.addAll(Rollout.quoted(trouble.pod(), log(trouble))));
+        String where = write.namespace().isEmpty() ? "" : " -n " + write.namespace();
+        return new StateMeshException(
+                code,
+                manifest + " (" + manifest.origin() + ") " + what + ".",
+                evidence,
+                List.of("kubectl describe" + where + " " + manifest, "deploy again with what was wrong put right"));
+    }
+
+    private List<String> log(PodTrouble trouble) {
+        try {
+            return new Logs(api, write.namespace())
+                            .read(
+                                    new Logs.Source(trouble.pod(), trouble.container(), true, 0, false),
+                                    "&tailLines=" + LOG_LINES)
+                            .stream()
+                            .map(Logs.Line::text)
+                            .toList();
+        } catch (StateMeshException e) {
+            return List.of("(logs are not available: " + e.sentence() + ")");
+        }
+    }
+}

@@ -1,0 +1,72 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.cli.apps;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import net.statemesh.api.ApiGroup;
+import net.statemesh.api.error.StateMeshException;
+import net.statemesh.api.run.RunPhase;
+import net.statemesh.cli.client.ApiPaths;
+import net.statemesh.cli.output.Console;
+
+/** The run of a compose service that is to complete. Its application has no replicas, and says what runs. */
+record OneOffRun(Runs runs, RunView run, boolean isNew) {
+    private static final String LABEL = ApiGroup.GROUP + "/compose-run-of";
+
+    /** Starts one, unless the application as it is now has one that goes on or has succeeded. */
+    static OneOffRun of(Applications applications, ApplicationView application) {
+        JsonNode object = application.object();
+        String version = object.at("/metadata/uid").asText() + "."
+                + object.at("/metadata/generation").asText();
+        String path = ApiPaths.runs(applications.project());
+        Runs runs = new Runs(applications.api(), applications.project());
+        Optional<RunView> earlier =
+                applications.api().list(path + "?labelSelector=" + ApiPaths.encode(LABEL + "=" + version)).stream()
+                        .map(RunView::of)
+                        .filter(run -> run.status().phase() != RunPhase.FAILED)
+                        .findFirst();
+        if (earlier.isPresent()) {
+            return new OneOffRun(runs, earlier.get(), false);
+        }
+        ObjectNode run = JsonNodeFactory.instance
+                .objectNode()
+                .put("apiVersion", ApiGroup.API_VERSION)
+                .put("kind", "Run");
+        run.putObject("metadata")
+                .put("generateName", application.name() + "-run-")
+                .putObject("labels")
+                .put(LABEL, version);
+        run.putObject("spec")
+                .put("application", application.name())
+                .set("release", object.at("/status/release/number"));
+        return new OneOffRun(runs, RunView.of(applications.api().create(path, run)), true);
+    }
+
+    void await(Duration timeout, Console console) {
+        String logs = "statemesh runs logs " + run.name();
+        RunView over = runs.await(
+                        run.name(), timeout, now -> now.status().phase().isOver())
+                .orElseThrow(() -> new StateMeshException(
+                        RunErrors.TIMEOUT,
+                        "'" + run.of() + "' has not completed after " + timeout.toSeconds() + " s, and goes on.",
+                        runs.find(run.name()).why().lines().toList(),
+                        List.of(logs, "deploy again, to go on waiting")));
+        if (over.status().phase() == RunPhase.FAILED) {
+            throw new StateMeshException(
+                    RunErrors.forReason(Objects.requireNonNullElse(over.status().reason(), "")),
+                    "'" + run.of() + "' did not complete: " + over.why() + ".",
+                    Stream.concat(
+                                    Rollout.quoted(run.name(), over.status().logLines()).stream(),
+                                    Stream.of("services that wait for it stay as they were"))
+                            .toList(),
+                    List.of(logs, "deploy again, to run it again"));
+        }
+        console.done(run.of() + "  completed" + (isNew ? "" : " before") + "  " + run.name());
+    }
+}

@@ -1,0 +1,52 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.cli.compose;
+
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import net.statemesh.images.BuildOptions;
+
+/**
+ * How the image of a service is built.
+ *
+ * @param context an absolute folder
+ */
+public record Build(Path context, BuildOptions options) {
+    /** Its own, or that of the service which builds the image that it names. */
+    static Optional<Build> of(ComposeProject project, Value service) {
+        String image = service.get("image").text();
+        return Stream.concat(
+                        Stream.of(service),
+                        project.get("services").fields().values().stream()
+                                .filter(other -> !image.isEmpty()
+                                        && other.get("image").text().equals(image)))
+                .map(each -> each.get("build"))
+                .filter(Value::isGiven)
+                .findFirst()
+                .map(build -> read(project.files(), build));
+    }
+
+    private static Build read(ProjectFiles files, Value build) {
+        Value written = build.get("context").or(build.part("."));
+        Path context = files.path(written);
+        Path dockerfile = files.path(Value.text(
+                new Place("", 0, "", context), build.get("dockerfile").textOr("Dockerfile")));
+        if (written.text().contains("://") || written.text().startsWith("git@")) {
+            files.findings().stop(written, "sources are not fetched", "clone them, and name the folder");
+        } else if (!build.get("dockerfile_inline").isGiven()) {
+            files.file(dockerfile, build.place());
+        }
+        Map<String, String> arguments = new HashMap<>();
+        build.get("args").fields().forEach((name, value) -> {
+            if (!name.matches("[A-Za-z_][A-Za-z0-9_.-]*")) {
+                files.findings().stop(value, "no build argument can have this name", "write NAME=value");
+            } else if (value.isGiven()) {
+                arguments.put(name, value.text());
+            }
+        });
+        String target = build.get("target").text();
+        return new Build(context, new BuildOptions(dockerfile, target.isEmpty() ? null : target, arguments));
+    }
+}

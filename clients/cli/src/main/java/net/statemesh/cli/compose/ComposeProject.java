@@ -1,0 +1,160 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.cli.compose;
+
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import net.statemesh.cli.yaml.YamlTree;
+import org.yaml.snakeyaml.nodes.MappingNode;
+import org.yaml.snakeyaml.nodes.Node;
+import org.yaml.snakeyaml.nodes.ScalarNode;
+
+/** Compose files as one document, with their variables put in: what {@code docker compose config} prints. */
+public final class ComposeProject {
+    /** What Compose looks for in a folder, in its order. */
+    public static final List<String> FILE_NAMES =
+            List.of("compose.yaml", "compose.yml", "docker-compose.yml", "docker-compose.yaml");
+
+    /** What it reads on top of that. */
+    public static final List<String> OVERRIDE_NAMES = List.of(
+            "compose.override.yml",
+            "compose.override.yaml",
+            "docker-compose.override.yml",
+            "docker-compose.override.yaml");
+
+    private static final String NAME_VARIABLE = "COMPOSE_PROJECT_NAME";
+
+    private final String name;
+    private final Value document;
+    private final Map<String, Value> variables;
+    private final ProjectFiles files;
+
+    /**
+     * What to read. All paths are absolute.
+     *
+     * @param texts of the compose files by their names, each on top of those before it
+     * @param folder of the first one
+     * @param envFiles read in place of {@code .env}, if there are any
+     * @param environment the shell's variables
+     */
+    public record Input(
+            Map<String, String> texts, Path folder, List<Path> envFiles, Map<String, String> environment, Path home) {
+        @Override
+        public String toString() {
+            return texts.keySet().toString();
+        }
+    }
+
+    private ComposeProject(String name, Value document, Map<String, Value> variables, ProjectFiles files) {
+        this.name = name;
+        this.document = document;
+        this.variables = variables;
+        this.files = files;
+    }
+
+    /** By its name, or because it has services and no {@code kind}. Throws for what is no YAML. */
+    public static boolean isOne(String fileName, String text) {
+        Set<String> keys = new HashSet<>();
+        for (Node document : YamlTree.nodes(text, fileName)) {
+            if (document instanceof MappingNode mapping) {
+                mapping.getValue()
+                        .forEach(field -> keys.add(field.getKeyNode() instanceof ScalarNode key ? key.getValue() : ""));
+            }
+        }
+        return Collections.disjoint(keys, Set.of("apiVersion", "kind"))
+                && (keys.contains("services")
+                        || keys.contains("include")
+                        || fileName.matches("(.*/)?(docker-)?compose[^/]*"));
+    }
+
+    /** Throws for what is no YAML; all else that is wrong is among the findings of {@link Translation}. */
+    public static ComposeProject read(Input input, FileTree tree) {
+        ProjectFiles files = new ProjectFiles(tree, input.folder(), input.home(), new Findings());
+        Loader loader = new Loader(files);
+        List<Loader.Source> sources = input.texts().entrySet().stream()
+                .map(file -> new Loader.Source(file.getValue(), new Place(file.getKey(), 0, "", input.folder())))
+                .toList();
+        Place start = sources.getFirst().start();
+        Map<String, Value> shell = new HashMap<>();
+        input.environment().forEach((variable, value) -> shell.put(variable, Value.text(start, value)));
+        Map<String, Value> variables = loader.variables(
+                shell, input.envFiles().isEmpty() ? loader.defaultEnvFile(input.folder()) : input.envFiles(), start);
+        String name = name(sources, variables, input.folder());
+        variables.put(NAME_VARIABLE, Value.text(start, name));
+        return new ComposeProject(name, loader.load(sources, variables), variables, files);
+    }
+
+    /** It is a variable itself, so it is looked for before the files are read in earnest. */
+    private static String name(List<Loader.Source> sources, Map<String, Value> variables, Path folder) {
+        String name = String.valueOf(folder.getFileName());
+        for (Loader.Source source : sources) {
+            for (Value document : ComposeYaml.documents(source.text(), source.start(), variables, new Findings())) {
+                name = document.get("name").text().isEmpty()
+                        ? name
+                        : document.get("name").text();
+            }
+        }
+        Value given = variables.get(NAME_VARIABLE);
+        name = given == null || given.text().isEmpty() ? name : given.text();
+        return name.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9_-]", "").replaceFirst("^[_-]+", "");
+    }
+
+    String name() {
+        return name;
+    }
+
+    Value get(String... path) {
+        return document.get(path);
+    }
+
+    Map<String, Value> variables() {
+        return variables;
+    }
+
+    ProjectFiles files() {
+        return files;
+    }
+
+    Findings findings() {
+        return files.findings();
+    }
+
+    /** The variables of its {@code env_file}s. */
+    Map<String, Value> envFiles(Value service) {
+        Map<String, Value> outer = new HashMap<>(service.get("environment").fields());
+        outer.values().removeIf(value -> !value.isGiven());
+        outer.putAll(variables);
+        Map<String, Value> read = new LinkedHashMap<>();
+        for (Value file : service.get("env_file").items()) {
+            Path path = files.path(file.get("path"));
+            Value format = file.get("format");
+            if (format.isGiven() && !format.text().equals("raw")) {
+                findings().refuse(format, "raw");
+            } else if (!file.get("required").isFalse() || files.exists(path)) {
+                files.text(path, file.place()).ifPresent(text -> {
+                    if (format.isGiven()) {
+                        DotEnv.readRaw(text, files.start(path), outer, read);
+                    } else {
+                        DotEnv.read(text, files.start(path), outer, read, findings());
+                    }
+                });
+            }
+        }
+        return read;
+    }
+
+    /** What its containers get. */
+    Map<String, Value> environment(Value service) {
+        Map<String, Value> all = new TreeMap<>(envFiles(service));
+        all.putAll(service.get("environment").fields());
+        all.values().removeIf(value -> !value.isGiven());
+        return all;
+    }
+}

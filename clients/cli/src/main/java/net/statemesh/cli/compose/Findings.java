@@ -1,0 +1,63 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.cli.compose;
+
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import net.statemesh.cli.text.Nearest;
+
+/** Collects findings, so that all are told at once. */
+final class Findings {
+    private static final int MAX_FINDINGS = 1000;
+
+    private final Set<Finding> found = new LinkedHashSet<>();
+    private boolean stopped;
+
+    void stop(Value at, String why, String next) {
+        stop(at.place(), why, next);
+    }
+
+    void stop(Place at, String why, String next) {
+        if (found.size() < MAX_FINDINGS || !stopped) {
+            found.add(new Finding(true, at, why, next));
+        }
+        stopped = true;
+    }
+
+    void note(Value at, String why, String next) {
+        note(at.place(), why, next);
+    }
+
+    void note(Place at, String why, String next) {
+        if (found.size() < MAX_FINDINGS) {
+            found.add(new Finding(false, at, why, next));
+        }
+    }
+
+    void refuse(Value value, String accepted) {
+        stop(value, "it is " + value.shown(), "accepted is " + accepted);
+    }
+
+    /** A name of something that the file does not have. */
+    void unknown(Value at, String kind, String name, Collection<String> known) {
+        stop(
+                at,
+                "there is no " + kind + " '" + name + "'",
+                Nearest.didYouMean(name, known).stream().findFirst().orElse("declare it under '" + kind + "s'"));
+    }
+
+    boolean stopped() {
+        return stopped;
+    }
+
+    /** By file and line. */
+    List<Finding> list() {
+        return found.stream()
+                .sorted(Comparator.comparing(
+                                (Finding finding) -> finding.place().file())
+                        .thenComparingInt(finding -> finding.place().line()))
+                .toList();
+    }
+}

@@ -1,0 +1,56 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.cli.compose;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+
+/** Who reaches whom: services that share a network. All services of the file count, so that a profile changes no wall. */
+record Networks(ComposeProject project) {
+    private static final String DEFAULT = "default";
+
+    void check(String service) {
+        for (String name : of(service)) {
+            Value network = project.get("networks").fields().get(name);
+            if (network != null) {
+                Unsupported.check(network, "networks.*", project.findings());
+                if (ServiceMounts.isExternal(network)) {
+                    project.findings().note(network, "its services are open to all applications of the project", "");
+                }
+            } else if (!name.equals(DEFAULT)) {
+                project.findings()
+                        .unknown(
+                                project.get("services", service, "networks", name),
+                                "network",
+                                name,
+                                project.get("networks").fields().keySet());
+            }
+        }
+    }
+
+    /** The other services that it shares a network with. */
+    List<String> peers(String service) {
+        return project.get("services").fields().keySet().stream()
+                .filter(other -> !other.equals(service) && !Collections.disjoint(of(service), of(other)))
+                .sorted()
+                .toList();
+    }
+
+    /** Whether some service of the file must not reach it. */
+    boolean isWalled(String service) {
+        return peers(service).size() < project.get("services").fields().size() - 1
+                && of(service).stream().noneMatch(name -> ServiceMounts.isExternal(project.get("networks", name)));
+    }
+
+    /** Whether it has no way out. */
+    boolean isInternal(String service) {
+        return of(service).stream()
+                .allMatch(name -> project.get("networks", name, "internal").isTrue());
+    }
+
+    private Set<String> of(String service) {
+        Set<String> named =
+                project.get("services", service, "networks").fields().keySet();
+        return named.isEmpty() ? Set.of(DEFAULT) : named;
+    }
+}

@@ -1,0 +1,68 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.cli.compose;
+
+import java.io.CharConversionException;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.Objects;
+import java.util.Optional;
+import net.statemesh.cli.yaml.Encodings;
+
+/**
+ * Reads what a compose file names; what cannot be read is a finding at the line that names it.
+ *
+ * @param root the project's folder, absolute
+ * @param home what {@code ~} stands for
+ */
+record ProjectFiles(FileTree tree, Path root, Path home, Findings findings) {
+    Path path(Value written) {
+        String text = written.text();
+        try {
+            return (text.equals("~") || text.startsWith("~/")
+                            ? home.resolve("." + text.substring(1))
+                            : written.place().folder().resolve(text))
+                    .normalize();
+        } catch (InvalidPathException e) {
+            findings.refuse(written, "a path");
+            return root;
+        }
+    }
+
+    /** As people know it. */
+    String name(Path path) {
+        return path.startsWith(root) && !path.equals(root)
+                ? root.relativize(path).toString()
+                : path.toString();
+    }
+
+    boolean exists(Path path) {
+        return !(tree.at(path) instanceof FileTree.Missing);
+    }
+
+    Optional<FileTree.File> file(Path path, Place named) {
+        FileTree.Entry entry = tree.at(path);
+        if (entry instanceof FileTree.File file) {
+            return Optional.of(file);
+        }
+        String why = entry instanceof FileTree.Unreadable unreadable
+                ? unreadable.why()
+                : entry instanceof FileTree.Folder ? "is a folder" : "is not there";
+        findings.stop(named, "'" + name(path) + "' " + why, "name a file that can be read");
+        return Optional.empty();
+    }
+
+    Optional<String> text(Path path, Place named) {
+        return file(path, named).flatMap(file -> {
+            try {
+                return Optional.of(Encodings.text(file.content()));
+            } catch (CharConversionException e) {
+                findings.stop(start(path), String.valueOf(e.getMessage()), "save it as UTF-8");
+                return Optional.empty();
+            }
+        });
+    }
+
+    Place start(Path file) {
+        return new Place(name(file), 0, "", Objects.requireNonNullElse(file.getParent(), root));
+    }
+}

@@ -1,0 +1,102 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.cli.compose;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import net.statemesh.api.application.Entrypoint;
+import net.statemesh.api.application.PortSpec;
+
+/**
+ * Ports of a service, and which one gets a public address. Under Compose a published port is mostly open to one machine, and here it would
+ * be to the world; so only a port that is known to serve the web gets one, and each is named either way.
+ */
+record Publishing(Value service, Findings findings) {
+    private static final Set<Integer> WEB_PORTS =
+            Set.of(80, 2368, 3000, 3001, 4000, 4200, 5000, 5173, 8000, 8080, 8081);
+
+    /** Images that answer for their data by HTTP, on ports that may be among those. */
+    private static final Pattern STORES = Pattern.compile(
+            "db$|sql|postgres$|mongo$|redis$|valkey|cockroach|dynamo|clickhouse|elasticsearch|opensearch$|solr|weaviate|chroma"
+                    + "|qdrant|milvus|typesense|meilisearch|dgraph|aerospike|yugabyte|trino|etcd|registry$");
+
+    private static final String ASK = "for a public one, write the port as {target: PORT, app_protocol: http}";
+
+    List<PortSpec> ports() {
+        Stream<Value> exposed =
+                service.get("expose").items().stream().flatMap(port -> PortSyntax.expand(port, findings).stream());
+        return Stream.concat(service.get("ports").items().stream(), exposed)
+                .flatMap(port -> port(port).stream())
+                .distinct()
+                .toList();
+    }
+
+    /** None or one: an application has one generated host. */
+    List<Entrypoint> entrypoints() {
+        List<Value> published = service.get("ports").items();
+        Optional<Value> chosen = Stream.concat(published.stream().filter(Publishing::isSaidToBeWeb), published.stream())
+                .filter(port -> obstacle(port).isEmpty())
+                .findFirst();
+        for (Value port : published) {
+            if (chosen.filter(web -> target(web) == target(port)).isPresent()) {
+                continue;
+            }
+
+            findings.note(
+                    port,
+                    "it gets no public address: " + obstacle(port).orElse("a service has one")
+                            + "; services reach it by name",
+                    chosen.isEmpty() && isTcp(port) ? ASK : "");
+        }
+        chosen.filter(port -> !isSaidToBeWeb(port))
+                .ifPresent(port -> findings.note(
+                        port,
+                        "port " + target(port) + " gets a public https address",
+                        "to keep it inside the zone, write it under 'expose'"));
+        return chosen.map(port -> Entrypoint.toPort(target(port))).stream().toList();
+    }
+
+    private Optional<String> obstacle(Value port) {
+        String image = service.get("image").text().replaceFirst("(:[^/]*)?(@.*)?$", "");
+        if (!isTcp(port)) {
+            return Optional.of("only HTTP gets one");
+        }
+        if (port.get("host_ip").isGiven() && !port.get("host_ip").text().matches("0\\.0\\.0\\.0|::|")) {
+            return Optional.of("it is published to " + port.get("host_ip").shown() + " alone");
+        }
+        if (isSaidToBeWeb(port)) {
+            return Optional.empty();
+        }
+        if (STORES.matcher(image.substring(image.indexOf('/') + 1)).find()) {
+            return Optional.of("it looks like that of a database");
+        }
+        boolean web =
+                WEB_PORTS.contains(target(port)) || port.get("published").text().equals("80");
+        return web && !port.get("app_protocol").isGiven()
+                ? Optional.empty()
+                : Optional.of("it is not known to serve plain HTTP");
+    }
+
+    private Optional<PortSpec> port(Value port) {
+        if (!isTcp(port) && !port.get("protocol").text().equalsIgnoreCase("udp")) {
+            findings.refuse(port.get("protocol"), "tcp or udp");
+            return Optional.empty();
+        }
+        return Optional.of(
+                new PortSpec(null, target(port), isTcp(port) ? PortSpec.Protocol.TCP : PortSpec.Protocol.UDP));
+    }
+
+    private static boolean isSaidToBeWeb(Value port) {
+        return port.get("app_protocol").text().equalsIgnoreCase("http");
+    }
+
+    private static boolean isTcp(Value port) {
+        return port.get("protocol").text().equalsIgnoreCase("tcp");
+    }
+
+    private static int target(Value port) {
+        return Integer.parseInt(port.get("target").text());
+    }
+}

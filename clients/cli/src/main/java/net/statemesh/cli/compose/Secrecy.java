@@ -1,0 +1,56 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.cli.compose;
+
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Which texts belong into a Secret. Compose files pass most passwords as variables, and everybody who may see an Application reads these.
+ *
+ * @param sources variables that the file's {@code secrets} are taken from
+ * @param files that they are taken from, and those of {@code env_file}
+ */
+record Secrecy(Set<String> sources, Set<Path> files) {
+    static final Secrecy BY_LOOKS = new Secrecy(Set.of(), Set.of());
+
+    private static final Pattern NAME = Pattern.compile(
+            "(?i)PASS|SECRET|TOKEN|CREDENTIAL|PRIVATE|SALT|[_.-]PWD?$|KEYS?($|[_.-])|(^|[_.-])(DSN|AUTH)$");
+    private static final Pattern PASSWORD =
+            Pattern.compile("://[^/\\s:@]*+:[^\\s@]++@|(?i:(password|pwd)=[^\\s$])|PRIVATE KEY-----");
+
+    static Secrecy of(ComposeProject project) {
+        Collection<Value> secrets = project.get("secrets").fields().values();
+        Stream<Value> envFiles = project.get("services").fields().values().stream()
+                .flatMap(service -> service.get("env_file").items().stream())
+                .map(file -> file.get("path"));
+        return new Secrecy(
+                secrets.stream()
+                        .flatMap(secret -> secret.get("environment").texts().stream())
+                        .collect(Collectors.toSet()),
+                Stream.concat(secrets.stream().flatMap(secret -> secret.get("file").each().stream()), envFiles)
+                        .map(project.files()::path)
+                        .collect(Collectors.toSet()));
+    }
+
+    boolean coversFile(Path file) {
+        return files.contains(file) || String.valueOf(file.getFileName()).matches("\\.env.*|\\.?htpasswd|.*\\.key");
+    }
+
+    boolean coversName(String variable) {
+        return sources.contains(variable) || (NAME.matcher(variable).find() && !variable.endsWith("_FILE"));
+    }
+
+    boolean covers(Value value) {
+        return hasPassword(value.text())
+                || value.variables().entrySet().stream()
+                        .anyMatch(used -> !used.getValue().isEmpty() && coversName(used.getKey()));
+    }
+
+    static boolean hasPassword(String text) {
+        return PASSWORD.matcher(text).find();
+    }
+}

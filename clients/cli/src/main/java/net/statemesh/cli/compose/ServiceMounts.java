@@ -1,0 +1,228 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.cli.compose;
+
+import io.fabric8.kubernetes.api.model.Quantity;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import net.statemesh.api.Quantities;
+import net.statemesh.api.application.ApplicationSpecBuilder;
+import net.statemesh.api.application.EnvVariable;
+import net.statemesh.api.application.Mounts;
+
+/** Volumes, bind mounts, tmpfs, secrets and configs of a service as the mounts of an application. */
+final class ServiceMounts {
+    static final String SECRETS = "/run/secrets/";
+
+    private static final long DEFAULT_VOLUME_BYTES = 10L << 30;
+    private static final long DEFAULT_SCRATCH_BYTES = 1L << 30;
+    private static final Pattern TMPFS_SIZE = Pattern.compile("[:,]size=([^,]*)");
+
+    private final ComposeProject project;
+    private final Value service;
+    private final Findings findings;
+    private final Amounts amounts;
+    private final Secrecy secrecy;
+    private final Function<byte[], EnvVariable.SecretKey> keeper;
+    private final List<Mounts.Volume> volumes = new ArrayList<>();
+    private final List<Mounts.Scratch> scratch = new ArrayList<>();
+    private final Map<String, Mounts.File> files = new LinkedHashMap<>();
+    private final Map<String, Mounts.Secret> secrets = new LinkedHashMap<>();
+
+    ServiceMounts(
+            ComposeProject project, Value service, Secrecy secrecy, Function<byte[], EnvVariable.SecretKey> keeper) {
+        this.project = project;
+        this.service = service;
+        this.findings = project.findings();
+        this.amounts = new Amounts(findings);
+        this.secrecy = secrecy;
+        this.keeper = keeper;
+    }
+
+    /** Of a secret or config, in the container. */
+    static String target(Value reference, String folder) {
+        String target = reference.get("target").or(reference.get("source")).text();
+        return target.startsWith("/") ? target : folder + target;
+    }
+
+    void addTo(ApplicationSpecBuilder spec) {
+        // a file that is mounted into a mounted folder takes the place of the folder's own
+        service.get("volumes").items().stream()
+                .sorted(Comparator.comparing(mount -> mount.get("target").text()))
+                .forEach(this::mount);
+        for (Value tmpfs : service.get("tmpfs").items()) {
+            Matcher size = TMPFS_SIZE.matcher(tmpfs.text());
+            tmpfs(
+                    tmpfs,
+                    tmpfs.text().split(":", 2)[0],
+                    size.find() ? tmpfs.part(size.group(1)) : Value.nothing(tmpfs.place()));
+        }
+        service.get("secrets").items().forEach(reference -> given(reference, "secret", SECRETS));
+        service.get("configs").items().forEach(reference -> given(reference, "config", "/"));
+        spec.volumes(volumes)
+                .scratch(scratch)
+                .files(List.copyOf(files.values()))
+                .secrets(List.copyOf(secrets.values()));
+    }
+
+    private void mount(Value mount) {
+        String target = mount.get("target").text();
+        if (!target.startsWith("/")) {
+            findings.refuse(mount.get("target"), "an absolute path in the container");
+            return;
+        }
+        switch (mount.get("type").text()) {
+            case "volume" -> volume(mount, target);
+            case "tmpfs" -> tmpfs(mount, target, mount.get("tmpfs", "size"));
+            case "bind" -> bind(new BindMount(project.files(), mount), target);
+            default -> findings.refuse(mount.get("type"), "the type volume, bind or tmpfs");
+        }
+    }
+
+    private void volume(Value mount, String target) {
+        if (!mount.get("source").isGiven()) {
+            findings.stop(
+                    mount,
+                    "a volume without a name is not kept",
+                    "name it if it is to hold data; leave it out if it only uncovers files of the image");
+            return;
+        }
+        declared(mount, "volume").ifPresent(volume -> {
+            String name = mount.get("source").text();
+            if (mount.get("read_only").isTrue()) {
+                findings.note(mount, "read-only is not kept: the volume can be written", "");
+            }
+            if (isExternal(volume)) {
+                volumes.add(new Mounts.Volume(Names.label(outerName(volume, name)), target, null, null));
+                return;
+            }
+            Value own = volume.get("x-statemesh");
+            if (!own.get("size").isGiven()) {
+                findings.note(
+                        volume,
+                        "it has 10 GiB, and begins without the image's files",
+                        "for another size: x-statemesh: {size: 50g}");
+            }
+            Quantity size = Quantities.ofBytes(amounts.bytes(own.get("size")).orElse(DEFAULT_VOLUME_BYTES));
+            volumes.add(new Mounts.Volume(
+                    Names.label(name),
+                    target,
+                    size,
+                    own.get("class").isGiven() ? own.get("class").text() : null));
+        });
+    }
+
+    private void tmpfs(Value written, String target, Value size) {
+        findings.note(written, "it is a folder on the node's disk that ends with the replica, not memory", "");
+        scratch.add(new Mounts.Scratch(
+                target, Quantities.ofBytes(amounts.bytes(size).orElse(DEFAULT_SCRATCH_BYTES))));
+    }
+
+    private void bind(BindMount bind, String target) {
+        Map<String, Path> copied = bind.files();
+        if (!copied.isEmpty() && !copied.containsKey(target)) {
+            // as under Compose, the folder hides what the image has there
+            scratch.add(new Mounts.Scratch(target, Quantities.ofBytes(DEFAULT_SCRATCH_BYTES)));
+        }
+        copied.forEach((path, source) -> project.files()
+                .file(source, bind.mount().place())
+                .ifPresent(file ->
+                        file(path, file.content(), file.executable() ? "0755" : "0644", secrecy.coversFile(source))));
+    }
+
+    private void given(Value reference, String kind, String folder) {
+        declared(reference, kind).ifPresent(source -> {
+            String path = target(reference, folder);
+            String mode = mode(reference);
+            if (isExternal(source)) {
+                String name =
+                        Names.label(outerName(source, reference.get("source").text()));
+                findings.note(source, "it is the key 'value' of the project's Secret '" + name + "'", "");
+                secrets.put(path, new Mounts.Secret(path, new EnvVariable.SecretKey(name, "value"), mode));
+                return;
+            }
+            boolean confidential = kind.equals("secret")
+                    || secrecy.covers(source.get("content"))
+                    || secrecy.coversName(source.get("environment").text());
+            content(source).ifPresent(content -> file(path, content, mode, confidential));
+        });
+    }
+
+    /** Files are root's; one that was to be somebody else's is readable for all in the container, or he could not read it. */
+    private String mode(Value reference) {
+        String mode = amounts.mode(reference.get("mode")).orElse("0444");
+        if (reference.get("uid").textOr("0").equals("0")
+                && reference.get("gid").textOr("0").equals("0")) {
+            return mode;
+        }
+        findings.note(reference, "its owner is not kept: it is root's, and all in the container can read it", "");
+        return "0" + Integer.toOctalString(Integer.parseInt(mode, 8) | 0b100_100_100);
+    }
+
+    private Optional<byte[]> content(Value source) {
+        Value file = source.get("file");
+        Value variable = source.get("environment");
+        if (Stream.of(file, variable, source.get("content"))
+                        .filter(Value::isGiven)
+                        .count()
+                != 1) {
+            findings.stop(source, "it needs exactly one source", "write 'file' or 'environment'");
+            return Optional.empty();
+        }
+        if (file.isGiven()) {
+            return project.files()
+                    .file(project.files().path(file), file.place())
+                    .map(FileTree.File::content);
+        }
+        Value text = variable.isGiven() ? project.variables().get(variable.text()) : source.get("content");
+        if (text == null) {
+            findings.stop(
+                    variable, "the variable " + variable.text() + " is not set", "set it in .env or in the shell");
+            return Optional.empty();
+        }
+        return Optional.of(text.text().getBytes(StandardCharsets.UTF_8));
+    }
+
+    private void file(String path, byte[] content, String mode, boolean confidential) {
+        String text = new String(content, StandardCharsets.UTF_8);
+        files.remove(path);
+        secrets.remove(path);
+        if (confidential || Secrecy.hasPassword(text)) {
+            secrets.put(path, new Mounts.Secret(path, keeper.apply(content), mode));
+        } else if (Arrays.equals(content, text.getBytes(StandardCharsets.UTF_8))
+                && text.matches("[\\t\\r\\n\\P{C}]*")) {
+            files.put(path, new Mounts.File(path, text, null, mode, false));
+        } else {
+            files.put(path, new Mounts.File(path, null, Base64.getEncoder().encodeToString(content), mode, false));
+        }
+    }
+
+    private Optional<Value> declared(Value reference, String kind) {
+        Map<String, Value> all = project.get(kind + "s").fields();
+        String name = reference.get("source").text();
+        Optional<Value> found = Optional.ofNullable(all.get(name));
+        found.ifPresentOrElse(
+                each -> Unsupported.check(each, kind + "s.*", findings),
+                () -> findings.unknown(reference, kind, name, all.keySet()));
+        return found;
+    }
+
+    static boolean isExternal(Value declared) {
+        return declared.get("external").isTrue() || declared.get("external").kind() == Value.Kind.MAP;
+    }
+
+    private static String outerName(Value declared, String key) {
+        return declared.get("name").or(declared.get("external", "name")).textOr(key);
+    }
+}

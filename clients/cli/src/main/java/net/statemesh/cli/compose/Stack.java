@@ -1,0 +1,98 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.cli.compose;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Function;
+import net.statemesh.api.ApiGroup;
+import net.statemesh.api.Labels;
+import net.statemesh.api.application.ApplicationSpec;
+import net.statemesh.api.application.PortSpec;
+
+/**
+ * What a compose project is in a zone.
+ *
+ * @param name tells its objects from those of other compose files in the same project
+ * @param workloads each after those it needs; of no use where a finding stops the deploy
+ * @param declared names of all services of the file, also those that are not deployed now
+ */
+public record Stack(String name, List<Workload> workloads, Set<String> declared, List<Finding> findings) {
+    /** On all that is written for a compose file: the name of its stack. */
+    public static final String LABEL = ApiGroup.GROUP + "/compose-project";
+
+    /** The name of the workload that it is written for. */
+    public static final String WORKLOAD_LABEL = ApiGroup.GROUP + "/compose-service";
+
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final int DIGEST_CHARS = 8;
+
+    /** With the images that were built, and with what follows from them. */
+    public Stack built(Function<Workload, String> images) {
+        Map<String, Workload> done = new LinkedHashMap<>();
+        for (Workload each : workloads) {
+            Workload built = each.build() == null ? each : each.withImage(images.apply(each));
+            if (!each.reach().renewedWith().isEmpty()) {
+                List<ApplicationSpec> specs = each.reach().renewedWith().stream()
+                        .map(need -> done.getOrDefault(need, each).spec())
+                        .toList();
+                built = built.withSpec(
+                        built.spec().toBuilder().restartNonce(digest(specs)).build());
+            }
+            done.put(each.name(), built);
+        }
+        return new Stack(name, List.copyOf(done.values()), declared, findings);
+    }
+
+    /** All objects of a workload but Secrets, in the order of writing; the last is its Application. */
+    public List<ObjectNode> objects(Workload workload) {
+        List<ObjectNode> objects = new ArrayList<>();
+        workload.reach().names().forEach(host -> objects.add(service(workload, host)));
+        objects.add(object(ApiGroup.API_VERSION, "Application", workload.name(), workload)
+                .set("spec", JSON.valueToTree(workload.spec())));
+        return objects;
+    }
+
+    /** Without an address of its own, a name leads to the replicas on every port; as under Compose, also before they are healthy. */
+    private ObjectNode service(Workload workload, String host) {
+        ObjectNode service = object("v1", "Service", host, workload);
+        ObjectNode spec = service.putObject("spec");
+        spec.putObject("selector").put(Labels.APPLICATION, workload.name());
+        if (!workload.reach().fixedAddress()) {
+            spec.put("clusterIP", "None").put("publishNotReadyAddresses", true);
+            return service;
+        }
+        for (PortSpec port : workload.spec().containers().getFirst().ports()) {
+            spec.withArray("ports")
+                    .addObject()
+                    .put("name", port.protocol().name().toLowerCase(Locale.ROOT) + "-" + port.port())
+                    .put("protocol", port.protocol().name())
+                    .put("port", port.port());
+        }
+        return service;
+    }
+
+    private ObjectNode object(String apiVersion, String kind, String objectName, Workload of) {
+        ObjectNode object =
+                JSON.createObjectNode().put("apiVersion", apiVersion).put("kind", kind);
+        object.putObject("metadata")
+                .put("name", objectName)
+                .putObject("labels")
+                .put(LABEL, name)
+                .put(WORKLOAD_LABEL, of.name());
+        return object;
+    }
+
+    /** Specs name Secrets and hold none of their values, so this tells nothing about those. */
+    private static String digest(List<ApplicationSpec> specs) {
+        byte[] text = JSON.valueToTree(specs).toString().getBytes(StandardCharsets.UTF_8);
+        return UUID.nameUUIDFromBytes(text).toString().substring(0, DIGEST_CHARS);
+    }
+}

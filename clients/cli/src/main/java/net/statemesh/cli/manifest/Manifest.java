@@ -1,0 +1,73 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.cli.manifest;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import net.statemesh.api.ApiGroup;
+
+/**
+ * One object to be written.
+ *
+ * @param origin file and line, for messages
+ */
+public record Manifest(ObjectNode object, String origin) {
+    /** What others rely on comes first; webhooks come last, since they would judge the rest before their own pods run. */
+    private static final List<String> ORDER = List.of(
+            "Project",
+            "Namespace",
+            "CustomResourceDefinition",
+            "PriorityClass",
+            "StorageClass",
+            "IngressClass",
+            "ResourceQuota",
+            "LimitRange",
+            "NetworkPolicy",
+            "ServiceAccount",
+            "ClusterRole",
+            "Role",
+            "ClusterRoleBinding",
+            "RoleBinding",
+            "Secret",
+            "ConfigMap",
+            "PersistentVolume",
+            "PersistentVolumeClaim",
+            "Service",
+            "",
+            "Ingress",
+            "APIService",
+            "MutatingWebhookConfiguration",
+            "ValidatingWebhookConfiguration");
+
+    /** Keeps the order of the files within a kind, and among workloads. */
+    public static final Comparator<Manifest> WRITING_ORDER =
+            Comparator.comparingInt(manifest -> ORDER.indexOf(ORDER.contains(manifest.kind()) ? manifest.kind() : ""));
+
+    public String apiVersion() {
+        return object.path("apiVersion").asText();
+    }
+
+    public String kind() {
+        return object.path("kind").asText();
+    }
+
+    public String name() {
+        return object.at("/metadata/name").asText();
+    }
+
+    public String namespace(String otherwise) {
+        String given = object.at("/metadata/namespace").asText("");
+        return given.isEmpty() ? otherwise : given;
+    }
+
+    public boolean isApplication() {
+        return kind().equals("Application") && apiVersion().startsWith(ApiGroup.GROUP + "/");
+    }
+
+    /** As kubectl names it: {@code deployment/web}. */
+    @Override
+    public String toString() {
+        return kind().toLowerCase(Locale.ROOT) + "/" + name();
+    }
+}
