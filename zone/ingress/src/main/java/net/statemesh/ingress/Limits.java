@@ -31,6 +31,8 @@ import net.statemesh.api.error.StateMeshException;
  * @param drainSeconds requests in flight to a replica that has ended (60)
  * @param accessLogBytes size at which the access log is rotated; one old file is kept (64 MiB)
  * @param maxCertificates certificates kept, in memory and on disk (4,096)
+ * @param maxHeld requests that wait for one application to wake; eight times as many for all of them (1,024)
+ * @param holdSeconds until a request that waits for an application to wake is given up (120)
  */
 @JsonInclude(JsonInclude.Include.NON_DEFAULT)
 public record Limits(
@@ -55,7 +57,9 @@ public record Limits(
         int backIdleSeconds,
         int drainSeconds,
         long accessLogBytes,
-        int maxCertificates) {
+        int maxCertificates,
+        int maxHeld,
+        int holdSeconds) {
     private static final int SMALLEST_HEAD_BYTES = 1 << 10;
     private static final int LARGEST_HEAD_BYTES = 1 << 20;
 
@@ -84,9 +88,62 @@ public record Limits(
         drainSeconds = orDefault("drainSeconds", drainSeconds, 60);
         accessLogBytes = orDefault("accessLogBytes", accessLogBytes, 64L << 20);
         maxCertificates = orDefault("maxCertificates", maxCertificates, 4096);
+        maxHeld = orDefault("maxHeld", maxHeld, 1024);
+        holdSeconds = orDefault("holdSeconds", holdSeconds, 120);
         if (maxHeadBytes < SMALLEST_HEAD_BYTES || maxHeadBytes > LARGEST_HEAD_BYTES) {
             throw wrong("maxHeadBytes", maxHeadBytes, SMALLEST_HEAD_BYTES + " to " + LARGEST_HEAD_BYTES);
         }
+    }
+
+    /** With the defaults for requests that are held. */
+    public Limits(
+            int maxHeadBytes,
+            int maxHeaders,
+            long maxRequestBodyBytes,
+            int maxConnections,
+            int maxConnectionsPerAddress,
+            int maxPendingConnects,
+            int maxIdlePerReplica,
+            int maxStreams,
+            int handshakeSeconds,
+            int headSeconds,
+            int keepAliveSeconds,
+            int bodyIdleSeconds,
+            int bodyMinBytesPerSecond,
+            int responseSeconds,
+            int responseIdleSeconds,
+            int tunnelIdleSeconds,
+            int connectMillis,
+            int reachSeconds,
+            int backIdleSeconds,
+            int drainSeconds,
+            long accessLogBytes,
+            int maxCertificates) {
+        this(
+                maxHeadBytes,
+                maxHeaders,
+                maxRequestBodyBytes,
+                maxConnections,
+                maxConnectionsPerAddress,
+                maxPendingConnects,
+                maxIdlePerReplica,
+                maxStreams,
+                handshakeSeconds,
+                headSeconds,
+                keepAliveSeconds,
+                bodyIdleSeconds,
+                bodyMinBytesPerSecond,
+                responseSeconds,
+                responseIdleSeconds,
+                tunnelIdleSeconds,
+                connectMillis,
+                reachSeconds,
+                backIdleSeconds,
+                drainSeconds,
+                accessLogBytes,
+                maxCertificates,
+                0,
+                0);
     }
 
     private static int orDefault(String field, int value, int fallback) {

@@ -178,6 +178,10 @@ public final class Router implements AutoCloseable {
     private KubernetesRoutes watch(@Nullable Path kubeconfig) {
         KubernetesClient client = parts.keep(
                 new KubernetesClientBuilder().withConfig(access(kubeconfig)).build());
+        parts.keep(new TrafficReporter(
+                client,
+                routes.demands(),
+                "router-" + Long.toHexString(environment.random().nextLong())));
         return parts.keep(new KubernetesRoutes(client, routes));
     }
 

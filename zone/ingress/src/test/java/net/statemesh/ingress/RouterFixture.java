@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.ingress;
 
+import static org.awaitility.Awaitility.await;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetSocketAddress;
@@ -21,6 +23,7 @@ import net.statemesh.identity.CertificateAuthority;
 import net.statemesh.ingress.route.ApplicationRoutes;
 import net.statemesh.ingress.route.Balancing;
 import net.statemesh.ingress.route.Endpoint;
+import net.statemesh.ingress.route.Scaled;
 
 /** A router on loopback whose routes and time a test controls; everything else is real. */
 final class RouterFixture implements AutoCloseable {
@@ -123,6 +126,24 @@ final class RouterFixture implements AutoCloseable {
                 1,
                 List.of(new ApplicationRoutes.PathClaim(host, "/", false, 80, balancing, endpoints)),
                 endpoints));
+    }
+
+    /** {@link #SHOP} is an application that sleeps, with these replicas for now. */
+    void routeSleeper(int... backendPorts) {
+        List<Endpoint> endpoints = endpoints(backendPorts);
+        apply(new ApplicationRoutes(
+                "default",
+                "shop",
+                1,
+                List.of(new ApplicationRoutes.PathClaim(
+                        SHOP, "/", false, 80, Balancing.ROUND_ROBIN, endpoints, new Scaled("default/shop", true))),
+                endpoints));
+    }
+
+    void awaitHeld(int requests) {
+        await().atMost(Duration.ofSeconds(60))
+                .pollInterval(Duration.ofMillis(10))
+                .until(() -> router.routes().demands().held() == requests);
     }
 
     static List<Endpoint> endpoints(int... ports) {

@@ -38,6 +38,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -173,6 +174,34 @@ class RouterGrpcTest {
                     assertThat(refused.getStatus().getCode()).isEqualTo(Status.Code.FAILED_PRECONDITION);
                     assertThat(refused.getStatus().getDescription()).isEqualTo("not now");
                 });
+    }
+
+    @Test
+    void callsWaitForAnApplicationThatSleeps() {
+        fixture.routeSleeper();
+        String large = "x".repeat(1 << 20);
+        List<ListenableFuture<String>> calls = Stream.of("small", large)
+                .map(text -> ClientCalls.futureUnaryCall(channel.newCall(ECHO, CallOptions.DEFAULT), text))
+                .toList();
+        fixture.awaitHeld(2);
+        fixture.pass(Limits.DEFAULTS.holdSeconds() - 1);
+
+        fixture.routeSleeper(server.getPort());
+
+        assertThat(calls.getFirst()).succeedsWithin(PATIENCE).isEqualTo("small");
+        assertThat(calls.getLast()).succeedsWithin(PATIENCE).matches(large::equals);
+        fixture.awaitHeld(0);
+    }
+
+    @Test
+    void callForAnApplicationThatDoesNotWakeIsUnavailable() {
+        fixture.routeSleeper();
+        CompletableFuture<Status> refusal = CompletableFuture.supplyAsync(this::refusal);
+        fixture.awaitHeld(1);
+
+        fixture.pass(Limits.DEFAULTS.holdSeconds());
+
+        assertThat(refusal.join().getDescription()).contains("SM-INGRESS-113");
     }
 
     @Test

@@ -4,12 +4,15 @@ package net.statemesh.ingress;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.net.InetAddress;
 import java.net.URI;
 import java.nio.file.Path;
@@ -17,8 +20,11 @@ import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
+import net.statemesh.api.Condition;
+import net.statemesh.api.ConditionTypes;
 import net.statemesh.api.Hostnames;
 import net.statemesh.api.Labels;
+import net.statemesh.api.Reason;
 import net.statemesh.api.SystemNames;
 import net.statemesh.api.application.Application;
 import net.statemesh.api.application.ApplicationSpec;
@@ -49,13 +55,14 @@ class RouterWatchTest {
 
     private ApiServer api;
     private KubernetesClient client;
+    private CertificateAuthority zone;
     private RouterFixture fixture;
     private Backend backend;
 
     @BeforeEach
     void start() throws Exception {
         Path pki = folder.resolve("pki");
-        CertificateAuthority zone = CertificateAuthority.create(
+        zone = CertificateAuthority.create(
                 "zone", List.of(), Duration.ofDays(1), Clock.systemUTC(), new SecureRandom());
         zone.store(pki.resolve("ca.crt"), pki.resolve("ca.key"));
         AlternativeNames loopback = new AlternativeNames(List.of(), List.of(InetAddress.ofLiteral("127.0.0.1")));
@@ -149,6 +156,129 @@ class RouterWatchTest {
         awaitStatus(503);
         ready("shop-2");
         awaitStatus(200);
+    }
+
+    @Test
+    void ingressIsServedUntilItsNodeDiesAndAlsoFromSavedRoutes() throws Exception {
+        deployChart();
+        awaitStatus(200);
+
+        create("{apiVersion: v1, kind: Node, metadata: {name: node-1}}");
+        client.nodes()
+                .withName("node-1")
+                .editStatus(node -> node.edit()
+                        .editOrNewStatus()
+                        .addNewCondition()
+                        .withType(ConditionTypes.ALIVE)
+                        .withStatus(Condition.FALSE)
+                        .withReason(Reason.NODE_DEAD)
+                        .endCondition()
+                        .endStatus()
+                        .build());
+        awaitStatus(503);
+        client.nodes().withName("node-1").delete();
+        awaitStatus(200);
+
+        int port = api.port();
+        api.close();
+        fixture.restart(() -> {});
+        assertThat(status()).as("from the saved routes").isEqualTo(200);
+        api = startApi(port);
+        client.services().inNamespace(PROJECT).withName("chart").delete();
+        awaitStatus(503);
+        client.network().v1().ingresses().inNamespace(PROJECT).withName("chart").delete();
+        awaitStatus(404);
+    }
+
+    @Test
+    void routerThatMayNotListIngressesForgetsThemAndServesApplications() {
+        deployChart();
+        awaitStatus(200);
+        create("""
+                {apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRole, metadata: {name: earlier},
+                 rules: [{apiGroups: ['', statemesh.net], resources: [applications, pods, nodes, configmaps], verbs: [list, watch]}]}""");
+        create("""
+                {apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRoleBinding, metadata: {name: earlier},
+                 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: earlier},
+                 subjects: [{apiGroup: rbac.authorization.k8s.io, kind: User, name: router}]}""");
+        Identity router = zone.issue(new Subject("router"), AlternativeNames.NONE, Usage.CLIENT, Duration.ofHours(1));
+
+        fixture.restart(() -> new Kubeconfig(
+                        "test",
+                        "router",
+                        URI.create("https://127.0.0.1:" + api.port()),
+                        zone.certificate(),
+                        router,
+                        "default")
+                .store(folder.resolve("kubeconfig")));
+
+        awaitStatus(404);
+        deploy();
+        makePod("shop-1", true);
+        awaitStatus(200);
+        await().until(() -> fixture.metric("api_watched") == 1);
+    }
+
+    @Test
+    void requestForAnApplicationThatSleepsIsReportedAndAnsweredByItsFirstReplica() {
+        create(
+                "{apiVersion: v1, kind: ConfigMap, metadata: {namespace: statemesh-system, name: traffic}, data: {other: stays}}");
+        deploy();
+        client.resources(Application.class)
+                .inNamespace(PROJECT)
+                .withName(APPLICATION)
+                .patch(
+                        PatchContext.of(PatchType.JSON_MERGE),
+                        "{\"spec\": {\"autoscaling\": {\"minReplicas\": 0, \"maxReplicas\": 1}}}");
+        await().atMost(Duration.ofSeconds(60))
+                .until(() -> !fixture.router().routes().demands().isEmpty());
+
+        RawClient waiting = fixture.connect().get("/");
+
+        await().atMost(Duration.ofSeconds(60))
+                .untilAsserted(() -> assertThat(client.configMaps()
+                                .inNamespace(SystemNames.NAMESPACE)
+                                .withName(SystemNames.TRAFFIC_CONFIG_MAP)
+                                .get()
+                                .getData()
+                                .values())
+                        .contains("stays")
+                        .anyMatch(report -> report.contains(PROJECT + "/" + APPLICATION)));
+        makePod("shop-1", true);
+        assertThat(waiting.read().body()).isEqualTo("hello");
+    }
+
+    private void create(String yaml) {
+        client.resource(client.getKubernetesSerialization().<HasMetadata>unmarshal("---\n" + yaml))
+                .create();
+    }
+
+    /** With the host that the master would have granted. */
+    private void deployChart() {
+        create("""
+                {apiVersion: v1, kind: Pod, metadata: {namespace: shops, name: chart, labels: {app: chart}},
+                 spec: {nodeName: node-1, containers: [{name: web, image: web, ports: [{name: http, containerPort: %d}]}]}}""".formatted(backend.port()));
+        ready("chart");
+        create("""
+                {apiVersion: v1, kind: Service, metadata: {namespace: shops, name: chart},
+                 spec: {clusterIP: None, selector: {app: chart}, ports: [{port: 80, targetPort: http}]}}""");
+        create("""
+                {apiVersion: networking.k8s.io/v1, kind: Ingress, metadata: {namespace: shops, name: chart},
+                 spec: {rules: [{host: %s}], defaultBackend: {service: {name: chart, port: {number: 80}}}}}""".formatted(RouterFixture.SHOP));
+        client.network()
+                .v1()
+                .ingresses()
+                .inNamespace(PROJECT)
+                .withName("chart")
+                .editStatus(ingress -> ingress.edit()
+                        .withNewStatus()
+                        .withNewLoadBalancer()
+                        .addNewIngress()
+                        .withHostname(RouterFixture.SHOP)
+                        .endIngress()
+                        .endLoadBalancer()
+                        .endStatus()
+                        .build());
     }
 
     private void deploy() {

@@ -30,9 +30,9 @@ public record IngressPath(String host, String path, boolean exact, String servic
                         && !"ExternalName".equals(service.getSpec().getType()));
     }
 
-    /** Whether both get the same requests. */
-    public boolean isAt(String otherHost, String otherPath, boolean otherExact) {
-        return host.equals(otherHost) && exact == otherExact && place(path).equals(place(otherPath));
+    /** Whether another path of its host would get the same requests. */
+    public boolean isAt(String otherPath, boolean otherExact) {
+        return exact == otherExact && place(path).equals(place(otherPath));
     }
 
     private String place(String written) {

@@ -49,6 +49,13 @@ public final class ApplicationValidation {
                                 "0 or 1, because one replica at a time can write a volume; it fails over by itself. For more, deploy an application with a volume of its own for each"));
     }
 
+    /** What is wrong with {@code spec.autoscaling} alone. */
+    public static List<Violation> ofAutoscaling(ApplicationSpec spec) {
+        Violations violations = new Violations();
+        new AutoscalingValidation(violations).check(spec);
+        return violations.list();
+    }
+
     /** An application whose priority is above what its project may have; empty when it may be so, or nothing is known of the project. */
     public static Optional<Violation> abovePriority(ApplicationSpec spec, @Nullable ProjectSpec project) {
         if (project == null

@@ -64,6 +64,11 @@ final class RouterFigures implements MeterBinder {
                 "hosts",
                 "Names that are answered for",
                 router -> router.routes.get().table().size());
+        gauge(
+                registry,
+                "held.requests",
+                "Requests that wait for an application to wake",
+                router -> router.routes.demands().held());
         FunctionCounter.builder(PREFIX + "route.changes", routes, LiveRoutes::changes)
                 .description("Times that the routes changed")
                 .register(registry);

@@ -6,6 +6,7 @@ import java.util.ArrayDeque;
 import net.statemesh.ingress.http1.Fields;
 import net.statemesh.ingress.http1.RequestHead;
 import net.statemesh.ingress.http1.ResponseHead;
+import net.statemesh.ingress.route.Demand;
 import net.statemesh.ingress.route.HostRoutes;
 import net.statemesh.ingress.route.PathRoute;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +36,7 @@ final class Exchange {
     private @Nullable ByteBuf head;
     private @Nullable BackPool pool;
     private @Nullable Http1Back back;
+    private @Nullable Hold hold;
     private boolean active;
     private boolean idempotent;
     private boolean awaitsContinue;
@@ -72,6 +74,8 @@ final class Exchange {
         answered = false;
         resent = false;
         stuckSinceTick = NOT_STUCK;
+        Demand demand = path.demand();
+        hold = demand == null ? null : Hold.begin(loop, demand, this::retry);
         next(path);
     }
 
@@ -90,7 +94,13 @@ final class Exchange {
     private void next(PathRoute target) {
         BackPool chosen = tries.next(target);
         if (chosen == null) {
-            fail(tries.lastFailure(target));
+            Failure failure = hold == null ? tries.lastFailure(target) : hold.park(target, tries);
+            if (failure != null) {
+                fail(failure);
+            } else {
+                unconnectedSinceTick = loop.tick();
+                front.readRequest(requestComplete);
+            }
             return;
         }
         record.attempted(chosen.endpoint());
@@ -131,6 +141,9 @@ final class Exchange {
 
     private void attach(Http1Back connection) {
         back = connection;
+        if (hold != null) {
+            hold.release();
+        }
         ByteBuf bytes = java.util.Objects.requireNonNull(head, "begin comes first");
         connection.start(this, bytes.retainedSlice(), record.isHead(bytes));
         while (!waitingBody.isEmpty()) {
@@ -271,6 +284,10 @@ final class Exchange {
 
     private void finish() {
         active = false;
+        if (hold != null) {
+            hold.end();
+            hold = null;
+        }
         leavePool();
         if (head != null) {
             record.end(head, loop);

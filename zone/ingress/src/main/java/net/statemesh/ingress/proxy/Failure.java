@@ -36,6 +36,18 @@ public record Failure(ErrorCode code, int status, String title, String sentence,
             "Stopped",
             "This application is stopped: its owner runs no replicas of it.",
             "Its owner starts it with: statemesh apps start, or, where it is scaled to none, statemesh apps scale");
+    static final Failure NOT_WOKEN = platform(
+            "113",
+            503,
+            "Not awake yet",
+            "This application starts when it is asked for, and no replica was ready within %d s.",
+            "Try again in a moment. Its owner sees why with: statemesh apps explain");
+    static final Failure TOO_MANY_HELD = platform(
+            "114",
+            503,
+            "Too many wait",
+            "This application is starting, and too many requests wait for it already.",
+            "Try again in a moment. Its owner keeps a replica running with: statemesh apps scale --min 1");
     static final Failure NOBODY_LISTENS = platform(
             "104",
             502,
@@ -122,7 +134,7 @@ public record Failure(ErrorCode code, int status, String title, String sentence,
 
     /** Whether the same request may be answered in a moment. */
     boolean isPassing() {
-        return equals(NO_READY_REPLICA) || equals(TOO_BUSY);
+        return equals(NO_READY_REPLICA) || equals(TOO_BUSY) || equals(TOO_MANY_HELD) || code.equals(NOT_WOKEN.code);
     }
 
     /** The same failure with the number its sentence speaks of. */

@@ -17,11 +17,9 @@ import io.netty.handler.codec.http2.Http2StreamChannel;
 import io.netty.util.ReferenceCountUtil;
 import io.netty.util.concurrent.Future;
 import java.nio.channels.ClosedChannelException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
-import java.util.Map;
-import net.statemesh.ingress.http1.FieldName;
 import net.statemesh.ingress.http1.RequestHead;
+import net.statemesh.ingress.route.Demand;
 import net.statemesh.ingress.route.PathRoute;
 import org.jspecify.annotations.Nullable;
 
@@ -51,7 +49,8 @@ final class GrpcRelay {
     private @Nullable Channel back;
     private @Nullable BackPool pool;
     private @Nullable PathRoute route;
-    private final int beganTick;
+    private @Nullable Hold hold;
+    private int beganTick;
     private String call = "-";
     private String host = "-";
     private byte[] clientAddress = new byte[0];
@@ -84,17 +83,27 @@ final class GrpcRelay {
         call = String.valueOf(headers.path());
         host = String.valueOf(headers.authority());
         clientAddress = client.address();
-        waiting.add(new DefaultHttp2HeadersFrame(forwarded(headers, head, client), endOfStream));
+        waiting.add(new DefaultHttp2HeadersFrame(Http2Heads.forwarded(headers, head, client, requestId), endOfStream));
+        Demand demand = path.demand();
+        hold = demand == null ? null : Hold.begin(loop, demand, () -> resume(path));
         next(path);
+    }
+
+    private void resume(PathRoute before) {
+        beganTick = loop.tick();
+        retry(before);
     }
 
     /** A replica that does not accept the connection has not seen the call: the next one is tried, as for {@link Exchange}. */
     private void next(PathRoute path) {
         BackPool chosen = tries.next(path);
-        if (chosen == null) {
-            refuse(tries.lastFailure(path));
-        } else {
+        if (chosen != null) {
             connect(chosen, path);
+            return;
+        }
+        Failure failure = hold == null ? tries.lastFailure(path) : hold.park(path, tries);
+        if (failure != null) {
+            refuse(failure);
         }
     }
 
@@ -144,6 +153,9 @@ final class GrpcRelay {
 
     private void start(Channel stream) {
         back = stream;
+        if (hold != null) {
+            hold.release();
+        }
         while (!waiting.isEmpty()) {
             send(stream, waiting.remove());
         }
@@ -179,26 +191,6 @@ final class GrpcRelay {
             }
         });
         return true;
-    }
-
-    private Http2Headers forwarded(Http2Headers headers, RequestHead head, ClientConnection client) {
-        Http2Headers copy = new DefaultHttp2Headers(false);
-        for (Map.Entry<CharSequence, CharSequence> header : headers) {
-            String name = header.getKey().toString();
-            boolean ours = !name.startsWith(":") && ForwardedHead.isForgery(FieldName.named(name));
-            if (!ours) {
-                copy.add(header.getKey(), header.getValue());
-            }
-        }
-        copy.scheme("http");
-        copy.add("x-forwarded-for", new String(client.address(), StandardCharsets.US_ASCII));
-        copy.add("x-forwarded-proto", client.scheme());
-        copy.add(
-                "x-forwarded-port",
-                head.portStart() < head.authorityEnd()
-                        ? head.text(head.portStart(), head.authorityEnd())
-                        : new String(client.usualPort(), StandardCharsets.US_ASCII));
-        return copy.add("x-forwarded-host", host).add("x-request-id", requestId);
     }
 
     /** A frame from the client; takes it over. */
@@ -274,6 +266,9 @@ final class GrpcRelay {
 
     private void end(int status) {
         over = true;
+        if (hold != null) {
+            hold.end();
+        }
         sent.forget();
         while (!waiting.isEmpty()) {
             ReferenceCountUtil.release(waiting.poll());

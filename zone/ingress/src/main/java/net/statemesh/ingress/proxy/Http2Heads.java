@@ -4,11 +4,13 @@ package net.statemesh.ingress.proxy;
 import io.netty.handler.codec.http2.DefaultHttp2Headers;
 import io.netty.handler.codec.http2.Http2Headers;
 import io.netty.util.AsciiString;
+import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import net.statemesh.ingress.http1.FieldName;
 import net.statemesh.ingress.http1.Fields;
+import net.statemesh.ingress.http1.RequestHead;
 import net.statemesh.ingress.http1.ResponseHead;
 
 /**
@@ -140,5 +142,26 @@ final class Http2Heads {
         int length() {
             return length;
         }
+    }
+
+    /** The headers of a gRPC call as the replica gets them. */
+    static Http2Headers forwarded(Http2Headers headers, RequestHead head, ClientConnection client, String requestId) {
+        Http2Headers copy = new DefaultHttp2Headers(false);
+        for (Map.Entry<CharSequence, CharSequence> header : headers) {
+            String name = header.getKey().toString();
+            boolean ours = !name.startsWith(":") && ForwardedHead.isForgery(FieldName.named(name));
+            if (!ours) {
+                copy.add(header.getKey(), header.getValue());
+            }
+        }
+        copy.scheme("http");
+        copy.add("x-forwarded-for", new String(client.address(), StandardCharsets.US_ASCII));
+        copy.add("x-forwarded-proto", client.scheme());
+        copy.add(
+                "x-forwarded-port",
+                head.portStart() < head.authorityEnd()
+                        ? head.text(head.portStart(), head.authorityEnd())
+                        : new String(client.usualPort(), StandardCharsets.US_ASCII));
+        return copy.add("x-forwarded-host", String.valueOf(headers.authority())).add("x-request-id", requestId);
     }
 }

@@ -32,6 +32,7 @@ public final class RouterLoop {
     private final RequestIds requestIds;
     private final LoopMetrics metrics = new LoopMetrics();
     private final Swept.Roster roster = new Swept.Roster();
+    private final Hold.Parked parked = new Hold.Parked();
     private final Map<Endpoint, BackPool> pools = new HashMap<>();
     private final byte[] scratch;
     private final RequestHead requestHead;
@@ -62,12 +63,16 @@ public final class RouterLoop {
     /** Looks at every deadline; called about once a second. */
     public void sweep(int newTick) {
         tick = newTick;
+        parked.resume(_ -> true);
         roster.sweep(newTick);
         pools.values().removeIf(pool -> pool.hasEnded() && pool.isUnused());
         metrics.accessLogDropped = accessLog.flush();
     }
 
-    /** Takes replicas that have ended out of use; requests that wait for one whose node is dead are dealt with at once. */
+    /**
+     * The routes have changed. Takes replicas that have ended out of use; requests that wait for one whose node is dead, or for a first one, are
+     * dealt with at once.
+     */
     public void end(List<Endpoint> ended) {
         boolean lost = false;
         for (Endpoint endpoint : ended) {
@@ -80,6 +85,7 @@ public final class RouterLoop {
         if (lost) {
             roster.sweep(tick);
         }
+        parked.resume(route -> !route.equals(routes().table().current(route)));
     }
 
     /** Whether the replica's node is dead. */
@@ -150,6 +156,10 @@ public final class RouterLoop {
 
     LoopMetrics metrics() {
         return metrics;
+    }
+
+    Hold.Parked parked() {
+        return parked;
     }
 
     Swept.Roster roster() {

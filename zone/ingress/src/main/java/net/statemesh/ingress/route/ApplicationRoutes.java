@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.ingress.route;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -9,13 +11,15 @@ import java.util.List;
 import net.statemesh.api.Hostnames;
 import net.statemesh.api.ZoneSettings;
 import net.statemesh.api.application.Application;
+import net.statemesh.api.application.ApplicationSpec;
 import net.statemesh.api.application.ApplicationStatus;
 import net.statemesh.api.application.Entrypoint;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one application wants routed to it: a pure function of the application, its pods and the zone.
+ * What one application or {@link IngressRoutes Ingress} wants routed to it: a pure function of it, its pods and the zone.
  *
+ * @param application its name; of an Ingress {@code ingress/NAME}
  * @param createdMillis Unix time; decides clashes, the older wins
  * @param paths in the order of the entrypoints
  * @param alive endpoints of every replica that has not ended, ready or not: what leaves this list is drained
@@ -28,9 +32,10 @@ public record ApplicationRoutes(
         List<PathClaim> paths,
         List<Endpoint> alive,
         boolean stopped) {
-    /** Older first; names decide between applications of one moment, so that every router decides alike. */
-    public static final Comparator<ApplicationRoutes> OLDEST_FIRST = Comparator.<ApplicationRoutes>comparingLong(
-                    routes -> routes.createdMillis)
+    /** Applications before Ingresses, then older first; names decide between applications of one moment, so that every router decides alike. */
+    public static final Comparator<ApplicationRoutes> OLDEST_FIRST = Comparator.<ApplicationRoutes, Boolean>comparing(
+                    routes -> routes.application.startsWith(IngressRoutes.PREFIX))
+            .thenComparingLong(routes -> routes.createdMillis)
             .thenComparing(routes -> routes.project)
             .thenComparing(routes -> routes.application);
 
@@ -50,11 +55,26 @@ public record ApplicationRoutes(
      *
      * @param host lower case
      * @param endpoints ready replicas only
+     * @param scaled whose requests these are, where they are counted
      */
     public record PathClaim(
-            String host, String path, boolean exact, int port, Balancing balancing, List<Endpoint> endpoints) {
+            String host,
+            String path,
+            boolean exact,
+            int port,
+            Balancing balancing,
+            List<Endpoint> endpoints,
+
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+            Scaled scaled) {
         public PathClaim {
             endpoints = List.copyOf(endpoints);
+        }
+
+        /** Whose requests are not counted. */
+        public PathClaim(
+                String host, String path, boolean exact, int port, Balancing balancing, List<Endpoint> endpoints) {
+            this(host, path, exact, port, balancing, endpoints, null);
         }
     }
 
@@ -82,9 +102,10 @@ public record ApplicationRoutes(
         List<Endpoint> alive = new ArrayList<>();
         boolean stopped = false;
         if (application.getSpec() != null) {
-            stopped = application.getSpec().stopped() || application.getSpec().replicas() == 0;
+            ApplicationSpec spec = application.getSpec();
+            stopped = spec.stopped() || (spec.replicas() == 0 && spec.autoscaling() == null);
             Balancing balancing = Balancing.of(application.getMetadata().getAnnotations());
-            for (Entrypoint entrypoint : application.getSpec().entrypoints()) {
+            for (Entrypoint entrypoint : spec.entrypoints()) {
                 String host = heldHost(application, entrypoint, zone);
                 if (host != null) {
                     paths.add(new PathClaim(
@@ -93,7 +114,8 @@ public record ApplicationRoutes(
                             entrypoint.pathType() == Entrypoint.PathType.EXACT,
                             entrypoint.port(),
                             balancing,
-                            Replicas.endpoints(ready, entrypoint)));
+                            Replicas.endpoints(ready, entrypoint),
+                            Scaled.of(application)));
                     alive.addAll(Replicas.endpoints(replicas, entrypoint));
                 }
             }
@@ -119,8 +141,8 @@ public record ApplicationRoutes(
         return status.hosts().contains(host) ? host : null;
     }
 
-    private static long createdMillis(Application application) {
-        String created = application.getMetadata().getCreationTimestamp();
+    static long createdMillis(HasMetadata object) {
+        String created = object.getMetadata().getCreationTimestamp();
         return created == null ? Long.MAX_VALUE : Instant.parse(created).toEpochMilli();
     }
 }

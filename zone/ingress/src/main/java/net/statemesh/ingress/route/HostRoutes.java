@@ -9,7 +9,7 @@ import java.util.Set;
 import net.statemesh.ingress.http1.Ascii;
 import org.jspecify.annotations.Nullable;
 
-/** Everything behind one host: exact paths first, then prefixes, longest first. */
+/** Everything behind one host: exact paths first, then prefixes, longest first, then an Ingress's default backend. */
 public final class HostRoutes {
     private final String host;
     private final byte[] hostBytes;
@@ -29,7 +29,8 @@ public final class HostRoutes {
      * @param claimants in the order of {@link ApplicationRoutes#OLDEST_FIRST}; at least one
      * @param previous routes of this host so far, whose unchanged parts are kept
      */
-    static HostRoutes assemble(String host, Iterable<ApplicationRoutes> claimants, @Nullable HostRoutes previous) {
+    static HostRoutes assemble(
+            String host, Iterable<ApplicationRoutes> claimants, @Nullable HostRoutes previous, Demands demands) {
         String owner = null;
         Set<String> taken = new HashSet<>();
         List<PathRoute> routes = new ArrayList<>();
@@ -38,18 +39,22 @@ public final class HostRoutes {
             for (ApplicationRoutes.PathClaim claim : claimant.paths()) {
                 boolean wanted = claim.host().equals(host) && owner.equals(claimant.project());
                 if (wanted && taken.add(claim.exact() + claim.path())) {
-                    routes.add(kept(previous, claimant, claim));
+                    routes.add(kept(previous, claimant, claim, demands));
                 }
             }
         }
         routes.sort(Comparator.comparing(PathRoute::isExact)
                 .thenComparingInt(PathRoute::pathLength)
+                .thenComparing(route -> !route.path().isEmpty())
                 .reversed());
         return new HostRoutes(host, routes);
     }
 
     private static PathRoute kept(
-            @Nullable HostRoutes previous, ApplicationRoutes claimant, ApplicationRoutes.PathClaim claim) {
+            @Nullable HostRoutes previous,
+            ApplicationRoutes claimant,
+            ApplicationRoutes.PathClaim claim,
+            Demands demands) {
         if (previous != null) {
             for (PathRoute route : previous.routes) {
                 if (route.sameAs(claimant, claim)) {
@@ -57,7 +62,10 @@ public final class HostRoutes {
                 }
             }
         }
-        return new PathRoute(claimant, claim);
+        return new PathRoute(
+                claimant,
+                claim,
+                claim.scaled() == null ? null : demands.of(claim.scaled().application()));
     }
 
     /** The route for the path {@code bytes[from, to)}, without query; null when none fits. */

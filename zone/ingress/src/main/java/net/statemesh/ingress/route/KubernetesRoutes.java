@@ -6,8 +6,10 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.Informable;
 import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
+import io.fabric8.kubernetes.client.informers.cache.Cache;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -22,6 +24,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import net.statemesh.api.ConsistentIndex;
 import net.statemesh.api.Labels;
@@ -34,7 +38,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Watches applications, their pods and the zone's settings, and keeps {@link LiveRoutes} up to date. While the API is away nothing
+ * Watches applications, Ingresses, their pods and the zone's settings, and keeps {@link LiveRoutes} up to date. While the API is away nothing
  * changes; when it is back the watches list everything anew and differences are applied.
  */
 public final class KubernetesRoutes implements AutoCloseable {
@@ -49,6 +53,7 @@ public final class KubernetesRoutes implements AutoCloseable {
     private final SharedIndexInformer<Pod> pods;
     private final SharedIndexInformer<Node> nodes;
     private final SharedIndexInformer<ConfigMap> settings;
+    private final IngressWatch ingresses;
     private final Set<String> deadNodes = ConcurrentHashMap.newKeySet();
     private final Set<String> changed = new LinkedHashSet<>();
     private @Nullable Daemon worker;
@@ -57,17 +62,8 @@ public final class KubernetesRoutes implements AutoCloseable {
 
     public KubernetesRoutes(KubernetesClient client, LiveRoutes routes) {
         this.routes = routes;
-        applications = client.resources(Application.class)
-                .inAnyNamespace()
-                .withLimit(PAGE_OBJECTS)
-                .runnableInformer(NO_RESYNC)
-                .itemStore(RoutedParts.ofApplications());
-        pods = client.pods()
-                .inAnyNamespace()
-                .withLabel(Labels.APPLICATION)
-                .withLimit(PAGE_OBJECTS)
-                .runnableInformer(NO_RESYNC)
-                .itemStore(RoutedParts.ofPods());
+        applications = informer(client.resources(Application.class).inAnyNamespace(), RoutedParts.ofApplications());
+        pods = informer(client.pods().inAnyNamespace().withLabel(Labels.APPLICATION), RoutedParts.ofPods());
         nodes = client.nodes().runnableInformer(NO_RESYNC);
         settings = client.configMaps()
                 .inNamespace(SystemNames.NAMESPACE)
@@ -80,6 +76,18 @@ public final class KubernetesRoutes implements AutoCloseable {
         pods.addEventHandler(onChange(KubernetesRoutes::applicationOf));
         nodes.addEventHandler(new DeadNodes(deadNodes, this::noteNode));
         settings.addEventHandler(onChange(any -> ""));
+        ingresses = new IngressWatch(client, applications, pods, this::noteChange);
+    }
+
+    static <T extends HasMetadata> SharedIndexInformer<T> informer(Informable<T> objects, RoutedParts<T> kept) {
+        return objects.withLimit(PAGE_OBJECTS).runnableInformer(NO_RESYNC).itemStore(kept);
+    }
+
+    /** @param changed told that everything has, when the list is there */
+    static void start(SharedIndexInformer<?> informer, Consumer<String> changed) {
+        // whatever went wrong, the routes of before are better than none: go on trying
+        informer.exceptionHandler((started, failure) -> true);
+        informer.start().whenComplete((done, failure) -> changed.accept(""));
     }
 
     private static String applicationOf(Pod pod) {
@@ -89,32 +97,13 @@ public final class KubernetesRoutes implements AutoCloseable {
 
     /** Starts watching; returns at once, also when the API cannot be reached yet. */
     public void start() {
-        for (SharedIndexInformer<?> informer : List.of(applications, pods, nodes, settings)) {
-            // whatever went wrong, the routes of before are better than none: go on trying
-            informer.exceptionHandler((started, failure) -> true);
-            informer.start().whenComplete((done, failure) -> noteChange(""));
-        }
+        List.of(applications, pods, nodes, settings).forEach(informer -> start(informer, this::noteChange));
+        ingresses.start();
         worker = Daemon.start("routes", Set.of(), this::applyChanges);
     }
 
     private <T extends HasMetadata> ResourceEventHandler<T> onChange(java.util.function.Function<T, String> key) {
-        return new ResourceEventHandler<>() {
-            @Override
-            public void onAdd(T added) {
-                noteChange(key.apply(added));
-            }
-
-            @Override
-            public void onUpdate(T before, T after) {
-                noteChange(key.apply(before));
-                noteChange(key.apply(after));
-            }
-
-            @Override
-            public void onDelete(T deleted, boolean lastStateUnknown) {
-                noteChange(key.apply(deleted));
-            }
-        };
+        return new Changes<>(object -> noteChange(key.apply(object)));
     }
 
     /** A node died or came back. */
@@ -123,9 +112,10 @@ public final class KubernetesRoutes implements AutoCloseable {
                 .filter(pod -> node.equals(pod.getSpec().getNodeName()))
                 .map(KubernetesRoutes::applicationOf)
                 .forEach(this::noteChange);
+        ingresses.keys().forEach(this::noteChange);
     }
 
-    /** @param key of an application; empty: all of them */
+    /** @param key of an application or an Ingress; empty: all of them */
     private synchronized void noteChange(String key) {
         everythingChanged |= key.isEmpty();
         changed.add(key);
@@ -187,7 +177,9 @@ public final class KubernetesRoutes implements AutoCloseable {
         }
         List<ApplicationRoutes> wanted = new ArrayList<>();
         List<String> removed = new ArrayList<>();
-        for (String key : keys.isEmpty() ? everyKey() : keys) {
+        Map<Boolean, List<String>> ofIngresses =
+                (keys.isEmpty() ? everyKey() : keys).stream().collect(Collectors.partitioningBy(IngressWatch::isKey));
+        for (String key : ofIngresses.getOrDefault(false, List.of())) {
             Application application = applications.getStore().getByKey(key);
             if (application == null) {
                 removed.add(key);
@@ -195,8 +187,16 @@ public final class KubernetesRoutes implements AutoCloseable {
                 routesOf(key, application, zone).ifPresent(wanted::add);
             }
         }
+        List<String> ingressKeys = ofIngresses.getOrDefault(true, List.of());
+        boolean whole = ingresses.isKnown(zone, ingressKeys);
+        for (String key : whole ? ingressKeys : List.<String>of()) {
+            understood(key, () -> ingresses.routes(key, zone, pod -> !isLost(pod)))
+                    .ifPresentOrElse(wanted::add, () -> removed.add(key));
+        }
         routes.apply(zone, wanted, removed, lost(zone));
-        first.complete(null);
+        if (whole && keys.isEmpty()) {
+            first.complete(null);
+        }
     }
 
     /** One application that cannot be understood keeps the routes it has, and is in nobody's way. */
@@ -211,14 +211,16 @@ public final class KubernetesRoutes implements AutoCloseable {
 
     private static Optional<ApplicationRoutes> routesOf(
             Application application, ZoneSettings zone, List<Pod> replicas) {
+        return understood(
+                Cache.metaNamespaceKeyFunc(application),
+                () -> Optional.of(ApplicationRoutes.of(application, replicas, zone)));
+    }
+
+    private static Optional<ApplicationRoutes> understood(String key, Supplier<Optional<ApplicationRoutes>> reading) {
         try {
-            return Optional.of(ApplicationRoutes.of(application, replicas, zone));
+            return reading.get();
         } catch (RuntimeException e) {
-            LOG.error(
-                    "event=application-not-understood application={}/{}",
-                    application.getMetadata().getNamespace(),
-                    application.getMetadata().getName(),
-                    e);
+            LOG.error("event=application-not-understood application={}", key, e);
             return Optional.empty();
         }
     }
@@ -238,6 +240,10 @@ public final class KubernetesRoutes implements AutoCloseable {
                         routesOf(application, zone, replicas).ifPresent(routes -> lost.addAll(routes.alive()));
                     }
                 });
+        for (String key : ingresses.keys()) {
+            understood(key, () -> ingresses.routes(key, zone, this::isLost))
+                    .ifPresent(routes -> lost.addAll(routes.alive()));
+        }
         return lost;
     }
 
@@ -248,6 +254,7 @@ public final class KubernetesRoutes implements AutoCloseable {
     private Collection<String> everyKey() {
         Set<String> keys = new HashSet<>(routes.keys());
         keys.addAll(applications.getStore().listKeys());
+        keys.addAll(ingresses.keys());
         return keys;
     }
 
@@ -270,7 +277,11 @@ public final class KubernetesRoutes implements AutoCloseable {
 
     /** Whether all watches are connected at this moment. */
     public boolean isWatching() {
-        return applications.isWatching() && pods.isWatching() && nodes.isWatching() && settings.isWatching();
+        return applications.isWatching()
+                && pods.isWatching()
+                && nodes.isWatching()
+                && settings.isWatching()
+                && ingresses.isWatching();
     }
 
     @Override
@@ -278,6 +289,7 @@ public final class KubernetesRoutes implements AutoCloseable {
         if (worker != null) {
             worker.close();
         }
+        ingresses.close();
         applications.stop();
         pods.stop();
         nodes.stop();

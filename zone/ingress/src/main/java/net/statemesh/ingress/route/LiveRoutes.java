@@ -100,6 +100,11 @@ public final class LiveRoutes implements Supplier<Routes> {
         return ledger.keys();
     }
 
+    /** The requests of the applications that scale by them. */
+    public Demands demands() {
+        return ledger.demands();
+    }
+
     /** How often the routes have changed since the start. */
     public long changes() {
         return changes;

@@ -3,6 +3,7 @@ package net.statemesh.ingress.route;
 
 import java.util.List;
 import net.statemesh.ingress.http1.Ascii;
+import org.jspecify.annotations.Nullable;
 
 /** One path of one host and the replicas that answer for it. Immutable but for the turn of the round robin. */
 public final class PathRoute {
@@ -12,10 +13,12 @@ public final class PathRoute {
     private final byte[] path;
     private final Endpoint[] endpoints;
     private final boolean stopped;
+    private final @Nullable Demand demand;
     // a lost update between loops only shifts a turn
     private int turn;
 
-    PathRoute(ApplicationRoutes owner, ApplicationRoutes.PathClaim claim) {
+    PathRoute(ApplicationRoutes owner, ApplicationRoutes.PathClaim claim, @Nullable Demand demand) {
+        this.demand = demand;
         this.project = owner.project();
         this.application = owner.application();
         this.stopped = owner.stopped();
@@ -76,6 +79,16 @@ public final class PathRoute {
     /** Whether no replicas are wanted. */
     public boolean isStopped() {
         return stopped;
+    }
+
+    /** Where its requests are counted; null when nobody needs to. */
+    public @Nullable Demand demand() {
+        return demand;
+    }
+
+    /** Whether a request that finds no replica brings one about. */
+    public boolean wakes() {
+        return claim.scaled() != null && claim.scaled().sleeps();
     }
 
     public int endpointCount() {

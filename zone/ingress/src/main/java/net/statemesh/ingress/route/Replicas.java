@@ -3,11 +3,17 @@ package net.statemesh.ingress.route;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.fabric8.kubernetes.api.model.ContainerPort;
+import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.ServicePort;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import net.statemesh.api.Annotations;
+import net.statemesh.api.Sidecars;
 import net.statemesh.api.StatusConditions;
 import net.statemesh.api.application.Entrypoint;
 import net.statemesh.api.application.ReplicaPorts;
@@ -45,6 +51,28 @@ final class Replicas {
                                 pod.getMetadata().getName()))
                         .stream())
                 .toList();
+    }
+
+    /** Where a pod answers for a port of a Service; empty when it has no port of the name that the Service asks for. */
+    static Optional<Endpoint> endpoint(Pod pod, ServicePort port) {
+        IntOrString target = Objects.requireNonNullElseGet(port.getTargetPort(), () -> new IntOrString(port.getPort()));
+        return Optional.ofNullable(target.getIntVal())
+                .or(() -> namedPorts(pod)
+                        .filter(each -> each.getName().equals(target.getStrVal()))
+                        .map(ContainerPort::getContainerPort)
+                        .findFirst())
+                .map(number -> new Endpoint(
+                        pod.getStatus().getPodIP(), number, pod.getMetadata().getName()));
+    }
+
+    /** Those for TCP, of sidecars too. */
+    static Stream<ContainerPort> namedPorts(Pod pod) {
+        return Stream.concat(
+                        pod.getSpec().getContainers().stream(),
+                        pod.getSpec().getInitContainers().stream().filter(Sidecars::isSidecar))
+                .flatMap(container -> container.getPorts().stream())
+                .filter(port -> port.getName() != null
+                        && (port.getProtocol() == null || port.getProtocol().equals("TCP")));
     }
 
     /** A replica that does not say what it was made for is taken to be made for what is wanted now. */

@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +19,9 @@ import org.jspecify.annotations.Nullable;
 public final class RouteLedger {
     private final Map<String, ApplicationRoutes> applications = new HashMap<>();
     private final Map<String, TreeSet<ApplicationRoutes>> claimants = new HashMap<>();
+    private final Uses<Endpoint> alive = new Uses<>();
+    private final Uses<String> scaled = new Uses<>();
+    private final Demands demands = new Demands();
     private RouteTable table = RouteTable.EMPTY;
 
     /**
@@ -59,7 +63,10 @@ public final class RouteLedger {
             }
         }
         assemble(touched);
-        return new Change(table, ended(old, now));
+        scaled.replace(scaled(old), scaled(now)).forEach(demands::forget);
+        // an Ingress may lead to the replicas of an application, or of another Ingress
+        return new Change(
+                table, alive.replace(old == null ? List.of() : old.alive(), now == null ? List.of() : now.alive()));
     }
 
     private void assemble(Set<String> touched) {
@@ -71,26 +78,31 @@ public final class RouteLedger {
                 claimants.remove(host);
                 removed.add(host);
             } else {
-                changed.add(HostRoutes.assemble(host, owners, table.find(host)));
+                changed.add(HostRoutes.assemble(host, owners, table.find(host), demands));
             }
         }
         table = table.with(changed, removed);
     }
 
-    private static List<Endpoint> ended(@Nullable ApplicationRoutes old, @Nullable ApplicationRoutes now) {
-        if (old == null) {
-            return List.of();
-        }
-        Set<Endpoint> alive = now == null ? Set.of() : new HashSet<>(now.alive());
-        return old.alive().stream()
-                .filter(endpoint -> !alive.contains(endpoint))
-                .toList();
+    private static List<String> scaled(@Nullable ApplicationRoutes routes) {
+        return routes == null
+                ? List.of()
+                : routes.paths().stream()
+                        .map(ApplicationRoutes.PathClaim::scaled)
+                        .filter(Objects::nonNull)
+                        .map(Scaled::application)
+                        .toList();
     }
 
     private static Set<String> hosts(ApplicationRoutes routes) {
         Set<String> hosts = new HashSet<>();
         routes.paths().forEach(claim -> hosts.add(claim.host()));
         return hosts;
+    }
+
+    /** Safe for use by other threads. */
+    Demands demands() {
+        return demands;
     }
 
     public RouteTable table() {

@@ -1,11 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.ingress.route;
 
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.ContainerPort;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.PodStatus;
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.networking.v1.Ingress;
 import io.fabric8.kubernetes.client.informers.cache.Cache;
 import io.fabric8.kubernetes.client.informers.cache.ItemStore;
 import java.util.List;
@@ -20,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * What an informer keeps of each object: only the parts that routes are made of, so that tens of thousands fit a small heap. Whoever
- * reads more of an application or a pod in this package adds it here.
+ * reads more of an object in this package adds it here.
  */
 final class RoutedParts<T extends HasMetadata> implements ItemStore<T> {
     private final Map<String, T> items = new ConcurrentHashMap<>();
@@ -38,6 +42,28 @@ final class RoutedParts<T extends HasMetadata> implements ItemStore<T> {
         return new RoutedParts<>(RoutedParts::reduced);
     }
 
+    /** Those that are no application's: their annotations say nothing to a router. */
+    static RoutedParts<Pod> ofOtherPods() {
+        return new RoutedParts<>(whole -> {
+            Pod parts = reduced(whole);
+            parts.getMetadata().setAnnotations(null);
+            return parts;
+        });
+    }
+
+    static RoutedParts<Service> ofServices() {
+        return new RoutedParts<>(whole -> {
+            ObjectMeta metadata = reduced(whole.getMetadata());
+            metadata.setAnnotations(null);
+            return new Service(null, null, metadata, whole.getSpec(), null);
+        });
+    }
+
+    static RoutedParts<Ingress> ofIngresses() {
+        return new RoutedParts<>(
+                whole -> new Ingress(null, null, reduced(whole.getMetadata()), whole.getSpec(), whole.getStatus()));
+    }
+
     /** Metadata, entrypoints, whether replicas are wanted, id and hosts. */
     static Application reduced(Application whole) {
         Application parts = new Application();
@@ -47,6 +73,7 @@ final class RoutedParts<T extends HasMetadata> implements ItemStore<T> {
                     .entrypoints(whole.getSpec().entrypoints())
                     .replicas(whole.getSpec().replicas())
                     .stopped(whole.getSpec().stopped())
+                    .autoscaling(whole.getSpec().autoscaling())
                     .build());
         }
         ApplicationStatus status = whole.getStatus();
@@ -70,7 +97,7 @@ final class RoutedParts<T extends HasMetadata> implements ItemStore<T> {
         return parts;
     }
 
-    /** Metadata, node, who decides about its readiness, phase, address and conditions. */
+    /** Metadata, node, network, named ports, who decides about its readiness, phase, address and conditions. */
     static Pod reduced(Pod whole) {
         Pod parts = new Pod();
         parts.setMetadata(reduced(whole.getMetadata()));
@@ -78,6 +105,13 @@ final class RoutedParts<T extends HasMetadata> implements ItemStore<T> {
         if (whole.getSpec() != null) {
             spec.setNodeName(whole.getSpec().getNodeName());
             spec.setReadinessGates(whole.getSpec().getReadinessGates());
+            spec.setHostNetwork(whole.getSpec().getHostNetwork());
+            List<ContainerPort> named = Replicas.namedPorts(whole).toList();
+            if (!named.isEmpty()) {
+                Container all = new Container();
+                all.setPorts(named);
+                spec.setContainers(List.of(all));
+            }
         }
         parts.setSpec(spec);
         if (whole.getStatus() != null) {

@@ -3,6 +3,7 @@ package net.statemesh.ingress.route;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,6 +53,19 @@ class RouteStoreTest {
         assertThat(file).as("the whole is left alone").hasBinaryContent(before);
         assertThat(Files.readString(journal)).doesNotContain("app-9").containsOnlyOnce("\n");
         assertRestored(routes);
+    }
+
+    @Test
+    void fileFromBeforeAutoscalingOpensAndIsWrittenAsItWas() throws IOException {
+        String applications = """
+                "applications":[{"project":"p","application":"a","createdMillis":1,"paths":[{"host":"a.z.test","path":"/","exact":false,\
+                "port":80,"balancing":"ROUND_ROBIN","endpoints":[]}],"alive":[],"stopped":false}]""";
+        Path earlier = Files.writeString(folder.resolve("earlier.json"), "{" + applications + "}");
+        LiveRoutes restored = new LiveRoutes();
+
+        new RouteStore(earlier, restored).restore();
+
+        assertThat(new ObjectMapper().writeValueAsString(restored.saved())).contains(applications);
     }
 
     @Test

@@ -1,0 +1,109 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.ingress.proxy;
+
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Predicate;
+import net.statemesh.ingress.Limits;
+import net.statemesh.ingress.route.Demand;
+import net.statemesh.ingress.route.PathRoute;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One request for an application that scales by its requests: it is counted, and where the application sleeps it is held until a replica takes it.
+ * Requests for other applications have none.
+ */
+final class Hold {
+    private final RouterLoop loop;
+    private final Demand demand;
+    private final Runnable retry;
+    private @Nullable PathRoute parkedAt;
+    private boolean held;
+    private int sinceTick;
+
+    private Hold(RouterLoop loop, Demand demand, Runnable retry) {
+        this.loop = loop;
+        this.demand = demand;
+        this.retry = retry;
+    }
+
+    /** @param retry looks for a replica anew, by the routes of that moment */
+    static Hold begin(RouterLoop loop, Demand demand, Runnable retry) {
+        demand.requestBegan();
+        return new Hold(loop, demand, retry);
+    }
+
+    /**
+     * No replica could be had. One that has just started may count as ready before it listens, so refusals are waited out while anybody is held.
+     *
+     * @return what the client is told; null when the request waits
+     */
+    @Nullable
+    Failure park(PathRoute target, Tries tries) {
+        Failure failure = tries.lastFailure(target);
+        boolean starts = target.endpointCount() == 0 || (demand.isWaitedFor() && !failure.equals(Failure.NO_HTTP2));
+        if (!target.wakes() || !starts) {
+            return failure;
+        }
+        Limits limits = loop.limits();
+        if (!held) {
+            if (!demand.hold(limits.maxHeld())) {
+                return Failure.TOO_MANY_HELD;
+            }
+            held = true;
+            sinceTick = loop.tick();
+        } else if (loop.tick() - sinceTick >= limits.holdSeconds()) {
+            return target.endpointCount() == 0 ? Failure.NOT_WOKEN.with(limits.holdSeconds()) : failure;
+        }
+        tries.clear();
+        parkedAt = target;
+        loop.parked().add(target, this);
+        return null;
+    }
+
+    /** A replica has taken the request. */
+    void release() {
+        if (held) {
+            held = false;
+            demand.release();
+        }
+    }
+
+    void end() {
+        if (parkedAt != null) {
+            loop.parked().remove(parkedAt, this);
+            parkedAt = null;
+        }
+        release();
+        demand.requestEnded();
+    }
+
+    /** The held requests of one event loop, by the route in which they found no replica. */
+    static final class Parked {
+        private final Map<PathRoute, Set<Hold>> byRoute = new HashMap<>();
+
+        private void add(PathRoute route, Hold hold) {
+            byRoute.computeIfAbsent(route, _ -> new LinkedHashSet<>()).add(hold);
+        }
+
+        private void remove(PathRoute route, Hold hold) {
+            byRoute.computeIfPresent(route, (_, holds) -> holds.remove(hold) && holds.isEmpty() ? null : holds);
+        }
+
+        /** Lets those of these routes try again, in the order in which they came. */
+        void resume(Predicate<PathRoute> due) {
+            for (PathRoute route : byRoute.keySet().stream().filter(due).toList()) {
+                for (Hold hold : Objects.requireNonNullElse(byRoute.remove(route), Set.<Hold>of())) {
+                    // the answer to one may have ended another
+                    if (hold.parkedAt != null) {
+                        hold.parkedAt = null;
+                        hold.retry.run();
+                    }
+                }
+            }
+        }
+    }
+}
