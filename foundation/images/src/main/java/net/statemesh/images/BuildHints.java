@@ -38,11 +38,11 @@ final class BuildHints {
     }
 
     /** What to do next. */
-    List<String> afterFailure(Buildah buildah) throws IOException {
+    List<String> afterFailure() throws IOException {
         List<String> next = new ArrayList<>();
         String text = dockerfile();
         if (HERE_DOCUMENT.matcher(text).find()) {
-            String version = buildah.run("--version").getFirst().replaceFirst(" \\(.*", "");
+            String version = new Buildah().run("--version").getFirst().replaceFirst(" \\(.*", "");
             next.add("here-documents (<<END) need buildah " + KNOWS_HERE_DOCUMENTS + " or newer, and this is " + version
                     + ": write the lines into a file and COPY it, or build elsewhere and deploy with --image REF");
         }

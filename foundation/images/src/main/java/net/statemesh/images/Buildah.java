@@ -26,7 +26,7 @@ final class Buildah {
         }
         throw new StateMeshException(
                 ImageErrors.PROGRAM_MISSING,
-                "The folder has a Dockerfile, and buildah, which builds it, is not installed.",
+                "The folder has to be built, and buildah, which does that, is not installed.",
                 List.of(),
                 List.of(
                         "apt-get install -y --no-install-recommends buildah",

@@ -1,0 +1,119 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.images;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
+import net.statemesh.images.DockerfileBuild.Built;
+import net.statemesh.images.DockerfileBuild.Credentials;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An image that was just built, in buildah's storage.
+ *
+ * @param config how it is run
+ */
+record LocalImage(String id, String repository, JsonNode config, List<String> warnings) {
+    /** Says what to do after a build has failed. */
+    interface Advice {
+        List<String> next(BuildHints hints) throws IOException;
+    }
+
+    /**
+     * @param source absolute, as a relative name may begin with a dash
+     * @param flags more of {@code buildah build}
+     */
+    static LocalImage build(
+            Path source, BuildOptions options, List<String> flags, String repository, Path work, Advice advice)
+            throws IOException {
+        Buildah buildah = new Buildah();
+        KeptBuilds kept = new KeptBuilds(buildah, repository);
+        Path idFile = work.resolve("image-id");
+        Path dockerfile = source.resolve(options.dockerfile());
+        BuildArguments arguments = BuildArguments.of(options.arguments());
+        // the format of Docker has ONBUILD, HEALTHCHECK and SHELL, which that of OCI leaves out
+        List<String> command = new ArrayList<>(List.of("build", "--layers", "--format=docker"));
+        command.addAll(List.of("--iidfile=" + idFile, "--tag=" + kept.name(), "--file=" + dockerfile));
+        if (options.target() != null) {
+            command.add("--target=" + options.target());
+        }
+        command.addAll(arguments.flags());
+        command.addAll(flags);
+        command.add(source.toString());
+        Buildah.Run build = buildah.attempt(command, arguments.environment());
+        BuildHints hints = new BuildHints(source, dockerfile);
+        if (!build.problem().isEmpty()) {
+            throw Buildah.failed("build", build, advice.next(hints));
+        }
+        String id = Files.readString(idFile).strip();
+        String description = String.join("\n", buildah.run("inspect", "--type", "image", id));
+        JsonNode config = RegistryExchange.json(description.getBytes(StandardCharsets.UTF_8))
+                .at("/OCIv1/config");
+        kept.renew(build.lines());
+        return new LocalImage(id, repository, config, hints.warnings(build.lines(), config));
+    }
+
+    /** Certificates go by files, never by arguments. */
+    Built push(Path work, String registry, Credentials credentials) throws IOException {
+        Path certificates = Files.createDirectory(work.resolve("certs"));
+        write(certificates.resolve("ca.crt"), credentials.authority());
+        write(certificates.resolve("client.cert"), credentials.certificate());
+        write(certificates.resolve("client.key"), credentials.key());
+        Path digest = work.resolve("digest");
+        new Buildah()
+                .run(
+                        "push",
+                        "--cert-dir",
+                        certificates.toString(),
+                        "--digestfile",
+                        digest.toString(),
+                        id,
+                        "docker://" + registry + "/" + new ImageReference(repository, "latest"));
+        return new Built(
+                registry + "/" + repository + "@"
+                        + new Digest(Files.readString(digest).strip()),
+                exposedPorts(),
+                warnings);
+    }
+
+    /** Without root, buildah's mounts can be seen only under {@code unshare}. */
+    void export(Path target) throws IOException {
+        Buildah buildah = new Buildah();
+        String container = buildah.run("from", "--quiet", "--pull-never", id).getLast();
+        try {
+            buildah.run(
+                    "unshare",
+                    "--mount",
+                    "IMAGE=" + container,
+                    "sh",
+                    "-c",
+                    "cp -R \"${IMAGE:?}/.\" \"$0\"",
+                    target.toAbsolutePath().toString());
+        } finally {
+            buildah.attempt("rm", container);
+        }
+    }
+
+    private List<Integer> exposedPorts() {
+        List<Integer> ports = new ArrayList<>();
+        config.path("ExposedPorts").fieldNames().forEachRemaining(port -> {
+            if (port.matches("\\d{1,5}(/tcp)?")) {
+                ports.add(Integer.valueOf(port.replace("/tcp", "")));
+            }
+        });
+        ports.sort(null);
+        return List.copyOf(ports);
+    }
+
+    private static void write(Path file, @Nullable String pem) throws IOException {
+        if (pem != null) {
+            Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+            Files.writeString(file, pem, StandardCharsets.US_ASCII);
+        }
+    }
+}
