@@ -1,0 +1,110 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.cli.source;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.regex.PatternSyntaxException;
+import java.util.stream.Collectors;
+
+/** The patterns of ignore files, of which the last that matches decides. */
+public final class IgnoreRules {
+    public static final IgnoreRules NONE = new IgnoreRules(List.of());
+
+    private static final Pattern TOKEN =
+            Pattern.compile("(?<=^|/)\\*\\*/|(?<=^|/)\\*\\*$|\\*+|\\\\.|\\[[!^]?]?[^]]*]|.");
+
+    private record Rule(Pattern path, boolean foldersOnly, boolean keeps) {}
+
+    private final List<Rule> rules;
+
+    private IgnoreRules(List<Rule> rules) {
+        this.rules = rules;
+    }
+
+    /**
+     * These, then those of a file as gitignore(5) has it.
+     *
+     * @param folder where the file is: empty, or a path that ends with a slash
+     */
+    public IgnoreRules andGit(String folder, byte[] file) {
+        List<Rule> all = new ArrayList<>(rules);
+        for (String line : lines(file)) {
+            String glob = line.replaceFirst("^!", "").replaceFirst("(?<!\\\\) +$", "");
+            boolean foldersOnly = glob.endsWith("/");
+            glob = glob.replaceFirst("/$", "");
+            String start = Pattern.quote(folder) + (glob.contains("/") ? "" : "(.*/)?");
+            compiled(start + regex(glob.replaceFirst("^/", "")))
+                    .ifPresent(path -> all.add(new Rule(path, foldersOnly, line.startsWith("!"))));
+        }
+        return new IgnoreRules(List.copyOf(all));
+    }
+
+    /** Those of a .dockerignore: each begins at the top, and takes in all that is below what it names. */
+    public static IgnoreRules docker(byte[] file) {
+        List<Rule> all = new ArrayList<>();
+        for (String line : lines(file)) {
+            String glob = line.strip().replaceFirst("^!? *(\\.?/)*", "").replaceFirst("/+$", "");
+            // Docker lets `**.log` reach into folders as well
+            compiled(regex(glob.replaceAll("(?<=^|/)\\*\\*(?=[^/*])", "**/*")) + "(/.*)?")
+                    .ifPresent(
+                            path -> all.add(new Rule(path, false, line.strip().startsWith("!"))));
+        }
+        return new IgnoreRules(List.copyOf(all));
+    }
+
+    public boolean leavesOut(String path, boolean isFolder) {
+        for (Rule rule : rules.reversed()) {
+            if ((isFolder || !rule.foldersOnly()) && rule.path().matcher(path).matches()) {
+                return !rule.keeps();
+            }
+        }
+        return false;
+    }
+
+    /** Whether any pattern takes something back. */
+    public boolean hasExceptions() {
+        return rules.stream().anyMatch(Rule::keeps);
+    }
+
+    private static List<String> lines(byte[] file) {
+        return SourceFiles.decoded(file)
+                .lines()
+                .filter(line -> !line.isBlank() && !line.startsWith("#"))
+                .toList();
+    }
+
+    private static String regex(String glob) {
+        return TOKEN.matcher(glob)
+                .results()
+                .map(token -> translated(token.group(), token.end() == glob.length()))
+                .collect(Collectors.joining());
+    }
+
+    private static String translated(String token, boolean isLast) {
+        if (token.equals("**/")) {
+            return "(.*/)?";
+        }
+        if (token.startsWith("*")) {
+            return token.equals("**") && isLast ? ".+" : "[^/]*";
+        }
+        if (token.startsWith("[") && token.length() > 1) {
+            return "(?!/)["
+                    + token.substring(1)
+                            .replaceFirst("^!", "^")
+                            .replace("[", "\\[")
+                            .replace("&", "\\&");
+        }
+        return token.equals("?") ? "[^/]" : Pattern.quote(token.replaceFirst("^\\\\(?=.)", ""));
+    }
+
+    /** A pattern such as {@code [z-a]} matches nothing. */
+    private static Optional<Pattern> compiled(String regex) {
+        try {
+            return Optional.of(Pattern.compile(regex, Pattern.DOTALL));
+        } catch (PatternSyntaxException e) {
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,67 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.cli.source;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The processes of a Procfile: lines of {@code NAME: COMMAND}. */
+record Procfile(Map<String, String> commands) {
+    static final String FILE = "Procfile";
+
+    private static final String WEB = "web";
+    private static final Pattern LINE = Pattern.compile("([\\w-]+)\\h*:\\h*(\\S.*)");
+
+    static Procfile of(SourceFiles files) {
+        Map<String, String> commands = new LinkedHashMap<>();
+        List<String> lines = files.text(FILE).lines().toList();
+        for (int i = 0; i < lines.size(); i++) {
+            String line = lines.get(i).replaceAll("^\\h+|\\h+$", "");
+            if (line.isEmpty() || line.startsWith("#")) {
+                continue;
+            }
+            Matcher process = LINE.matcher(line);
+            if (!process.matches()) {
+                throw SourceErrors.malformed(
+                        FILE,
+                        "has no NAME: COMMAND in line " + (i + 1),
+                        "write it as `web: COMMAND`, or begin it with #");
+            }
+            if (commands.put(process.group(1).toLowerCase(Locale.ROOT), process.group(2)) != null) {
+                throw SourceErrors.malformed(
+                        FILE, "names '" + process.group(1) + "' a second time in line " + (i + 1), "keep one of them");
+            }
+        }
+        return new Procfile(commands);
+    }
+
+    /** The one that is deployed: {@code web}, else the only one that keeps running. */
+    Optional<String> process() {
+        List<String> lasting = commands.keySet().stream()
+                .filter(name -> !name.equals("release"))
+                .toList();
+        return lasting.contains(WEB)
+                ? Optional.of(WEB)
+                : lasting.stream().findFirst().filter(only -> lasting.size() == 1);
+    }
+
+    Optional<String> start() {
+        return process().map(commands::get);
+    }
+
+    boolean startsWorker() {
+        return process().filter(name -> !name.equals(WEB)).isPresent();
+    }
+
+    List<String> notes() {
+        return commands.keySet().stream()
+                .filter(name -> !process().equals(Optional.of(name)))
+                .map(name -> "'" + name + "' of the Procfile is not run"
+                        + (name.equals("release") ? "" : ": deploy it under a name of its own, with --start-command"))
+                .toList();
+    }
+}

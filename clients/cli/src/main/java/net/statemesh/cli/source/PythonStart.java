@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.cli.source;
+
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the application in a project of Python. */
+final class PythonStart {
+    private static final String GUNICORN = "python -m gunicorn --bind 0.0.0.0:$PORT ";
+    private static final String UVICORN = "python -m uvicorn --host 0.0.0.0 --port $PORT ";
+    private static final String MODULES = "(src/)?(\\w+/){0,2}\\w+\\.py";
+
+    private PythonStart() {}
+
+    static void describe(SourceFiles files, String marker, @Nullable String given, Recipe recipe) {
+        Optional<String> django = files.has("manage.py") ? django(files, recipe) : Optional.empty();
+        recipe.start = Optional.ofNullable(given)
+                .or(() -> django)
+                .or(() -> framework(files, "FastAPI", UVICORN, "--factory %s:create_app", recipe))
+                .or(() -> framework(files, "Flask", GUNICORN, "'%s:create_app()'", recipe))
+                .or(() -> files.first("main.py", "app.py", "server.py").map(file -> "python " + file))
+                .orElseThrow(() -> SourceErrors.noStart(
+                        marker,
+                        "manage.py with a wsgi.py (Django), `app = FastAPI(`, `app = Flask(`, create_app, main.py, app.py, server.py",
+                        "name the program main.py"));
+        if (recipe.start.matches("python3? \\w+\\.py")) {
+            recipe.readPort(files, recipe.start.replaceFirst(".* ", ""), "(?i)\\bport *= *(\\d{2,5})\\b");
+        }
+    }
+
+    private static Optional<String> django(SourceFiles files, Recipe recipe) {
+        recipe.tools.add("Django");
+        List<String> settings = files.matching("(.*/)?settings(/\\w+|\\w*)\\.py");
+        if (settings.stream().anyMatch(file -> files.says(file, "^STATIC_ROOT *="))) {
+            recipe.build = "python manage.py collectstatic --noinput";
+        }
+        settings.stream()
+                .filter(file -> files.says(file, "^ALLOWED_HOSTS *= *\\[ *]"))
+                .forEach(
+                        file -> recipe.notes.add(
+                                "ALLOWED_HOSTS in " + file
+                                        + " is empty, so Django answers 400: fill it from a variable, and deploy with -e 'NAME=$(INGRESS_DOMAIN)'"));
+        return files.matching("(src/)?(\\w+/){0,2}wsgi\\.py").stream()
+                .findFirst()
+                .map(file -> GUNICORN + module(file) + ":application");
+    }
+
+    /** @param factory how the server is told of a function that makes the application */
+    private static Optional<String> framework(
+            SourceFiles files, String name, String server, String factory, Recipe recipe) {
+        String made = "(?: *:[^=\\n]+)? *= *(?:\\w+\\.)?" + name + "\\(";
+        for (String file : files.matching(MODULES)) {
+            Optional<String> application = files.find(file, "^(\\w+)" + made)
+                    .map(variable -> module(file) + ":" + variable)
+                    .or(() -> Optional.of(factory.replace("%s", module(file)))
+                            .filter(call -> files.says(file, "^def create_app\\(") && files.says(file, made)));
+            if (application.isPresent()) {
+                recipe.tools.add(name);
+                return application.map(found -> server + found);
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static String module(String file) {
+        return file.replaceFirst("^src/(?!__init__)", "")
+                .replaceFirst("(/__init__)?\\.py$", "")
+                .replace('/', '.');
+    }
+}

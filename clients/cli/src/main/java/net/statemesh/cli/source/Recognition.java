@@ -1,0 +1,170 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.cli.source;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import net.statemesh.api.error.StateMeshException;
+import net.statemesh.cli.CliErrors;
+import net.statemesh.images.ImageErrors;
+import org.jspecify.annotations.Nullable;
+
+/** Decides what a folder is, and how it is built. */
+public final class Recognition {
+    /** Node comes last: projects of every language have a package.json for their styles and scripts. */
+    private static final List<Language> LANGUAGES =
+            List.of(new Java(), new Go(), new Python(), new Ruby(), new Php(), new Node());
+
+    private static final String INDEX = "index.html";
+    private static final int MAX_NAMED = 8;
+
+    private Recognition() {}
+
+    /**
+     * Fails where nothing is recognised, or where what was said does not fit what is.
+     *
+     * @param folder its name, for people
+     * @param top all files at its top
+     * @param kept those that a build gets to see, at any depth; asked for only where a language is built
+     */
+    public static BuildPlan plan(String folder, SourceFiles top, Supplier<SourceFiles> kept, Overrides overrides) {
+        SourceKind kind = overrides.kind();
+        Optional<String> dockerfile =
+                Optional.ofNullable(overrides.dockerfile()).or(() -> top.first("Dockerfile"));
+        if (kind == SourceKind.DOCKERFILE || (kind == null && dockerfile.isPresent())) {
+            String file = dockerfile.or(() -> top.first("Containerfile")).orElse("Dockerfile");
+            return asItIs(SourceKind.DOCKERFILE, file, List.of(), overrides);
+        }
+        if (kind == SourceKind.PAGES) {
+            return asItIs(kind, INDEX, List.of(), overrides);
+        }
+        if (kind == null && top.has(INDEX) && !overrides.concernsRecipe() && !NodePages.needBuild(top)) {
+            return asItIs(SourceKind.PAGES, INDEX, besidePages(top), overrides);
+        }
+        if (kind == null && top.has("Containerfile")) {
+            return asItIs(SourceKind.DOCKERFILE, "Containerfile", List.of(), overrides);
+        }
+        SourceFiles files = kept.get();
+        List<Language> asked = LANGUAGES.stream()
+                .filter(language -> kind == null || language.kind() == kind)
+                .toList();
+        List<Language> found = asked.stream()
+                .filter(language -> language.marker(files).isPresent())
+                .toList();
+        if (found.isEmpty()) {
+            throw unrecognised(folder, top, asked);
+        }
+        return firstThatStarts(found, files, overrides, leftOut(top, files));
+    }
+
+    private static BuildPlan asItIs(SourceKind kind, String file, List<String> notes, Overrides overrides) {
+        if (overrides.concernsRecipe()) {
+            throw new StateMeshException(
+                    CliErrors.USAGE,
+                    "--start-command, --build-command, --base-image, --build-image and --pages do not go with '" + file
+                            + "'.",
+                    List.of(),
+                    List.of("leave them out", "--as LANGUAGE builds the sources instead"));
+        }
+        return new BuildPlan(kind, file, notes, null);
+    }
+
+    private static List<String> besidePages(SourceFiles top) {
+        Stream<String> container = top.first("Containerfile").stream().map(file -> beside(file, SourceKind.DOCKERFILE));
+        return Stream.concat(
+                        container,
+                        LANGUAGES.stream()
+                                .flatMap(language ->
+                                        language.marker(top).stream().map(file -> beside(file, language.kind()))))
+                .toList();
+    }
+
+    private static String beside(String file, SourceKind kind) {
+        return file + " is published with the pages, and nothing is built: --as " + kind + " builds by it";
+    }
+
+    /** A build that misses them succeeds as a rule, with other values. */
+    private static List<String> leftOut(SourceFiles top, SourceFiles kept) {
+        return top.present(".env", ".env.production").stream()
+                .filter(file -> !kept.has(file))
+                .map(file -> file + " is left out: -e gives variables to the application, --build-arg to its build")
+                .toList();
+    }
+
+    private static BuildPlan firstThatStarts(
+            List<Language> found, SourceFiles files, Overrides overrides, List<String> notes) {
+        Procfile procfile =
+                overrides.start() == null && overrides.pages() == null ? Procfile.of(files) : new Procfile(Map.of());
+        String start = overrides.pages() != null ? "" : procfile.start().orElse(overrides.start());
+        List<Language> likeliestFirst = found.stream()
+                .sorted(Comparator.comparing(language -> !starts(language, start)))
+                .toList();
+        List<StateMeshException> failures = new ArrayList<>();
+        for (Language language : likeliestFirst) {
+            String marker = language.marker(files).orElseThrow();
+            try {
+                Recipe recipe = language.recipe(files, marker, start);
+                recipe.notes.addAll(procfile.notes());
+                recipe.notes.addAll(notes);
+                found.stream()
+                        .filter(other -> other.kind() != language.kind())
+                        .forEach(other -> recipe.notes.add(other.marker(files).orElseThrow() + " is not built: --as "
+                                + other.kind() + " takes it instead, a Dockerfile can build both"));
+                BuildPlan.Steps steps = RecipeSteps.of(recipe, overrides, procfile.startsWorker());
+                return new BuildPlan(language.kind(), marker, List.copyOf(recipe.notes), steps);
+            } catch (StateMeshException e) {
+                if (!e.code().equals(SourceErrors.NO_START)) {
+                    throw e;
+                }
+                failures.add(e);
+            }
+        }
+        throw failures.getFirst();
+    }
+
+    private static boolean starts(Language language, @Nullable String command) {
+        if (command == null) {
+            return false;
+        }
+        return command.isEmpty()
+                ? language.kind() == SourceKind.NODE
+                : Pattern.compile("(^|[\\s/])(" + language.programs() + ")(\\s|$)")
+                        .matcher(command)
+                        .find();
+    }
+
+    private static StateMeshException unrecognised(String folder, SourceFiles top, List<Language> asked) {
+        List<String> evidence = new ArrayList<>();
+        boolean any = asked.size() > 1;
+        if (any) {
+            evidence.add("looked for Dockerfile, Containerfile, " + INDEX);
+        }
+        for (Language language : asked) {
+            evidence.add("looked for " + String.join(", ", language.markers()) + " (" + language.kind() + ")"
+                    + language.marker(top)
+                            .map(file -> "; an ignore file leaves " + file + " out")
+                            .orElse(""));
+        }
+        evidence.add(
+                top.paths().isEmpty()
+                        ? "it has no file at its top"
+                        : "found " + top.paths().stream().limit(MAX_NAMED).collect(Collectors.joining(", "))
+                                + (top.paths().size() > MAX_NAMED ? ", …" : ""));
+        return new StateMeshException(
+                ImageErrors.FOLDER,
+                "'" + folder + "' has "
+                        + (any
+                                ? "nothing that says how it is built."
+                                : "no project of --as " + asked.getFirst().kind() + "."),
+                evidence,
+                List.of(
+                        "name the folder that has one of these files",
+                        "add one of them; a Dockerfile builds anything"));
+    }
+}

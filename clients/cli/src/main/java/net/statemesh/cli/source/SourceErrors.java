@@ -1,0 +1,31 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.cli.source;
+
+import java.util.List;
+import net.statemesh.api.error.ErrorCode;
+import net.statemesh.api.error.ErrorKind;
+import net.statemesh.api.error.StateMeshException;
+
+/** What can go wrong between sources and the plan of their build. */
+public final class SourceErrors {
+    /** A file of the project, such as package.json, pom.xml, Procfile or one with a version, cannot be understood. */
+    public static final ErrorCode MALFORMED = new ErrorCode("SM-SOURCE-001", ErrorKind.USER);
+    /** The language was recognised, but not what starts the application. */
+    public static final ErrorCode NO_START = new ErrorCode("SM-SOURCE-002", ErrorKind.USER);
+    /** Git is missing, or could not fetch the sources or add the remote. */
+    public static final ErrorCode GIT = new ErrorCode("SM-SOURCE-003", ErrorKind.USER);
+
+    private SourceErrors() {}
+
+    static StateMeshException malformed(String file, String problem, String next) {
+        return new StateMeshException(MALFORMED, "'" + file + "' " + problem + ".", List.of(), List.of(next));
+    }
+
+    static StateMeshException noStart(String file, String lookedFor, String add) {
+        return new StateMeshException(
+                NO_START,
+                "'" + file + "' is there, but nothing says how the application starts.",
+                List.of("looked for " + lookedFor),
+                List.of(add, "add a Procfile with the line `web: COMMAND`", "--start-command COMMAND"));
+    }
+}

@@ -1,0 +1,109 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.cli.source;
+
+import com.fasterxml.jackson.core.JacksonException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.nio.charset.StandardCharsets;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The files of a project.
+ *
+ * @param paths relative, with slashes
+ * @param reader gives the bytes of a file; nothing where there is none
+ */
+public record SourceFiles(SortedSet<String> paths, Function<String, Optional<byte[]>> reader) {
+    private static final ObjectMapper JSON =
+            new ObjectMapper().enable(com.fasterxml.jackson.databind.DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
+    /** Names that mean the same to a shell, to a Dockerfile and to a file system. */
+    private static final Pattern PLAIN_NAME = Pattern.compile("[\\w.][\\w./-]*");
+
+    private static final Pattern NOT_THE_APPLICATION = Pattern.compile(
+            "(^|/)(tests?|testdata|examples?|docs?|vendor|site-packages|\\.[^/]+)/|(^|/)(conftest|test_[^/]*)\\.py$|_test\\.\\w+$");
+    private static final int MAX_SEARCHED = 2000;
+
+    boolean has(String path) {
+        return paths.contains(path);
+    }
+
+    boolean hasFolder(String path) {
+        return !paths.subSet(path + "/", path + "0").isEmpty();
+    }
+
+    /** Those of {@code candidates} that are there. */
+    List<String> present(String... candidates) {
+        return Stream.of(candidates).filter(this::has).toList();
+    }
+
+    Optional<String> first(String... candidates) {
+        return present(candidates).stream().findFirst();
+    }
+
+    /** The application's own files with such a path, those nearest to the top first. Their names are safe in commands. */
+    List<String> matching(String regex) {
+        return paths.stream()
+                .filter(Pattern.compile(regex).asMatchPredicate())
+                .filter(path ->
+                        isPlain(path) && !NOT_THE_APPLICATION.matcher(path).find())
+                .sorted(Comparator.comparingLong(
+                        path -> path.chars().filter(letter -> letter == '/').count()))
+                .limit(MAX_SEARCHED)
+                .toList();
+    }
+
+    static boolean isPlain(String name) {
+        return PLAIN_NAME.matcher(name).matches();
+    }
+
+    /** With lines that end in LF; empty where there is no such file. */
+    String text(String path) {
+        return reader.apply(path).map(SourceFiles::decoded).orElse("");
+    }
+
+    /** The first group of the first match; {@code ^} and {@code $} are those of lines. */
+    Optional<String> find(String path, String regex) {
+        return Pattern.compile(regex, Pattern.MULTILINE)
+                .matcher(text(path))
+                .results()
+                .map(match -> match.group(1))
+                .findFirst();
+    }
+
+    boolean says(String path, String regex) {
+        return find(path, "(" + regex + ")").isPresent();
+    }
+
+    JsonNode json(String path) {
+        String problem = "is no JSON object";
+        try {
+            JsonNode read = JSON.readTree(text(path));
+            if (read.isObject()) {
+                return read;
+            }
+        } catch (JacksonException e) {
+            problem = "is no JSON"
+                    + (e.getLocation() == null
+                            ? ""
+                            : " at line " + e.getLocation().getLineNr()) + ": "
+                    + e.getOriginalMessage().lines().findFirst().orElse("");
+        }
+        throw SourceErrors.malformed(path, problem, "put it right and deploy again");
+    }
+
+    /** Editors on Windows begin with a mark of the encoding, and PowerShell's {@code >} writes UTF-16. */
+    static String decoded(byte[] bytes) {
+        int mark = bytes.length < 2 ? 0 : (bytes[0] & 0xff) << 8 | (bytes[1] & 0xff);
+        String text =
+                new String(bytes, mark == 0xfffe || mark == 0xfeff ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8);
+        return text.substring(text.startsWith("\uFEFF") ? 1 : 0)
+                .replace("\r\n", "\n")
+                .replace('\r', '\n');
+    }
+}

@@ -1,0 +1,211 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.cli.source.folder;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import net.statemesh.api.error.StateMeshException;
+import net.statemesh.cli.source.IgnoreRules;
+import net.statemesh.cli.source.SourceFiles;
+import net.statemesh.images.ImageErrors;
+import org.jspecify.annotations.Nullable;
+
+/** A project's folder. Nothing outside it is read through a link. */
+public final class SourceFolder {
+    private static final int MAX_FILES = 100_000;
+    private static final long MAX_BYTES = 10L << 30;
+    private static final int MAX_DEPTH = 64;
+    /** Of a file that is looked into; what says what a project is, stands at its start. */
+    private static final int MAX_READ_BYTES = 1 << 20;
+
+    /** Left out whatever ignore files say. */
+    private static final IgnoreRules NEVER =
+            IgnoreRules.NONE.andGit("", ".git\n.hg\n.svn\n.env\n".getBytes(StandardCharsets.UTF_8));
+    /** Left out unless an ignore file takes it back: secrets, and what was installed for another machine. */
+    private static final String USUALLY =
+            ".env.*\n.envrc\nnode_modules\n.venv\n/venv\n__pycache__\n/target\n/.gradle\n";
+
+    private final Path folder;
+    private final boolean committed;
+    private @Nullable SortedSet<String> kept;
+
+    /** @param committed whether all in it comes from a commit, so that .gitignore has had its say */
+    public SourceFolder(Path path, boolean committed) {
+        if (!Files.isDirectory(path)) {
+            throw new StateMeshException(
+                    ImageErrors.FOLDER,
+                    "'" + path + "' is " + (Files.exists(path) ? "not a folder." : "not there."),
+                    List.of(),
+                    List.of("give a folder that exists"));
+        }
+        try {
+            this.folder = path.toRealPath();
+        } catch (IOException e) {
+            throw unreadable(path, e);
+        }
+        this.committed = committed;
+    }
+
+    /** All files at its top. */
+    public SourceFiles top() {
+        SortedSet<String> names = new TreeSet<>();
+        entries(folder).stream()
+                .filter(Files::isRegularFile)
+                .forEach(file -> names.add(folder.relativize(file).toString()));
+        return new SourceFiles(names, this::read);
+    }
+
+    /** What a build gets to see. */
+    public SourceFiles kept() {
+        if (kept == null) {
+            kept = new Walk().all();
+        }
+        SortedSet<String> paths = kept;
+        return new SourceFiles(paths, path -> paths.contains(path) ? read(path) : Optional.empty());
+    }
+
+    /** Copies {@link #kept} with modes that are the same whoever has checked it out. Links stay links. */
+    public void copyTo(Path target) throws IOException {
+        for (String path : kept().paths()) {
+            Path from = folder.resolve(path);
+            Path to = target.resolve(path);
+            makeFolder(Objects.requireNonNull(to.getParent()));
+            Files.copy(from, to, LinkOption.NOFOLLOW_LINKS);
+            if (!Files.isSymbolicLink(to)) {
+                boolean program = Files.getPosixFilePermissions(from).contains(PosixFilePermission.OWNER_EXECUTE);
+                Files.setPosixFilePermissions(to, PosixFilePermissions.fromString(program ? "rwxr-xr-x" : "rw-r--r--"));
+            }
+        }
+    }
+
+    private static void makeFolder(Path path) throws IOException {
+        if (!Files.isDirectory(path)) {
+            makeFolder(Objects.requireNonNull(path.getParent()));
+            Files.setPosixFilePermissions(Files.createDirectory(path), PosixFilePermissions.fromString("rwxr-xr-x"));
+        }
+    }
+
+    private Optional<byte[]> read(String path) {
+        return read(folder.resolve(path), folder);
+    }
+
+    private static Optional<byte[]> read(Path file, Path inside) {
+        try {
+            if (!Files.isRegularFile(file) || !file.toRealPath().startsWith(inside)) {
+                return Optional.empty();
+            }
+            try (InputStream content = Files.newInputStream(file)) {
+                return Optional.of(content.readNBytes(MAX_READ_BYTES));
+            }
+        } catch (IOException e) {
+            throw unreadable(file, e);
+        }
+    }
+
+    private static List<Path> entries(Path directory) {
+        try (Stream<Path> all = Files.list(directory)) {
+            return all.toList();
+        } catch (IOException e) {
+            throw unreadable(directory, e);
+        }
+    }
+
+    private static StateMeshException unreadable(Path path, IOException cause) {
+        return new StateMeshException(
+                ImageErrors.FOLDER,
+                "Cannot read '" + path + "'.",
+                List.of(String.valueOf(cause)),
+                List.of("check its permissions", "name it in .statemeshignore"),
+                cause);
+    }
+
+    /** Patterns of git see paths from the top of the repository, whose ignore files count for its subfolders, too. */
+    private final class Walk {
+        private final Path repository = committed ? folder : repositoryOf(folder);
+        private final IgnoreRules docker = read(".containerignore")
+                .or(() -> read(".dockerignore"))
+                .map(IgnoreRules::docker)
+                .orElse(IgnoreRules.NONE);
+        private final byte[] own = read(".statemeshignore").orElse(new byte[0]);
+        private final SortedSet<String> found = new TreeSet<>();
+        private long sizeBytes;
+
+        SortedSet<String> all() {
+            IgnoreRules rules = IgnoreRules.NONE.andGit(prefix(folder), USUALLY.getBytes(StandardCharsets.UTF_8));
+            rules = with(rules, repository.resolve(".git/info/exclude"), repository);
+            for (Path above = repository;
+                    !above.equals(folder);
+                    above = above.resolve(above.relativize(folder).getName(0))) {
+                rules = with(rules, above.resolve(".gitignore"), above);
+            }
+            walk(folder, rules, 0);
+            return found;
+        }
+
+        private void walk(Path directory, IgnoreRules inherited, int depth) {
+            IgnoreRules git = with(inherited, directory.resolve(".gitignore"), directory);
+            IgnoreRules rules = git.andGit(prefix(folder), own);
+            for (Path entry : entries(directory)) {
+                boolean isFolder = Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS);
+                String path = folder.relativize(entry).toString();
+                if (NEVER.leavesOut(path, isFolder)
+                        || rules.leavesOut(repository.relativize(entry).toString(), isFolder)
+                        || (docker.leavesOut(path, isFolder) && !(isFolder && docker.hasExceptions()))) {
+                    continue;
+                }
+                if (isFolder) {
+                    require(depth < MAX_DEPTH, path);
+                    walk(entry, git, depth + 1);
+                } else if (Files.isSymbolicLink(entry) || Files.isRegularFile(entry)) {
+                    found.add(path);
+                    sizeBytes +=
+                            Files.isSymbolicLink(entry) ? 0 : entry.toFile().length();
+                    require(found.size() <= MAX_FILES && sizeBytes <= MAX_BYTES, path);
+                }
+            }
+        }
+
+        private IgnoreRules with(IgnoreRules rules, Path file, Path directory) {
+            return committed
+                    ? rules
+                    : read(file, repository)
+                            .map(patterns -> rules.andGit(prefix(directory), patterns))
+                            .orElse(rules);
+        }
+
+        private String prefix(Path directory) {
+            return directory.equals(repository) ? "" : repository.relativize(directory) + "/";
+        }
+
+        private void require(boolean withinLimits, String path) {
+            if (!withinLimits) {
+                throw new StateMeshException(
+                        ImageErrors.TOO_LARGE,
+                        "'" + folder + "' has more than " + MAX_FILES + " files, " + (MAX_BYTES >> 30) + " GiB or "
+                                + MAX_DEPTH + " levels of folders.",
+                        List.of("counted up to '" + path + "'"),
+                        List.of("name what the build does not need in .statemeshignore"));
+            }
+        }
+
+        private static Path repositoryOf(Path folder) {
+            for (Path above = folder; above != null; above = above.getParent()) {
+                if (Files.exists(above.resolve(".git"))) {
+                    return above;
+                }
+            }
+            return folder;
+        }
+    }
+}
