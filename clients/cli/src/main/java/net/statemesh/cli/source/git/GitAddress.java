@@ -1,0 +1,87 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.cli.source.git;
+
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import net.statemesh.api.error.StateMeshException;
+import net.statemesh.cli.CliErrors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * {@code URL[#REF][:FOLDER]}, as Docker has it, with what is secret in it set apart.
+ *
+ * @param url without user and password where it is one of HTTP
+ * @param ref branch, tag or commit; empty: the default branch
+ * @param folder inside the repository; empty: its top
+ * @param user empty where there is none; may be a token
+ * @param password empty where there is none
+ */
+public record GitAddress(String url, String ref, String folder, String user, String password) {
+    private static final Pattern HTTP = Pattern.compile(
+            "(?i)(https?://)(?:([^/:#]*)(?::([^/#]*))?@)?([\\w.-]+(?::\\d+)?|\\[[\\da-f:]+](?::\\d+)?)(/[^?@\\s]*)");
+    private static final Pattern OTHER = Pattern.compile(
+            "(?:ssh|git|file)://(?:[\\w.-]+@)?(?!-)[^@?]+|(?:[\\w.][\\w.-]*@)?\\w[\\w.-]*:(?!//|:)[^@?]+|[^:@-][^:]*|\\.{0,2}/.*");
+    private static final Pattern FRAGMENT = Pattern.compile("((?:\\w[^\\s:~^?*\\[\\\\]*)?)(?::(.*))?");
+
+    /** Its errors never quote the text, as nobody knows which part of a malformed address is the password. */
+    public static GitAddress parse(String text) {
+        String[] parts = text.split("#", 2);
+        Matcher fragment = FRAGMENT.matcher(parts.length == 2 ? parts[1] : "");
+        Matcher http = HTTP.matcher(parts[0]);
+        if (text.matches("(?s).*\\p{Cc}.*")
+                || !(http.matches() || OTHER.matcher(parts[0]).matches())
+                || !fragment.matches()) {
+            throw malformed();
+        }
+        String folder = Objects.requireNonNullElse(fragment.group(2), "");
+        return http.matches()
+                ? new GitAddress(
+                        http.group(1) + http.group(4) + http.group(5),
+                        fragment.group(1),
+                        folder,
+                        decoded(http.group(2)),
+                        decoded(http.group(3)))
+                : new GitAddress(parts[0], fragment.group(1), folder, "", "");
+    }
+
+    /** That of the subfolder, else that of the repository. */
+    public String name() {
+        String path = folder.matches("[./]*") ? url.replaceFirst("/?(\\.git)?/*$", "") : folder.replaceFirst("/+$", "");
+        return path.replaceFirst(".*[/:]", "");
+    }
+
+    /** Scheme and host, of an address of HTTP. */
+    String server() {
+        return url.replaceFirst("(?<=[^:/])/.*", "");
+    }
+
+    /** {@code text} without what may be secret here: a user without a password is a token, as a rule. */
+    String masked(String text) {
+        String secret = password.isEmpty() || password.equals("x-oauth-basic") ? user : password;
+        return secret.isEmpty() ? text : text.replace(secret, "***");
+    }
+
+    @Override
+    public String toString() {
+        return url + (ref.isEmpty() && folder.isEmpty() ? "" : "#" + ref) + (folder.isEmpty() ? "" : ":" + folder);
+    }
+
+    private static String decoded(@Nullable String part) {
+        if (part != null && part.matches(".*%(?![2-9a-fA-F]\\p{XDigit}).*")) {
+            throw malformed();
+        }
+        return part == null ? "" : URLDecoder.decode(part.replace("+", "%2B"), StandardCharsets.UTF_8);
+    }
+
+    private static StateMeshException malformed() {
+        return new StateMeshException(
+                CliErrors.USAGE,
+                "--git is no address: accepted are https://[USER:PASSWORD@]HOST/PATH, ssh://HOST/PATH, USER@HOST:PATH and a folder, each with #REF, #REF:FOLDER or #:FOLDER.",
+                List.of("it is not shown, as it may have a password in it"),
+                List.of("in a password, write / as %2F, # as %23 and % as %25"));
+    }
+}

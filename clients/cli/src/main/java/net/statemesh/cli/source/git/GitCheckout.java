@@ -1,0 +1,95 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.cli.source.git;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import net.statemesh.api.error.StateMeshException;
+import net.statemesh.cli.source.SourceErrors;
+
+/**
+ * The files of one commit, with those of its submodules.
+ *
+ * @param folder the one that the address names
+ */
+public record GitCheckout(Path folder, String commit) {
+    /** Answers git's question for credentials out of the environment, so that they are in no argument list and no file. */
+    private static final String ANSWER =
+            "!f() { [ \"$1\" != get ] || printf 'username=%s\\npassword=%s\\n' \"$STATEMESH_GIT_USER\" \"$STATEMESH_GIT_PASSWORD\"; }; f";
+
+    /** Into {@code work}, an empty folder that the caller removes. */
+    public static GitCheckout fetch(GitAddress address, Path work) throws IOException {
+        Path files = Files.createDirectory(work.resolve("files"));
+        Git git = new Git(files, variables(address), address::masked);
+        String failed = "'" + address + "' cannot be fetched.";
+        List<String> next = List.of(
+                "check the address, the branch, tag or commit after #, and that git may read it without asking");
+        git.run(failed, next, "init", "--quiet", "--template=");
+        git.run(
+                failed,
+                next,
+                "remote",
+                "add",
+                "origin",
+                "--",
+                address.url().matches("[^:]*")
+                        ? Path.of(address.url()).toAbsolutePath().toString()
+                        : address.url());
+        String ref = address.ref().isEmpty() ? "HEAD" : address.ref();
+        String wanted = "FETCH_HEAD";
+        if (!git.attempt("fetch", "--quiet", "--depth=1", "origin", ref).succeeded()) {
+            // plain web servers give no part of a history, and no server finds a commit by the start of its name
+            boolean commit = ref.matches("\\p{XDigit}{4,64}");
+            git.run(failed, next, "fetch", "--quiet", "origin", commit ? "+refs/*:refs/all/*" : ref);
+            wanted = commit ? ref : wanted;
+        }
+        String commit = git.run(failed, next, "rev-parse", "--verify", wanted + "^{commit}");
+        git.run(failed, next, "-c", "core.autocrlf=false", "checkout", "--quiet", "--detach", commit);
+        if (Files.exists(files.resolve(".gitmodules"))) {
+            git.run("A submodule of " + failed, next, "submodule", "--quiet", "update", "--init", "--recursive");
+        }
+        // differs from one fetch to the next, and `COPY . .` would take it
+        Files.move(files.resolve(".git"), work.resolve("git"));
+        return new GitCheckout(subfolder(address, files), commit);
+    }
+
+    private static Path subfolder(GitAddress address, Path files) throws IOException {
+        Path folder = files.resolve(address.folder().replaceFirst("^/+", ""));
+        if (!Files.isDirectory(folder) || !folder.toRealPath().startsWith(files.toRealPath())) {
+            throw new StateMeshException(
+                    SourceErrors.GIT,
+                    "'" + address + "' names the folder '" + address.folder() + "', which the commit does not have.",
+                    List.of(),
+                    List.of("name it from the top of the repository: URL#REF:FOLDER"));
+        }
+        return folder;
+    }
+
+    private static Map<String, String> variables(GitAddress address) {
+        Map<String, String> variables = new HashMap<>(Map.of("GIT_TERMINAL_PROMPT", "0"));
+        if (address.user().isEmpty() && address.password().isEmpty()) {
+            return variables;
+        }
+        variables.put("STATEMESH_GIT_USER", address.user());
+        variables.put("STATEMESH_GIT_PASSWORD", address.password());
+        String server = "credential." + address.server();
+        // with a password the person's own programs are set aside, as they would store it; without one they may know it
+        List<List<String>> settings = List.of(
+                address.password().isEmpty()
+                        ? List.of(server + ".username", address.user())
+                        : List.of(server + ".helper", ""),
+                List.of(server + ".helper", ANSWER));
+        String inherited = System.getenv().getOrDefault("GIT_CONFIG_COUNT", "");
+        int count = inherited.matches("\\d{1,4}") ? Integer.parseInt(inherited) : 0;
+        for (List<String> setting : settings) {
+            variables.put("GIT_CONFIG_KEY_" + count, setting.getFirst());
+            variables.put("GIT_CONFIG_VALUE_" + count, setting.getLast());
+            count++;
+        }
+        variables.put("GIT_CONFIG_COUNT", String.valueOf(count));
+        return variables;
+    }
+}
