@@ -6,17 +6,28 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.CliErrors;
+import net.statemesh.cli.source.Overrides;
+import net.statemesh.cli.source.SourceKind;
 import net.statemesh.images.BuildOptions;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** Mixin: how {@code deploy} builds a folder. */
 final class BuildFlags {
+    @Option(
+            names = "--as",
+            paramLabel = "KIND",
+            description = "What the folder is, where it could be several: ${COMPLETION-CANDIDATES}.")
+    @Nullable
+    SourceKind kind;
+
     @Option(names = "--dockerfile", paramLabel = "FILE", description = "The Dockerfile, relative to the folder.")
     @Nullable
-    Path dockerfile;
+    String dockerfile;
 
     @Option(names = "--target", paramLabel = "STAGE", description = "The stage of the Dockerfile to end with.")
     @Nullable
@@ -28,8 +39,52 @@ final class BuildFlags {
             description = "Variable of the build; without a value, that of your environment. Repeatable.")
     List<String> arguments = new ArrayList<>();
 
+    @Option(
+            names = "--build-command",
+            paramLabel = "COMMAND",
+            description = "Builds the sources, once their dependencies are installed.")
+    @Nullable
+    String buildCommand;
+
+    @Option(
+            names = "--start-command",
+            paramLabel = "COMMAND",
+            description = "Starts what was built; it listens on $PORT.")
+    @Nullable
+    String startCommand;
+
+    @Option(names = "--base-image", paramLabel = "REF", description = "Image in which the sources run.")
+    @Nullable
+    String baseImage;
+
+    @Option(names = "--build-image", paramLabel = "REF", description = "Image in which the sources are built.")
+    @Nullable
+    String buildImage;
+
+    @Option(
+            names = "--pages",
+            paramLabel = "DIR",
+            description = "The build writes web pages into this folder: serve them.")
+    @Nullable
+    String pages;
+
     boolean isEmpty() {
-        return dockerfile == null && target == null && arguments.isEmpty();
+        return arguments.isEmpty()
+                && Stream.of(kind, dockerfile, target, buildCommand, startCommand, baseImage, buildImage, pages)
+                        .allMatch(Objects::isNull);
+    }
+
+    Overrides overrides(@Nullable Integer port, BuildOptions options) {
+        return new Overrides(
+                kind,
+                dockerfile,
+                startCommand,
+                buildCommand,
+                baseImage,
+                buildImage,
+                pages,
+                port,
+                List.copyOf(options.arguments().keySet()));
     }
 
     BuildOptions options(Map<String, String> environment) {
@@ -46,6 +101,7 @@ final class BuildFlags {
             }
             values.put(parts[0], value);
         }
-        return new BuildOptions(dockerfile == null ? BuildOptions.USUAL.dockerfile() : dockerfile, target, values);
+        return new BuildOptions(
+                dockerfile == null ? BuildOptions.USUAL.dockerfile() : Path.of(dockerfile), target, values);
     }
 }

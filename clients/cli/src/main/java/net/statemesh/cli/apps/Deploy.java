@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.CliErrors;
@@ -12,8 +13,9 @@ import net.statemesh.cli.ProjectOption;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.WaitOptions;
 import net.statemesh.cli.client.ApiClient;
+import net.statemesh.cli.output.Format;
 import net.statemesh.cli.output.OutputOption;
-import net.statemesh.images.BuildOptions;
+import net.statemesh.cli.source.git.GitAddress;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -36,7 +38,7 @@ public final class Deploy implements Callable<Integer> {
             names = {"-f", "--file"},
             paramLabel = "FILE",
             description = {
-                "Manifest with one or more Applications, YAML or JSON; - reads standard input.",
+                "Compose file, or manifests of Applications and Kubernetes' kinds, or a folder of either; - reads standard input.",
                 "Or FILE:PATH[:MODE][:live], a file for the containers; a change replaces the replicas unless it is live. Repeatable."
             })
     private List<String> files = new ArrayList<>();
@@ -64,7 +66,9 @@ public final class Deploy implements Callable<Integer> {
             description = "Fail when the name is taken by an application that is not the same already.")
     private boolean onlyNew;
 
-    @Option(names = "--dry-run", description = "Show what would change; the zone checks it and changes nothing.")
+    @Option(
+            names = "--dry-run",
+            description = "Show what would be built and changed; the zone checks it and changes nothing.")
     private boolean dryRun;
 
     /** What it is called; StateMesh's public command line has it as an option. */
@@ -72,7 +76,8 @@ public final class Deploy implements Callable<Integer> {
         @Parameters(
                 arity = "0..1",
                 paramLabel = "NAME",
-                description = "Name of the application; with -f from the manifest.")
+                description =
+                        "Name of the application; else that of its folder or repository, with -f from the manifest. Or a folder, such as . or ./shop.")
         @Nullable
         String name;
 
@@ -92,11 +97,19 @@ public final class Deploy implements Callable<Integer> {
         @Nullable
         String image;
 
-        @Option(names = "--path", paramLabel = "DIR", description = "Folder with web pages or a Dockerfile.")
+        @Option(names = "--path", paramLabel = "DIR", description = "Folder with sources, web pages or a Dockerfile.")
         @Nullable
         Path path;
 
-        BuildOptions build = BuildOptions.USUAL;
+        @Option(
+                names = "--git",
+                paramLabel = "URL[#REF[:DIR]]",
+                description = "The same out of a git repository: a branch, tag or commit, and a folder in it.")
+        @Nullable
+        String git;
+
+        @Nullable
+        SourceBuild build;
     }
 
     public Deploy(Session session) {
@@ -112,15 +125,21 @@ public final class Deploy implements Callable<Integer> {
                 .filter(text -> !flags.mounts.files.contains(text))
                 .map(Path::of)
                 .toList();
-        if (manifests.size() > 1 || (!manifests.isEmpty() && (source.image != null || source.path != null))) {
+        Optional<Sources> sources = sources();
+        if (!manifests.isEmpty() && (source.image != null || sources.isPresent())) {
             throw usage(
-                    "--image, --path and one manifest (-f) are mutually exclusive.",
+                    "--image, --path, --git and manifests (-f) are mutually exclusive.",
                     "for a file in the containers: --file " + manifests.getLast() + ":/PATH");
         }
-        if (source.path == null && !build.isEmpty()) {
-            throw usage("--dockerfile, --target and --build-arg say how a folder is built.", "--path DIR");
+        if (sources.isEmpty() && !build.isEmpty()) {
+            throw usage("Flags that say how sources are built need sources.", "--path DIR or --git URL");
         }
-        source.build = build.options(session.environment().variables());
+        if (manifests.isEmpty()) {
+            fileFlags.refuse();
+        }
+        boolean forPeople = output.format() == Format.TABLE || output.format() == Format.WIDE;
+        sources.ifPresent(found ->
+                source.build = new SourceBuild(found, build, flags.site.options(), session.environment(), forPeople));
         Deployment.Mode mode = new Deployment.Mode(onlyNew, dryRun, wait.wanted(), wait.timeout());
         try (ApiClient api = session.api()) {
             Applications applications = new Applications(api, project.name(session));
@@ -129,7 +148,7 @@ public final class Deploy implements Callable<Integer> {
                 new DeployReport(session.console(), output.format(), dryRun).print(one(deployment));
             } else if (flags.isEmpty()) {
                 new FileDeployment(session, applications, mode, output.format(), fileFlags)
-                        .run(manifests.getFirst(), given.value());
+                        .run(manifests, given.value());
             } else {
                 throw usage(
                         "-f describes the whole application: other flags do not go with it.", "change the manifest");
@@ -138,10 +157,36 @@ public final class Deploy implements Callable<Integer> {
         return 0;
     }
 
+    private Optional<Sources> sources() {
+        String name = given.value();
+        if (name != null && name.matches("(?s).*(://|@.*:).*")) {
+            throw usage("NAME is an address.", "statemesh deploy --git URL"); // and may have a password in it
+        }
+        if (name != null && namesFolder(name)) {
+            if (source.image != null || source.path != null || source.git != null) {
+                throw usage(
+                        "NAME is the folder '" + name + "', which does not go with --image, --path or --git.",
+                        "statemesh deploy NAME --path " + name);
+            }
+            return Optional.of(new Sources.Folder(Path.of(name)));
+        }
+        return source.git != null
+                ? Optional.of(new Sources.Commit(GitAddress.parse(source.git)))
+                : Optional.ofNullable(source.path).map(Sources.Folder::new);
+    }
+
+    /** No name of an application looks like that. */
+    private static boolean namesFolder(String name) {
+        return name.equals(".") || name.equals("..") || name.contains("/");
+    }
+
     private List<Deployment.Outcome> one(Deployment deployment) {
         String name = given.value();
+        if (source.build != null && (name == null || namesFolder(name))) {
+            name = source.build.sources().name();
+        }
         if (name == null) {
-            throw usage("NAME is missing.", "statemesh apps deploy NAME --image REF");
+            throw usage("NAME is missing.", "statemesh deploy . for this folder, or statemesh deploy NAME --image REF");
         }
         return List.of(deployment.fromFlags(name, source, flags));
     }

@@ -47,12 +47,24 @@ final class Deployment {
      */
     record Mode(boolean onlyNew, boolean dryRun, boolean waits, Duration timeout) {}
 
-    /** What came of one application. */
-    record Outcome(ApplicationView view, Plan.Kind change, ObjectNode manifest) {
+    /**
+     * What came of one application.
+     *
+     * @param build how its image was made of sources; null where it was not
+     */
+    record Outcome(
+            ApplicationView view,
+            Plan.Kind change,
+            ObjectNode manifest,
+            @Nullable ObjectNode build) {
+        Outcome(ApplicationView view, Plan.Kind change, ObjectNode manifest) {
+            this(view, change, manifest, null);
+        }
+
         ObjectNode document() {
             ObjectNode document = view.document();
             document.put("change", change.name().toLowerCase(Locale.ROOT));
-            return document;
+            return build == null ? document : document.set("build", build);
         }
     }
 
@@ -69,22 +81,12 @@ final class Deployment {
     /** On top of what is there when the image is; where somebody changes it in that moment, on top of that. */
     Outcome fromFlags(String name, Deploy.Source source, DeployFlags flags) {
         nameIsValid(name);
-        Optional<SourceImage.Pushed> pushed = Optional.ofNullable(source.path)
-                .map(path -> SourceImage.push(
-                        path,
-                        flags.site.options(),
-                        source.build,
-                        flags.port != null || hasUrl(name),
-                        applications.project(),
-                        name,
-                        applications.api(),
-                        console));
-        if (pushed.isPresent()) {
-            port(flags, pushed.get().port(), name);
-        }
+        Optional<SourceBuild.Result> built =
+                Optional.ofNullable(source.build).map(build -> build.run(target(name, flags), mode.dryRun(), console));
+        built.ifPresent(result -> port(flags, result.port(), name));
         for (int attempt = 1; ; attempt++) {
             Optional<JsonNode> before = applications.byName(name);
-            String image = pushed.map(SourceImage.Pushed::name)
+            String image = built.map(SourceBuild.Result::image)
                     .or(() -> Optional.ofNullable(source.image))
                     .or(() -> before.map(object ->
                             Statuses.spec(object).containers().getFirst().image()))
@@ -102,7 +104,12 @@ final class Deployment {
                 if (!mode.dryRun()) {
                     secrets.write();
                 }
-                return roll(List.of(ready)).getFirst();
+                Outcome outcome = roll(List.of(ready)).getFirst();
+                return new Outcome(
+                        outcome.view(),
+                        outcome.change(),
+                        outcome.manifest(),
+                        built.map(SourceBuild.Result::plan).orElse(null));
             } catch (StateMeshException e) {
                 if (before.isEmpty()
                         || attempt == MAX_ATTEMPTS
@@ -114,11 +121,12 @@ final class Deployment {
         }
     }
 
-    private boolean hasUrl(String name) {
-        return applications
-                .byName(name)
-                .filter(object -> !Statuses.spec(object).entrypoints().isEmpty())
-                .isPresent();
+    private SourceBuild.Target target(String name, DeployFlags flags) {
+        Optional<ApplicationSpec> before = applications.byName(name).map(Statuses::spec);
+        boolean hasUrl = flags.port != null
+                || before.filter(spec -> !spec.entrypoints().isEmpty()).isPresent();
+        return new SourceBuild.Target(
+                applications, name, SpecChange.port(before, flags).orElse(null), hasUrl);
     }
 
     private static StateMeshException needsSource(String name) {

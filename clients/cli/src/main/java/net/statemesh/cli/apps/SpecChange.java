@@ -45,7 +45,8 @@ final class SpecChange {
                 before.map(ApplicationSpec::toBuilder).orElseGet(() -> ApplicationSpec.of(changed));
         spec.containers(containers).stopped(false);
         if (flags.replicas != null) {
-            spec.replicas(flags.replicas);
+            // a count that is given ends autoscaling, as with `apps scale N`; the plan shows it
+            spec.replicas(flags.replicas).autoscaling(null);
         }
         if (flags.port != null) {
             spec.entrypoints(
@@ -57,6 +58,16 @@ final class SpecChange {
         flags.placement.change(before, spec);
         flags.tasks.change(before.map(ApplicationSpec::schedules).orElse(List.of()), spec);
         return spec.build();
+    }
+
+    /** Where sources are to listen: what flags say, else where the application does; nothing where neither says. */
+    static Optional<Integer> port(Optional<ApplicationSpec> before, DeployFlags flags) {
+        return Optional.ofNullable(flags.port)
+                .or(() -> Optional.ofNullable(flags.env.get("PORT"))
+                        .filter(text -> text.matches("[1-9]\\d{0,4}"))
+                        .map(Integer::valueOf))
+                .or(() -> before.flatMap(spec ->
+                        spec.entrypoints().stream().map(Entrypoint::port).findFirst()));
     }
 
     private static ContainerSpec container(ContainerSpec before, String image, DeployFlags flags) {

@@ -1,0 +1,124 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.cli.apps;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import net.statemesh.api.Hostnames;
+import net.statemesh.api.error.StateMeshException;
+import net.statemesh.cli.CliErrors;
+import net.statemesh.cli.ProjectOption;
+import net.statemesh.cli.Session;
+import net.statemesh.cli.source.git.PushRemote;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code apps remote}: makes {@code git push statemesh main} deploy. */
+@Command(mixinStandardHelpOptions = true)
+public final class AddRemote implements Callable<Integer> {
+    private final Session session;
+
+    @Option(names = "--name", paramLabel = "NAME", description = "Name of the application; else that of the folder.")
+    private @Nullable String name;
+
+    @Option(
+            names = "--path",
+            paramLabel = "DIR",
+            description = "Folder of the application in its repository (default: .).")
+    private Path path = Path.of(".");
+
+    @Option(names = "--remote", paramLabel = "NAME", description = "Name of the remote (default: statemesh).")
+    private String remote = "statemesh";
+
+    @Parameters(paramLabel = "-- FLAG", description = "Flags of deploy, for every push.")
+    private List<String> flags = new ArrayList<>();
+
+    @Mixin
+    private final ProjectOption project = new ProjectOption();
+
+    public AddRemote(Session session) {
+        this.session = session;
+    }
+
+    @Override
+    public Integer call() {
+        String application = name == null ? new Sources.Folder(path).name() : name;
+        requireLabel("--name", application);
+        requireLabel("--remote", remote);
+        if (!Files.isDirectory(path)) {
+            throw new StateMeshException(
+                    CliErrors.USAGE, "--path is '" + path + "': accepted is a folder.", List.of(), List.of());
+        }
+        List<String> arguments = new ArrayList<>(List.of(application, "--project", project.name(session)));
+        arguments.addAll(flags);
+        requireDeployTakes(arguments);
+        // the zone of today, and not whichever is the current one when somebody pushes
+        Path zone = session.context().zoneFolder();
+        List<String> command = new ArrayList<>(List.of(program(), "apps", "deploy", "--data", zone.toString()));
+        command.addAll(arguments);
+        try {
+            new PushRemote(path).add(remote, command);
+        } catch (IOException e) {
+            throw new StateMeshException(
+                    CliErrors.LOCAL_FILE, "The remote cannot be written.", List.of(String.valueOf(e)), List.of(), e);
+        }
+        session.console()
+                .done("remote   " + remote + " deploys " + application + " in project " + project.name(session) + " of "
+                        + zone);
+        session.console().result("git push " + remote + " main");
+        return 0;
+    }
+
+    /** Now, and not at the first push. A push has to wait, as it must fail when the deploy does. */
+    private void requireDeployTakes(List<String> arguments) {
+        String problem;
+        try {
+            CommandLine.ParseResult parsed = new CommandLine(new Deploy(session))
+                    .setExpandAtFiles(false)
+                    .setCaseInsensitiveEnumValuesAllowed(true)
+                    .parseArgs(arguments.toArray(String[]::new));
+            problem = Stream.of("--image", "--path", "--git", "--dry-run", "--help", "--version", "--new")
+                    .filter(parsed::hasMatchedOption)
+                    .findFirst()
+                    .or(() -> Optional.of("--no-wait").filter(flags::contains))
+                    .map(flag -> flag + " does not go with a push")
+                    .orElse("");
+        } catch (CommandLine.ParameterException e) {
+            problem = String.valueOf(e.getMessage());
+        }
+        if (!problem.isEmpty()) {
+            throw new StateMeshException(
+                    CliErrors.USAGE,
+                    "Accepted after -- are flags of deploy.",
+                    List.of(problem),
+                    List.of("statemesh deploy --help", "--name NAME names the application"));
+        }
+    }
+
+    /** This one, as it was called. */
+    private String program() {
+        String called = session.environment().variables().getOrDefault("STATEMESH_COMMAND", "statemesh");
+        return called.contains("/")
+                ? Path.of(called).toAbsolutePath().normalize().toString()
+                : called;
+    }
+
+    private static void requireLabel(String flag, String value) {
+        if (!Hostnames.isDnsLabel(value)) {
+            throw new StateMeshException(
+                    CliErrors.USAGE,
+                    flag + " is '" + value + "': accepted is a DNS label (a-z, 0-9 and -).",
+                    List.of(),
+                    List.of());
+        }
+    }
+}

@@ -1,0 +1,103 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.cli.endtoend;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import net.statemesh.cli.source.git.Repository;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What {@code deploy} says of sources. Nothing listens where the registry is said to be, so whatever pushed would fail. */
+class SourcePlansTest extends SourcesFixture {
+    private static final String PACKAGE = "{\"scripts\": {\"start\": \"node server.js\"}}";
+
+    @BeforeAll
+    static void nameARegistry() {
+        useRegistry("127.0.0.1:1");
+    }
+
+    @Test
+    void aDryRunShowsThePlanUnderTheFoldersNameAndChangesNothing() throws IOException {
+        Path project = project("My_Café.v2", "package.json", PACKAGE, ".nvmrc", "22", ".env", "A=hush");
+        Run run = run("deploy", project.toString(), "--dry-run", "--build-arg", "TOKEN=hush");
+        assertThat(run.code()).as(run.err()).isZero();
+        assertThat(run.out())
+                .contains(
+                        "package.json: Node 22 (.nvmrc), npm",
+                        "FROM docker.io/library/node:22-slim",
+                        "ARG TOKEN",
+                        ".env is left out")
+                .containsPattern("port +8080");
+        assertThat(run.err()).contains("my-cafe-v2  project default  would be created");
+        assertThat(run.out() + run.err()).doesNotContain("hush");
+        assertThat(run("info", "my-cafe-v2").code()).isEqualTo(1);
+        assertThat(home.resolve(".cache")).doesNotExist();
+    }
+
+    @Test
+    void aDryRunBuildsNoDockerfile() throws IOException {
+        Path project = project("boxed", "Containerfile", "FROM scratch\nRUN false\n");
+        JsonNode plan =
+                json("deploy", "--path", project.toString(), "--dry-run").path("build");
+        assertThat(plan.path("file").asText()).isEqualTo("Containerfile");
+        assertThat(plan.path("dockerfile").asText()).endsWith("RUN false\n");
+    }
+
+    @Test
+    void thePortOfAnApplicationStays() throws IOException {
+        json("deploy", "kept", "--image", "kept:1", "--port", "3000", "--no-wait");
+        String project = project("kept", "package.json", PACKAGE).toString();
+        assertThat(json("deploy", project, "--dry-run").at("/build/port").asInt())
+                .isEqualTo(3000);
+        assertThat(json("deploy", project, "--dry-run", "-e", "PORT=4000")
+                        .at("/build/port")
+                        .asInt())
+                .isEqualTo(4000);
+    }
+
+    @Test
+    void aCommitIsPlannedAsAFolderIs() throws Exception {
+        Repository repository = Repository.in(home.resolve("all"));
+        repository.commit("apps/till/package.json", PACKAGE);
+        JsonNode result = json("deploy", "--git", repository.folder() + "#main:apps/till", "--dry-run");
+        assertThat(result.path("name").asText()).isEqualTo("till");
+        assertThat(result.at("/build/start").asText()).isEqualTo("node server.js");
+    }
+
+    @Test
+    void theDockerfileOfACommitIsNoFileOfThisMachine() throws Exception {
+        Repository repository = Repository.in(home.resolve("linked"));
+        Files.createSymbolicLink(
+                repository.folder().resolve("Dockerfile"), Files.writeString(home.resolve("secret"), "hush"));
+        repository.commit("a", "");
+        Run run = run("deploy", "--git", repository.folder().toString(), "--dry-run");
+        assertThat(run.err()).contains("The Dockerfile 'Dockerfile' is no file of");
+        assertThat(run.out()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "shop --image shop:1 --start-command run|need sources",
+                ". --image shop:1|does not go with --image",
+                "https://me:hush@127.0.0.1/shop.git|NAME is an address",
+                "PROJECT --target web|do not go with 'package.json'",
+                "PROJECT --as go|no project of --as go",
+                "PROJECT --pages ../up|--pages is '../up'",
+                "PROJECT --build-arg UNSET|no variable of that name",
+                "PROJECT/none|is not there"
+            })
+    void refusesWhatDoesNotFit(String words, String sentence) throws IOException {
+        String project = project("shop", "package.json", PACKAGE).toString();
+        Run run = run(("deploy --dry-run " + words.replace("PROJECT", project)).split(" ", -1));
+        assertThat(run.code()).isEqualTo(1);
+        assertThat(run.err()).contains(sentence).doesNotContain("hush");
+    }
+}
