@@ -73,6 +73,21 @@ public final class Reason {
     /** Its node is drained. */
     public static final String NODE_DRAINED = "NodeDrained";
 
+    /** It stays on a drained node until its disruption budget allows its end. */
+    public static final String EVICTION_WAITS = "EvictionWaits";
+    /** Its DaemonSet does not want it on this node any more. */
+    public static final String NODE_UNSUITABLE = "NodeUnsuitable";
+
+    // following the load
+    public static final String AUTOSCALED = "Autoscaled";
+    public static final String ASLEEP = "Asleep";
+    public static final String WOKEN = "Woken";
+    public static final String LOAD_UNKNOWN = "LoadUnknown";
+
+    // Ingresses
+    public static final String INGRESS_SERVED = "IngressServed";
+    public static final String INGRESS_NOT_SERVED = "IngressNotServed";
+
     // releases
     public static final String RELEASED = "Released";
     public static final String ROLLED_BACK = "RolledBack";

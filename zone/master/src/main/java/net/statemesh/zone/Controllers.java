@@ -3,16 +3,21 @@ package net.statemesh.zone;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import java.net.InetSocketAddress;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import net.statemesh.daemon.Daemon;
 import net.statemesh.machine.Parts;
 import net.statemesh.zone.application.ApplicationController;
+import net.statemesh.zone.application.Replacements;
 import net.statemesh.zone.binding.Bindings;
 import net.statemesh.zone.binding.SchedulingController;
+import net.statemesh.zone.cache.ObjectKey;
+import net.statemesh.zone.cache.ReplicaOwners;
+import net.statemesh.zone.cache.WorkloadKey;
 import net.statemesh.zone.cache.ZoneCache;
 import net.statemesh.zone.drain.DrainController;
 import net.statemesh.zone.drain.DrainedNodes;
@@ -35,6 +40,9 @@ import net.statemesh.zone.project.ProjectTriggers;
 import net.statemesh.zone.queue.WorkQueue;
 import net.statemesh.zone.run.RunController;
 import net.statemesh.zone.service.ServiceController;
+import net.statemesh.zone.workload.NodeNews;
+import net.statemesh.zone.workload.WorkloadController;
+import net.statemesh.zone.workload.WorkloadTriggers;
 
 /** All that decides and acts while a master leads. */
 final class Controllers implements AutoCloseable {
@@ -68,7 +76,21 @@ final class Controllers implements AutoCloseable {
         CordonEvents.register(cache, events);
         WorkQueue<String> projects = new WorkQueue<>();
         NodeStatusWriter marks = new NodeStatusWriter(guarded, events, clock);
-        Predicate<String> heardOtherwise = startHealth(guarded, config, cache, events, marks);
+        boolean ownEngine = cache.isOwnEngine();
+        ReplicaOwners owners = ownEngine ? ReplicaOwners.APPLICATIONS_AND_WORKLOADS : ReplicaOwners.APPLICATIONS;
+        WorkloadTriggers workloads = new WorkloadTriggers(cache, view.workloads());
+        Consumer<String> nodeChanged = ownEngine
+                ? node -> {
+                    view.triggers().nodeChanged(node);
+                    workloads.nodeChanged(node);
+                }
+                : view.triggers()::nodeChanged;
+        BiConsumer<ObjectKey, Duration> lookAfter = (owner, delay) -> WorkloadKey.ofOwner(owner)
+                .ifPresentOrElse(
+                        workload -> workloads.addAfter(workload, delay),
+                        () -> view.applications().addAfter(owner, delay));
+        Optional<HealthController> health = Optional.ofNullable(config.health())
+                .map(listen -> parts.keep(new HealthController(guarded, cache, events, marks, listen, nodeChanged)));
         String members = config.members();
         if (members != null) {
             parts.keep(new MemberController(guarded, cache, members, clock));
@@ -77,30 +99,38 @@ final class Controllers implements AutoCloseable {
         NodeController nodes = parts.keep(new NodeController(
                 cache,
                 marks,
-                new OrphanedPods(guarded, cache, events),
+                new OrphanedPods(guarded, cache, events, ownEngine),
                 others,
-                view.triggers()::nodeChanged,
-                heardOtherwise,
+                nodeChanged,
+                node -> health.filter(protocol -> protocol.covers(node)).isPresent(),
                 System::nanoTime));
         view.triggers().register();
         ProjectTriggers.register(cache, projects);
         parts.keep(new ProjectController(guarded, cache, view.pods(), projects, config.identity(), clock));
-        parts.keep(new DrainController(guarded, cache, events, clock));
+        parts.keep(new DrainController(guarded, cache, events, owners, clock));
         Seats seats = new Seats();
         NodeSetSource chain = config.chain();
         if (chain != null) {
             parts.keep(new ElectionController(guarded, cache, view.settings(), chain, seats));
             parts.keep(new SeatMarks(guarded, cache, seats, events, clock));
         }
-        Evacuation evacuation = parts.keep(new Evacuation(cache, seats, view.applications()::add, clock));
-        DrainedNodes drained = new DrainedNodes(cache, others, view.triggers()::nodeChanged);
+        Evacuation evacuation = parts.keep(
+                new Evacuation(cache, seats, owners, owner -> lookAfter.accept(owner, Duration.ZERO), clock));
+        DrainedNodes drained = new DrainedNodes(cache, others, nodeChanged);
+        NodeNews news = new NodeNews(
+                nodes::life,
+                node -> health.filter(protocol -> protocol.isFenced(node)).isPresent(),
+                (owner, node) -> drained.by(node).or(() -> evacuation.by(owner, node)),
+                seats::of);
+        Replacements replacements = new Replacements(cache, nodes::life, events, owners, lookAfter, clock);
         parts.keep(new ApplicationController(
                 guarded,
                 cache,
                 view.pods(),
                 view.settings(),
                 nodes::life,
-                (application, node) -> drained.by(node).or(() -> evacuation.by(application, node)),
+                news.drainedBy(),
+                replacements,
                 events,
                 view.applications(),
                 config.identity(),
@@ -115,20 +145,12 @@ final class Controllers implements AutoCloseable {
             }
             return AUTHORITY_LOOKS;
         }));
-        parts.keep(
-                new SchedulingController(cache, new Bindings(guarded, events, clock), seats, config.onlyScheduler()));
-    }
-
-    private Predicate<String> startHealth(
-            KubernetesClient guarded,
-            MasterConfig config,
-            ZoneCache cache,
-            EventRecorder events,
-            NodeStatusWriter marks) {
-        InetSocketAddress listen = config.health();
-        return listen == null
-                ? node -> false
-                : parts.keep(new HealthController(guarded, cache, events, marks, listen))::covers;
+        parts.keep(new SchedulingController(
+                cache, new Bindings(guarded, events, clock), seats, config.onlyScheduler() || ownEngine));
+        if (ownEngine) {
+            seats.listen(workloads::nodesChanged);
+            parts.keep(new WorkloadController(guarded, view.workloads(), workloads, news, replacements, events, clock));
+        }
     }
 
     @Override

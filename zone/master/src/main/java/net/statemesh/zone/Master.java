@@ -121,6 +121,9 @@ public final class Master implements AutoCloseable {
             KubernetesClient guarded = warm(parts.keep(leadership.guarded(client.getConfiguration())));
             if (!leadership.mayAct()) {
                 rehearse(guarded, zone);
+                if (view.cache().isOwnEngine()) {
+                    var _ = view.workloads().start();
+                }
             }
             standing.complete(null);
             long term = leadership.awaitTerm();
@@ -191,7 +194,8 @@ public final class Master implements AutoCloseable {
 
     private synchronized void keepHistory(KubernetesClient guarded, MasterView view) {
         if (!closed) {
-            parts.keep(new HistoryController(guarded, view.cache(), clock));
+            parts.keep(new HistoryController(
+                    guarded, view.cache(), view.cache().isOwnEngine() ? view.workloads() : null, clock));
         }
     }
 

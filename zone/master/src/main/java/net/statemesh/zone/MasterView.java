@@ -7,16 +7,19 @@ import net.statemesh.zone.application.ApplicationTriggers;
 import net.statemesh.zone.cache.ObjectKey;
 import net.statemesh.zone.cache.PodView;
 import net.statemesh.zone.cache.SettingsView;
+import net.statemesh.zone.cache.WorkloadCache;
 import net.statemesh.zone.cache.ZoneCache;
 import net.statemesh.zone.queue.WorkQueue;
 
 /**
  * What a master sees of its zone, whether it leads or not.
  *
+ * @param workloads started on the own engine alone
  * @param applications those that are worth a look, once {@code triggers} are registered
  */
 record MasterView(
         ZoneCache cache,
+        WorkloadCache workloads,
         PodView pods,
         SettingsView settings,
         ApplicationTriggers triggers,
@@ -39,11 +42,12 @@ record MasterView(
                 otherNodes.run();
             }
         });
-        return new MasterView(cache, pods, settings, triggers, applications);
+        return new MasterView(cache, new WorkloadCache(client, cache), pods, settings, triggers, applications);
     }
 
     @Override
     public void close() {
+        workloads.close();
         cache.close();
     }
 }

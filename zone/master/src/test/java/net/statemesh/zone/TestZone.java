@@ -67,7 +67,7 @@ public final class TestZone implements PlayedZone, AutoCloseable {
                 AlternativeNames.NONE);
         this.server = startServer();
         this.admin = client("admin");
-        new ZoneInstaller(admin).install(SETTINGS);
+        new ZoneInstaller(admin).onOwnEngine().install(SETTINGS);
         this.kubelet = new FakeKubelet(client("admin"));
     }
 

@@ -24,9 +24,11 @@ import net.statemesh.api.project.ProjectSpec;
 import net.statemesh.api.run.Run;
 import net.statemesh.api.validation.ApplicationValidation;
 import net.statemesh.api.validation.Violation;
+import net.statemesh.daemon.Backoff;
 import net.statemesh.zone.cache.ChangeHandler;
 import net.statemesh.zone.cache.ObjectKey;
 import net.statemesh.zone.cache.PodView;
+import net.statemesh.zone.cache.ReplicaOwners;
 import net.statemesh.zone.cache.ZoneCache;
 import net.statemesh.zone.event.EventRecorder;
 import net.statemesh.zone.plan.application.Action;
@@ -57,7 +59,7 @@ public final class ApplicationController implements AutoCloseable {
     private final ReplicaActions actions;
     private final MountWriter mounts;
     private final RandomNames names = new RandomNames();
-    private final Refusals refusals = new Refusals(System::nanoTime);
+    private final Refusals refusals = new Refusals(System::nanoTime, new Backoff(Refusals.PAUSE, Refusals.PAUSE));
     private final WrittenApplications written = new WrittenApplications();
     private final ReentrantLock hostGrants = new ReentrantLock();
     private final WorkQueue<ObjectKey> queue;
@@ -100,6 +102,33 @@ public final class ApplicationController implements AutoCloseable {
             WorkQueue<ObjectKey> queue,
             String actor,
             Clock clock) {
+        this(
+                client,
+                cache,
+                pods,
+                zone,
+                nodes,
+                drainedBy,
+                new Replacements(cache, nodes, events, ReplicaOwners.APPLICATIONS, queue::addAfter, clock),
+                events,
+                queue,
+                actor,
+                clock);
+    }
+
+    /** @param replacements the turns that applications share with whoever else has lost pods */
+    public ApplicationController(
+            KubernetesClient client,
+            ZoneCache cache,
+            PodView pods,
+            Supplier<ZoneSettings> zone,
+            Function<String, NodeLife> nodes,
+            BiFunction<ObjectKey, String, Optional<String>> drainedBy,
+            Replacements replacements,
+            EventRecorder events,
+            WorkQueue<ObjectKey> queue,
+            String actor,
+            Clock clock) {
         this.client = client;
         this.cache = cache;
         this.pods = pods;
@@ -110,7 +139,7 @@ public final class ApplicationController implements AutoCloseable {
         this.mounts = new MountWriter(client, events);
         this.releases = new WrittenReleases(cache);
         this.releaseActions = new ReleaseActions(client, events, releases);
-        this.replacements = new Replacements(cache, nodes, events, queue, clock);
+        this.replacements = replacements;
         this.watchingSince = clock.instant();
         this.queue = queue;
         this.actor = actor;

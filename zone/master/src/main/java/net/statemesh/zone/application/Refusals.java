@@ -1,59 +1,65 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.zone.application;
 
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
-import net.statemesh.api.application.Application;
+import net.statemesh.daemon.Backoff;
 import net.statemesh.zone.cache.ObjectKey;
 
 /**
- * Replicas that the API server refused. The same replica is not tried again before a pause is over, whatever brings the application
+ * Replicas that the API server refused. The same replica is not tried again before a pause is over, whatever brings its owner
  * back: its own status would, at once and for ever.
  */
-final class Refusals {
-    /** Between two tries. */
+public final class Refusals {
+    /** Between two tries of an application. */
     static final Duration PAUSE = Duration.ofSeconds(15);
 
-    private record Refused(String uid, long generation, String why, long untilNanos) {}
+    private record Refused(String uid, long generation, String why, long untilNanos, int inARow) {}
 
     private final Map<ObjectKey, Refused> refused = new ConcurrentHashMap<>();
     private final LongSupplier nanoTime;
+    private final Backoff pauses;
 
-    Refusals(LongSupplier nanoTime) {
+    public Refusals(LongSupplier nanoTime, Backoff pauses) {
         this.nanoTime = nanoTime;
+        this.pauses = pauses;
     }
 
     /** What the API server said about this very spec; empty when it may be tried. */
-    Optional<String> current(ObjectKey key, Application application) {
+    public Optional<String> current(ObjectKey key, HasMetadata owner) {
         Refused last = refused.get(key);
         if (last == null) {
             return Optional.empty();
         }
-        boolean holds = last.uid().equals(application.getMetadata().getUid())
-                && last.generation() == generation(application)
+        boolean holds = last.uid().equals(owner.getMetadata().getUid())
+                && last.generation() == generation(owner)
                 && nanoTime.getAsLong() - last.untilNanos() < 0;
         return holds ? Optional.of(last.why()) : Optional.empty();
     }
 
-    void note(ObjectKey key, Application application, String why) {
+    public void note(ObjectKey key, HasMetadata owner, String why) {
+        Refused last = refused.get(key);
+        int inARow = last == null ? 1 : last.inARow() + 1;
         refused.put(
                 key,
                 new Refused(
-                        application.getMetadata().getUid(),
-                        generation(application),
+                        owner.getMetadata().getUid(),
+                        generation(owner),
                         why,
-                        nanoTime.getAsLong() + PAUSE.toNanos()));
+                        nanoTime.getAsLong() + pauses.after(inARow).toNanos(),
+                        inARow));
     }
 
-    void forget(ObjectKey key) {
+    public void forget(ObjectKey key) {
         refused.remove(key);
     }
 
-    private static long generation(Application application) {
-        Long generation = application.getMetadata().getGeneration();
+    private static long generation(HasMetadata owner) {
+        Long generation = owner.getMetadata().getGeneration();
         return generation == null ? 0 : generation;
     }
 }

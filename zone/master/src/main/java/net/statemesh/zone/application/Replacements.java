@@ -1,129 +1,138 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.zone.application;
 
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import net.statemesh.api.ConditionTypes;
 import net.statemesh.api.Reason;
 import net.statemesh.api.StatusConditions;
 import net.statemesh.api.application.Application;
-import net.statemesh.api.application.Priority;
 import net.statemesh.api.node.NodeLife;
 import net.statemesh.api.node.NodeUse;
+import net.statemesh.api.run.Run;
 import net.statemesh.zone.cache.ObjectKey;
+import net.statemesh.zone.cache.ReplicaOwners;
 import net.statemesh.zone.cache.ZoneCache;
 import net.statemesh.zone.event.EventRecorder;
 import net.statemesh.zone.plan.application.Action;
 import net.statemesh.zone.plan.replacement.Turns;
-import net.statemesh.zone.queue.WorkQueue;
+import net.statemesh.zone.scheduler.PodRequest;
 
-/** Holds the creation of replicas back until it is their application's turn, while replicas of dead nodes are replaced. */
-final class Replacements {
+/** Holds the creation of replicas back until it is their owner's turn, while replicas of dead nodes are replaced. */
+public final class Replacements {
     private final ZoneCache cache;
     private final Function<String, NodeLife> nodes;
     private final EventRecorder events;
-    private final WorkQueue<ObjectKey> queue;
+    private final ReplicaOwners owners;
+    private final BiConsumer<ObjectKey, Duration> lookAfter;
     private final Clock clock;
     private final Turns turns = new Turns();
     private final Map<String, ObjectKey> waiting = new HashMap<>();
     private final Set<String> dead = new HashSet<>();
 
-    Replacements(
+    /** @param lookAfter told an owner, as {@link ReplicaOwners} names it, and when it is to ask again */
+    public Replacements(
             ZoneCache cache,
             Function<String, NodeLife> nodes,
             EventRecorder events,
-            WorkQueue<ObjectKey> queue,
+            ReplicaOwners owners,
+            BiConsumer<ObjectKey, Duration> lookAfter,
             Clock clock) {
         this.cache = cache;
         this.nodes = nodes;
         this.events = events;
-        this.queue = queue;
+        this.owners = owners;
+        this.lookAfter = lookAfter;
         this.clock = clock;
     }
 
     /** Of a plan, what may be done now; the rest is looked at again when it is the application's turn. */
-    synchronized List<Action> admit(Application application, List<Pod> replicas, List<Action> planned) {
+    List<Action> admit(Application application, List<Pod> replicas, List<Action> planned) {
+        List<Pod> wanted = planned.stream()
+                .flatMap(action -> action instanceof Action.Create create ? Stream.of(create.pod()) : Stream.empty())
+                .toList();
+        int granted = granted(ObjectKey.of(application), application, replicas, wanted);
+        List<Pod> held = wanted.subList(granted, wanted.size());
+        return planned.stream()
+                .filter(action -> !(action instanceof Action.Create create && held.contains(create.pod())))
+                .toList();
+    }
+
+    /** How many of the wanted pods an owner may make now, from the first on. */
+    public synchronized int granted(ObjectKey key, HasMetadata owner, List<Pod> replicas, List<Pod> wanted) {
         Set<String> lostOn = replicas.stream()
                 .filter(this::isLost)
                 .map(pod -> pod.getSpec().getNodeName())
                 .collect(Collectors.toSet());
         if (lostOn.isEmpty() && turns.isIdle()) {
-            return planned;
+            return wanted.size();
         }
         Instant now = clock.instant();
-        ObjectKey key = ObjectKey.of(application);
         String name = key.toString();
         boolean madeRoom = turns.onTheirWay(name, starting(replicas));
-        List<Action> admitted = planned;
+        int granted = wanted.size();
         if (lostOn.isEmpty()) {
             turns.need(name, 0, 0, 0);
             waiting.remove(name);
         } else {
             lineUp(lostOn);
-            admitted = inTurn(application, replicas, planned, now);
+            granted = inTurn(key, owner, replicas, wanted, now);
         }
         if (madeRoom) {
             turns.next(openNodes(), now).stream()
                     .filter(waiting::containsKey)
                     .map(waiting::get)
-                    .forEach(queue::add);
+                    .forEach(next -> lookAfter.accept(next, Duration.ZERO));
         }
-        return admitted;
+        return granted;
     }
 
-    private List<Action> inTurn(Application application, List<Pod> replicas, List<Action> planned, Instant now) {
-        ObjectKey key = ObjectKey.of(application);
+    private int inTurn(ObjectKey key, HasMetadata owner, List<Pod> replicas, List<Pod> wanted, Instant now) {
         String name = key.toString();
-        int priority = application.getSpec().priority().value();
+        int priority = owner instanceof Application application
+                ? application.getSpec().priority().value()
+                : PodRequest.priority(replicas.getFirst());
         int ready = (int) replicas.stream()
                 .filter(pod -> StatusConditions.isReady(pod) && !isLost(pod))
                 .count();
-        int wanted =
-                (int) planned.stream().filter(Action.Create.class::isInstance).count();
-        turns.need(name, priority, ready, wanted);
+        turns.need(name, priority, ready, wanted.size());
         int granted = turns.granted(name, openNodes(), now);
-        List<Action> admitted = new ArrayList<>();
-        int made = 0;
-        for (Action action : planned) {
-            if (!(action instanceof Action.Create(Pod pod, String ignored))) {
-                admitted.add(action);
-            } else if (made < granted) {
-                made++;
-                turns.started(name, pod.getMetadata().getName(), now);
-                admitted.add(action);
-            }
-        }
-        turns.need(name, priority, ready, wanted - made);
-        if (made == wanted) {
+        wanted.subList(0, granted)
+                .forEach(pod -> turns.started(name, pod.getMetadata().getName(), now));
+        turns.need(name, priority, ready, wanted.size() - granted);
+        if (granted == wanted.size()) {
             waiting.remove(name);
         } else {
-            letWait(application, key, wanted - made);
+            letWait(owner, key, wanted.size() - granted);
         }
-        return List.copyOf(admitted);
+        return granted;
     }
 
-    private void letWait(Application application, ObjectKey key, int held) {
+    private void letWait(HasMetadata owner, ObjectKey key, int held) {
         if (waiting.put(key.toString(), key) == null) {
             events.record(
-                    application,
+                    owner,
                     EventRecorder.NORMAL,
                     Reason.REPLACEMENT_WAITS,
                     held + " replicas of dead nodes are replaced when it is their turn: at most "
                             + Turns.STARTING_PER_NODE
                             + " start for each ready node at a time, those of higher priority first");
         }
-        queue.addAfter(key, Turns.PATIENCE);
+        lookAfter.accept(key, Turns.PATIENCE);
     }
 
     /** All who lost replicas on a node get in line before the first of them is served. */
@@ -134,15 +143,16 @@ final class Replacements {
             return;
         }
         Map<String, List<Pod>> lost = cache.pods().getIndexer().list().stream()
+                .filter(pod -> !Run.isPodOfOne(pod))
                 .filter(pod -> news.contains(String.valueOf(pod.getSpec().getNodeName())))
-                .collect(Collectors.groupingBy(ZoneCache::applicationKey));
+                .collect(Collectors.groupingBy(
+                        pod -> owners.of(pod).map(ObjectKey::toString).orElse("")));
         lost.remove("");
-        lost.forEach((name, pods) -> turns.need(
-                name, Priority.of(pods.getFirst().getMetadata().getLabels()).value(), 0, pods.size()));
+        lost.forEach((name, pods) -> turns.need(name, PodRequest.priority(pods.getFirst()), 0, pods.size()));
     }
 
-    /** The application is no more. */
-    synchronized void forget(ObjectKey key) {
+    /** The owner is no more. */
+    public synchronized void forget(ObjectKey key) {
         turns.forget(key.toString());
         waiting.remove(key.toString());
     }

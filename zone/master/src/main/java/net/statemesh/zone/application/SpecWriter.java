@@ -26,11 +26,7 @@ final class SpecWriter {
      * belong to him again, or his next apply could not take them away.
      */
     void putBack(Application application, ApplicationSpec template) {
-        ApplicationSpec now = application.getSpec();
-        ApplicationSpec spec = template.toBuilder()
-                .replicas(now.replicas())
-                .stopped(now.stopped())
-                .build();
+        ApplicationSpec spec = template.operatedAs(application.getSpec());
         Application latest = application;
         Optional<String> applier = applier(application);
         if (applier.isPresent()) {

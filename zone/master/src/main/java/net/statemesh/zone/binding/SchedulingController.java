@@ -13,7 +13,6 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import net.statemesh.api.SystemNames;
 import net.statemesh.api.application.Application;
-import net.statemesh.api.application.ApplicationSpec;
 import net.statemesh.api.project.Profile;
 import net.statemesh.api.project.Project;
 import net.statemesh.zone.cache.ChangeHandler;
@@ -165,8 +164,8 @@ public final class SchedulingController implements AutoCloseable {
 
     /** The same floor as that of a rolling update: one less than wanted, but one. */
     private void applicationChanged(Application application) {
-        ApplicationSpec spec = application.getSpec();
-        int floor = spec == null || spec.stopped() || spec.replicas() == 0 ? 0 : Math.max(1, spec.replicas() - 1);
+        int wanted = application.getSpec() == null ? 0 : application.wantedReplicas();
+        int floor = wanted == 0 ? 0 : Math.max(1, wanted - 1);
         locked(() -> core.floor(ObjectKey.of(application).toString(), floor));
     }
 

@@ -9,6 +9,8 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.ResourceQuota;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
+import io.fabric8.kubernetes.api.model.networking.v1.Ingress;
+import io.fabric8.kubernetes.api.model.networking.v1.IngressClass;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.api.model.rbac.RoleBinding;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -19,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import net.statemesh.api.Annotations;
 import net.statemesh.api.ConsistentIndex;
 import net.statemesh.api.Labels;
 import net.statemesh.api.SystemNames;
@@ -28,6 +31,7 @@ import net.statemesh.api.project.Project;
 import net.statemesh.api.run.Run;
 import net.statemesh.zone.install.ZoneManifests;
 import net.statemesh.zone.plan.project.ProjectObjects;
+import net.statemesh.zone.plan.workload.Metadata;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -56,6 +60,8 @@ public final class ZoneCache implements AutoCloseable {
     private final SharedIndexInformer<NetworkPolicy> policies;
     private final SharedIndexInformer<RoleBinding> roleBindings;
     private final SharedIndexInformer<Service> services;
+    private final SharedIndexInformer<Ingress> ingresses;
+    private final SharedIndexInformer<IngressClass> ingressClasses;
     private final SharedIndexInformer<ConfigMap> settings;
 
     /** With all nodes of the cluster. */
@@ -75,6 +81,8 @@ public final class ZoneCache implements AutoCloseable {
         pods.addIndexers(Map.of(
                 BY_APPLICATION,
                 pod -> List.of(applicationKey(pod)),
+                Followed.BY_CONTROLLER,
+                Followed::byController,
                 BY_NODE,
                 pod -> Stream.ofNullable(pod.getSpec().getNodeName()).toList()));
         Informable<Node> used =
@@ -87,6 +95,8 @@ public final class ZoneCache implements AutoCloseable {
                 client.network().v1().networkPolicies().inAnyNamespace().withLabel(Labels.MANAGED_BY, "statemesh"));
         roleBindings = prepare(client.rbac().roleBindings().inAnyNamespace().withField(NAME, ProjectObjects.NAME));
         services = prepare(client.services().inAnyNamespace().withLabel(Labels.APPLICATION));
+        ingresses = prepare(client.network().v1().ingresses().inAnyNamespace());
+        ingressClasses = prepare(client.network().v1().ingressClasses());
         settings =
                 prepare(client.configMaps().inNamespace(SystemNames.NAMESPACE).withName(SystemNames.ZONE_CONFIG_MAP));
     }
@@ -147,6 +157,21 @@ public final class ZoneCache implements AutoCloseable {
         return services;
     }
 
+    public SharedIndexInformer<Ingress> ingresses() {
+        return ingresses;
+    }
+
+    public SharedIndexInformer<IngressClass> ingressClasses() {
+        return ingressClasses;
+    }
+
+    /** Whether the zone was installed on its own engine, where no Kubernetes has controllers and a scheduler of its own. */
+    public boolean isOwnEngine() {
+        Namespace system = namespaces.getIndexer().getByKey(SystemNames.NAMESPACE);
+        return system != null
+                && ZoneManifests.OWN_ENGINE.equals(Metadata.annotations(system).get(Annotations.ENGINE));
+    }
+
     /** The ConfigMap of the zone's settings alone. */
     SharedIndexInformer<ConfigMap> settings() {
         return settings;
@@ -203,10 +228,12 @@ public final class ZoneCache implements AutoCloseable {
                 policies,
                 roleBindings,
                 services,
+                ingresses,
+                ingressClasses,
                 settings);
     }
 
-    private static <T extends HasMetadata> SharedIndexInformer<T> prepare(Informable<T> resources) {
+    static <T extends HasMetadata> SharedIndexInformer<T> prepare(Informable<T> resources) {
         SharedIndexInformer<T> informer = resources.runnableInformer(NO_RESYNC);
         informer.exceptionHandler((started, problem) -> {
             LOG.warn(

@@ -7,6 +7,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Clock;
 import net.statemesh.api.ConditionTypes;
 import net.statemesh.zone.cache.ChangeHandler;
+import net.statemesh.zone.cache.ReplicaOwners;
 import net.statemesh.zone.cache.ZoneCache;
 import net.statemesh.zone.event.EventRecorder;
 import net.statemesh.zone.node.NodeMark;
@@ -15,7 +16,7 @@ import net.statemesh.zone.queue.Workers;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Says on each drained node which replicas are still there. Who moves them is each application's own controller. */
+/** Says on each drained node which replicas are still there. Who moves them is the controller of each one's owner. */
 public final class DrainController implements AutoCloseable {
     private static final int WORKERS = 1;
     private static final Logger LOG = LoggerFactory.getLogger(DrainController.class);
@@ -23,11 +24,19 @@ public final class DrainController implements AutoCloseable {
     private final KubernetesClient client;
     private final ZoneCache cache;
     private final EventRecorder events;
+    private final ReplicaOwners owners;
     private final Clock clock;
     private final WorkQueue<String> queue = new WorkQueue<>();
     private final Workers<String> workers;
 
     public DrainController(KubernetesClient client, ZoneCache cache, EventRecorder events, Clock clock) {
+        this(client, cache, events, ReplicaOwners.APPLICATIONS, clock);
+    }
+
+    /** @param owners whose pods a drain waits for */
+    public DrainController(
+            KubernetesClient client, ZoneCache cache, EventRecorder events, ReplicaOwners owners, Clock clock) {
+        this.owners = owners;
         this.client = client;
         this.cache = cache;
         this.events = events;
@@ -61,7 +70,7 @@ public final class DrainController implements AutoCloseable {
         if (node == null) {
             return;
         }
-        DrainProgress.of(node, cache.pods().getIndexer().list()).ifPresent(progress -> say(node, progress));
+        DrainProgress.of(node, cache.podsOnNode(name), owners).ifPresent(progress -> say(node, progress));
     }
 
     /** A conflict brings the node back here. */

@@ -10,9 +10,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import net.statemesh.api.ConditionTypes;
-import net.statemesh.api.Labels;
 import net.statemesh.api.Reason;
 import net.statemesh.api.StatusConditions;
+import net.statemesh.zone.cache.ReplicaOwners;
 
 /**
  * How far the drain of a node has come, as its condition {@code Drained} says it. Pure.
@@ -24,7 +24,7 @@ record DrainProgress(String status, String reason, String message) {
     private static final Set<String> ENDED = Set.of("Succeeded", "Failed");
 
     /** What the condition should say; empty when there is nothing to say about this node. */
-    static Optional<DrainProgress> of(Node node, Collection<Pod> pods) {
+    static Optional<DrainProgress> of(Node node, Collection<Pod> pods, ReplicaOwners owners) {
         Optional<String> by = DrainedNodes.by(node);
         if (by.isEmpty()) {
             return condition(node)
@@ -32,8 +32,7 @@ record DrainProgress(String status, String reason, String message) {
         }
         List<String> left = pods.stream()
                 .filter(pod -> node.getMetadata().getName().equals(pod.getSpec().getNodeName()))
-                .filter(pod -> pod.getMetadata().getLabels() != null
-                        && pod.getMetadata().getLabels().containsKey(Labels.APPLICATION))
+                .filter(pod -> owners.of(pod).isPresent())
                 .filter(pod -> pod.getStatus() == null
                         || !ENDED.contains(pod.getStatus().getPhase()))
                 .map(pod -> pod.getMetadata().getName())

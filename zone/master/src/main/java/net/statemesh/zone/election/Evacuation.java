@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.zone.election;
 
-import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Clock;
 import java.time.Duration;
@@ -13,23 +12,27 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import net.statemesh.api.Labels;
-import net.statemesh.api.application.Priority;
 import net.statemesh.api.node.NodeSet;
 import net.statemesh.api.node.Seat;
 import net.statemesh.api.run.Run;
 import net.statemesh.daemon.Daemon;
 import net.statemesh.zone.cache.ObjectKey;
+import net.statemesh.zone.cache.ReplicaOwners;
+import net.statemesh.zone.cache.WorkloadKey;
 import net.statemesh.zone.cache.ZoneCache;
 import net.statemesh.zone.plan.replacement.Moves;
+import net.statemesh.zone.plan.workload.Metadata;
+import net.statemesh.zone.plan.workload.Pods;
+import net.statemesh.zone.scheduler.PodRequest;
 
-/** Lets applications leave the nodes that the chain has expelled, a few at a time. Who moves the replicas is each application's own controller. */
+/** Lets applications and workloads leave the nodes that the chain has expelled, a few at a time. Who moves the replicas is each one's own controller. */
 public final class Evacuation implements AutoCloseable {
     private static final Duration LOOKS = Duration.ofMillis(500);
 
     private final ZoneCache cache;
     private final Seats seats;
     private final Consumer<ObjectKey> changed;
+    private final ReplicaOwners owners;
     private final Clock clock;
     private final Moves<ObjectKey> moves = new Moves<>();
     private final Daemon daemon;
@@ -37,6 +40,12 @@ public final class Evacuation implements AutoCloseable {
 
     /** @param changed told an application whose turn begins or ends */
     public Evacuation(ZoneCache cache, Seats seats, Consumer<ObjectKey> changed, Clock clock) {
+        this(cache, seats, ReplicaOwners.APPLICATIONS, changed, clock);
+    }
+
+    /** @param changed told an owner, as {@code owners} names it, whose turn begins or ends */
+    public Evacuation(ZoneCache cache, Seats seats, ReplicaOwners owners, Consumer<ObjectKey> changed, Clock clock) {
+        this.owners = owners;
         this.cache = cache;
         this.seats = seats;
         this.changed = changed;
@@ -70,14 +79,12 @@ public final class Evacuation implements AutoCloseable {
                 .filter(seat -> seat.getValue().state().isExpelled())
                 .flatMap(seat -> cache.podsOnNode(seat.getKey()).stream())
                 .filter(pod -> !Run.isPodOfOne(pod))
-                .map(Pod::getMetadata)
-                .filter(pod ->
-                        pod.getDeletionTimestamp() == null && pod.getLabels().containsKey(Labels.APPLICATION))
-                .sorted(Comparator.comparingInt(
-                                (ObjectMeta pod) -> Priority.of(pod.getLabels()).value())
+                .filter(pod -> !Metadata.isDeleting(pod)
+                        && !(Pods.isFinished(pod) && WorkloadKey.above(pod).isPresent()))
+                .sorted(Comparator.<Pod>comparingInt(PodRequest::priority)
                         .reversed()
-                        .thenComparing(ObjectMeta::getName))
-                .map(pod -> new ObjectKey(pod.getNamespace(), pod.getLabels().getOrDefault(Labels.APPLICATION, "")))
+                        .thenComparing(Metadata::name))
+                .flatMap(pod -> owners.of(pod).stream())
                 .collect(Collectors.toCollection(LinkedHashSet::new));
     }
 

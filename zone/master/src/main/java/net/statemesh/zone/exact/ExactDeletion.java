@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.api.model.DeleteOptions;
 import io.fabric8.kubernetes.api.model.DeleteOptionsBuilder;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.policy.v1.EvictionBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 
 /**
@@ -31,7 +32,26 @@ public final class ExactDeletion {
         send(client, seen, unchanged(seen).withGracePeriodSeconds(AT_ONCE).build());
     }
 
-    private static DeleteOptionsBuilder unchanged(Pod seen) {
+    /** This very object as it was seen, and in the background what it owns: some kinds would leave that behind. */
+    public static void deleteWithDependents(KubernetesClient client, HasMetadata seen) {
+        send(client, seen, unchanged(seen).withPropagationPolicy("Background").build());
+    }
+
+    /** As {@link #end}, if the pod's disruption budget allows it; else Fabric8's exception with code 429. */
+    public static void evict(KubernetesClient client, Pod seen) {
+        client.raw(
+                path(seen) + "/eviction",
+                "POST",
+                new EvictionBuilder()
+                        .withNewMetadata()
+                        .withNamespace(seen.getMetadata().getNamespace())
+                        .withName(seen.getMetadata().getName())
+                        .endMetadata()
+                        .withDeleteOptions(unchanged(seen).build())
+                        .build());
+    }
+
+    private static DeleteOptionsBuilder unchanged(HasMetadata seen) {
         return preconditions(seen)
                 .editPreconditions()
                 .withResourceVersion(seen.getMetadata().getResourceVersion())
@@ -46,14 +66,15 @@ public final class ExactDeletion {
     }
 
     private static void send(KubernetesClient client, HasMetadata seen, DeleteOptions options) {
+        client.raw(path(seen), "DELETE", options);
+    }
+
+    static String path(HasMetadata seen) {
         String version = seen.getApiVersion();
         String namespace = seen.getMetadata().getNamespace();
-        client.raw(
-                (version.contains("/") ? "/apis/" : "/api/") + version
-                        + (namespace == null ? "" : "/namespaces/" + namespace)
-                        + "/" + seen.getPlural()
-                        + "/" + seen.getMetadata().getName(),
-                "DELETE",
-                options);
+        return (version.contains("/") ? "/apis/" : "/api/") + version
+                + (namespace == null ? "" : "/namespaces/" + namespace)
+                + "/" + seen.getPlural()
+                + "/" + seen.getMetadata().getName();
     }
 }

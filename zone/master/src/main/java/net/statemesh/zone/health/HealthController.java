@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import net.statemesh.api.Reason;
 import net.statemesh.api.SystemNames;
 import net.statemesh.api.health.HealthDocument;
@@ -25,6 +26,7 @@ import net.statemesh.zone.cache.ChangeHandler;
 import net.statemesh.zone.cache.ZoneCache;
 import net.statemesh.zone.event.EventRecorder;
 import net.statemesh.zone.node.NodeStatusWriter;
+import net.statemesh.zone.plan.workload.Metadata;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -49,6 +51,8 @@ public final class HealthController implements AutoCloseable {
     private final Map<String, NodeEntry> entries = new ConcurrentHashMap<>();
     private final Map<Integer, String> names = new ConcurrentHashMap<>();
     private final Set<String> covered = ConcurrentHashMap.newKeySet();
+    private final Set<String> fenced = ConcurrentHashMap.newKeySet();
+    private final Consumer<String> nodeFenced;
     private int lastNumber;
 
     /**
@@ -62,6 +66,18 @@ public final class HealthController implements AutoCloseable {
             EventRecorder events,
             NodeStatusWriter writer,
             InetSocketAddress listen) {
+        this(client, cache, events, writer, listen, _ -> {});
+    }
+
+    /** @param nodeFenced told the name of a node that {@link #isFenced} from now on */
+    public HealthController(
+            KubernetesClient client,
+            ZoneCache cache,
+            EventRecorder events,
+            NodeStatusWriter writer,
+            InetSocketAddress listen,
+            Consumer<String> nodeFenced) {
+        this.nodeFenced = nodeFenced;
         this.cache = cache;
         this.events = events;
         this.reachedAt = listen.getAddress().getHostAddress();
@@ -82,6 +98,11 @@ public final class HealthController implements AutoCloseable {
     /** Whether the protocol has heard this node, so that it, and no lease, tells how the node is. */
     public boolean covers(String node) {
         return loop.isRunning() && covered.contains(node);
+    }
+
+    /** Whether the node has certainly let go of what only one node may hold, and has not been heard since. */
+    public boolean isFenced(String node) {
+        return fenced.contains(node);
     }
 
     private void leftWhileNobodyLooked(String name) {
@@ -122,6 +143,7 @@ public final class HealthController implements AutoCloseable {
         String name = node.getMetadata().getName();
         NodeEntry entry = entries.remove(name);
         covered.remove(name);
+        fenced.remove(name);
         verdicts.forget(name);
         documents.remove(name);
         if (entry != null) {
@@ -148,6 +170,9 @@ public final class HealthController implements AutoCloseable {
             return;
         }
         covered.add(name);
+        if (verdict.standing() != Standing.DEAD) {
+            fenced.remove(name);
+        }
         LOG.info(
                 "verdict node={} standing={} before={} silent_ms={} phi={} testimonies={}",
                 name,
@@ -185,6 +210,8 @@ public final class HealthController implements AutoCloseable {
         Node node = name == null ? null : cache.nodes().getIndexer().getByKey(name);
         if (node != null) {
             LOG.info("fenced node={}", name);
+            fenced.add(Metadata.name(node));
+            nodeFenced.accept(Metadata.name(node));
             events.record(
                     node,
                     EventRecorder.NORMAL,

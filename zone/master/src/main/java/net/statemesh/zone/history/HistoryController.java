@@ -2,6 +2,7 @@
 package net.statemesh.zone.history;
 
 import io.fabric8.kubernetes.api.model.Event;
+import io.fabric8.kubernetes.api.model.ObjectReference;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -20,11 +21,15 @@ import net.statemesh.api.run.Run;
 import net.statemesh.daemon.Daemon;
 import net.statemesh.zone.cache.ChangeHandler;
 import net.statemesh.zone.cache.ObjectKey;
+import net.statemesh.zone.cache.WorkloadCache;
+import net.statemesh.zone.cache.WorkloadKey;
 import net.statemesh.zone.cache.ZoneCache;
 import net.statemesh.zone.plan.history.Happening;
 import net.statemesh.zone.plan.history.Subject;
+import net.statemesh.zone.plan.workload.Workload;
 import net.statemesh.zone.queue.WorkQueue;
 import net.statemesh.zone.queue.Workers;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -47,6 +52,7 @@ public final class HistoryController implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(HistoryController.class);
 
     private final ZoneCache cache;
+    private final @Nullable WorkloadCache workloads;
     private final Clock clock;
     private final Histories histories;
     private final SharedIndexInformer<Event> events;
@@ -57,6 +63,12 @@ public final class HistoryController implements AutoCloseable {
 
     /** Starts at once; the cache must have seen the whole zone. */
     public HistoryController(KubernetesClient client, ZoneCache cache, Clock clock) {
+        this(client, cache, null, clock);
+    }
+
+    /** @param workloads where the master runs them; they get Histories too */
+    public HistoryController(KubernetesClient client, ZoneCache cache, @Nullable WorkloadCache workloads, Clock clock) {
+        this.workloads = workloads;
         this.cache = cache;
         this.clock = clock;
         this.histories = new Histories(client);
@@ -89,7 +101,8 @@ public final class HistoryController implements AutoCloseable {
 
     private void happened(Event event) {
         Happening.of(event, clock.instant())
-                .ifPresent(entry -> Subject.of(event, pod -> application(event, pod))
+                .ifPresent(entry -> workload(event)
+                        .or(() -> Subject.of(event, pod -> application(event, pod)))
                         .ifPresent(subject -> {
                             waiting.compute(subject, (key, entries) -> {
                                 Map<String, HistoryEntry> more = entries == null ? new HashMap<>() : entries;
@@ -98,6 +111,21 @@ public final class HistoryController implements AutoCloseable {
                             });
                             queue.addAfter(subject, GATHERING);
                         }));
+    }
+
+    /** What happens to a pod, a ReplicaSet or the Job of a CronJob belongs to what people made. */
+    private Optional<Subject> workload(Event event) {
+        WorkloadCache known = workloads;
+        ObjectReference about = event.getInvolvedObject();
+        if (known == null || about.getName() == null) {
+            return Optional.empty();
+        }
+        return Workload.ofKind(String.valueOf(about.getKind()))
+                .map(kind -> new WorkloadKey(kind, event.getMetadata().getNamespace(), about.getName()))
+                .flatMap(key ->
+                        key.kind() == Workload.POD ? known.find(key).flatMap(WorkloadKey::above) : Optional.of(key))
+                .map(known::topOf)
+                .map(top -> new Subject(top.namespace(), top.kind().kind(), top.name()));
     }
 
     private Optional<String> application(Event event, String pod) {
@@ -152,7 +180,14 @@ public final class HistoryController implements AutoCloseable {
                         != null;
             case Subject.NODE -> cache.nodes().getIndexer().getByKey(subject.name()) != null;
             case Subject.PROJECT -> cache.projects().getIndexer().getByKey(subject.name()) != null;
-            default -> false;
+            default ->
+                Workload.ofKind(subject.kind())
+                        .flatMap(kind -> Optional.ofNullable(workloads)
+                                // before it has seen them, any may be there
+                                .filter(known -> !known.start().isDone()
+                                        || known.find(new WorkloadKey(kind, subject.namespace(), subject.name()))
+                                                .isPresent()))
+                        .isPresent();
         };
     }
 }

@@ -42,7 +42,7 @@ public final class Roles {
     private static final String RBAC = "rbac.authorization.k8s.io";
     private static final String GROUP = "Group";
     private static final String ACCOUNT = "ServiceAccount";
-    private static final List<String> FOLLOW = List.of("list", "watch");
+    static final List<String> FOLLOW = List.of("list", "watch");
 
     private Roles() {}
 
@@ -75,6 +75,9 @@ public final class Roles {
                 wall("", "resourcequotas"),
                 // the project's, and one for each application that says who may connect
                 rule("networking.k8s.io", "networkpolicies", "list", "watch", "create", "patch", "delete"),
+                rule("networking.k8s.io", List.of("ingresses", "ingressclasses"), FOLLOW),
+                rule("networking.k8s.io", "ingresses/status", "update"),
+                rule(METRICS, "pods", "list"),
                 wall(RBAC, "rolebindings"),
                 named(rule(RBAC, "clusterroles", "bind"), PROJECT_OWNER));
     }
@@ -110,7 +113,21 @@ public final class Roles {
         return clusterRole(
                 INGRESS,
                 rule(ApiGroup.GROUP, List.of("applications"), FOLLOW),
-                rule("", List.of("pods", "nodes"), FOLLOW));
+                rule("networking.k8s.io", List.of("ingresses"), FOLLOW),
+                rule("", List.of("pods", "nodes", "services"), FOLLOW));
+    }
+
+    /** All that routers write: the requests that they have counted. */
+    static Role trafficReporter() {
+        return role(
+                SystemNames.NAMESPACE, INGRESS, named(rule("", "configmaps", "patch"), SystemNames.TRAFFIC_CONFIG_MAP));
+    }
+
+    static RoleBinding trafficReporterBinding() {
+        return roleBinding(SystemNames.NAMESPACE, INGRESS)
+                .addNewSubject(RBAC, GROUP, SystemNames.INGRESS_GROUP, null)
+                .addNewSubject("", ACCOUNT, INGRESS, SystemNames.NAMESPACE)
+                .build();
     }
 
     /**
@@ -125,6 +142,7 @@ public final class Roles {
                 rule("", "secrets", "get", "list", "watch", "create", "patch", "delete"),
                 named(rule("", "secrets", "update"), SystemNames.HEALTH_SECRET),
                 named(rule("", "configmaps", "patch"), SystemNames.NODE_SET_CONFIG_MAP),
+                named(rule("", "configmaps", "list", "watch"), SystemNames.TRAFFIC_CONFIG_MAP),
                 rule("", "serviceaccounts", "create", "patch", "delete"),
                 rule(RBAC, List.of("roles", "rolebindings"), List.of("create", "patch", "delete")));
     }
@@ -298,11 +316,11 @@ public final class Roles {
                 .build();
     }
 
-    private static PolicyRule rule(String group, String resource, String... verbs) {
+    static PolicyRule rule(String group, String resource, String... verbs) {
         return rule(group, List.of(resource), List.of(verbs));
     }
 
-    private static PolicyRule rule(String group, List<String> resources, List<String> verbs) {
+    static PolicyRule rule(String group, List<String> resources, List<String> verbs) {
         return new PolicyRuleBuilder()
                 .withApiGroups(group)
                 .withResources(resources)

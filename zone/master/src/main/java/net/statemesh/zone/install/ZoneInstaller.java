@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.SequencedSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import net.statemesh.api.FieldManagers;
 import net.statemesh.api.ZoneSettings;
@@ -28,6 +29,7 @@ public final class ZoneInstaller {
     private final List<HasMetadata> pods;
     private final NamedObjects objects;
     private final Inventory inventory;
+    private final UnaryOperator<HasMetadata> forItsEngine;
 
     /** For a zone whose masters and routers run elsewhere. */
     public ZoneInstaller(KubernetesClient administrator) {
@@ -36,10 +38,21 @@ public final class ZoneInstaller {
 
     /** @param pods what runs inside the cluster, made with {@link ZonePods} */
     public ZoneInstaller(KubernetesClient administrator, List<HasMetadata> pods) {
+        this(administrator, pods, UnaryOperator.identity());
+    }
+
+    private ZoneInstaller(
+            KubernetesClient administrator, List<HasMetadata> pods, UnaryOperator<HasMetadata> forItsEngine) {
+        this.forItsEngine = forItsEngine;
         this.administrator = administrator;
         this.pods = List.copyOf(pods);
         this.objects = new NamedObjects(administrator);
         this.inventory = new Inventory(administrator);
+    }
+
+    /** The same for StateMesh's own engine, where masters also run Kubernetes' workloads and place all pods. */
+    public ZoneInstaller onOwnEngine() {
+        return new ZoneInstaller(administrator, pods, ZoneManifests::onOwnEngine);
     }
 
     /** What {@link #install} would do, object by object; changes nothing. */
@@ -47,7 +60,7 @@ public final class ZoneInstaller {
         SequencedSet<ObjectName> installed = inventory.read();
         InstallPlan plan = new InstallPlan(administrator, installed);
         List<Change> changes = new ArrayList<>();
-        kept(settings).forEach(object -> changes.add(plan.kept(object)));
+        kept(settings).forEach(object -> changes.add(plan.kept(forItsEngine.apply(object))));
         ZoneManifests.seeds().forEach(object -> changes.add(plan.seeded(object)));
         installed.stream()
                 .filter(Predicate.not(wanted(settings)::contains))
@@ -110,7 +123,7 @@ public final class ZoneInstaller {
     }
 
     private void apply(HasMetadata object) {
-        administrator.resource(object).patch(OWN, object);
+        administrator.resource(object).patch(OWN, forItsEngine.apply(object));
     }
 
     private void awaitEstablished(HasMetadata definition) {

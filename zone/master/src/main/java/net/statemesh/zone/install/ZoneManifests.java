@@ -5,12 +5,15 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.fabric8.kubernetes.api.model.rbac.ClusterRole;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import net.statemesh.api.Annotations;
 import net.statemesh.api.SystemNames;
 import net.statemesh.api.ZoneSettings;
 import net.statemesh.api.crd.Definitions;
+import net.statemesh.api.ingress.IngressClasses;
 import net.statemesh.api.project.Project;
 import net.statemesh.api.project.ProjectSpec;
 import net.statemesh.zone.leader.ZoneLease;
@@ -24,6 +27,9 @@ import net.statemesh.zone.leader.ZoneLease;
 public final class ZoneManifests {
     /** Where node agents renew their leases: one of Kubernetes' own namespaces. */
     public static final String NODE_LEASE_NAMESPACE = "kube-node-lease";
+
+    /** Value of {@link Annotations#ENGINE}. */
+    public static final String OWN_ENGINE = "own";
 
     /** Network policies find namespaces by it; API servers before 1.21 do not set it themselves. */
     private static final String NAME_LABEL = "kubernetes.io/metadata.name";
@@ -54,6 +60,23 @@ public final class ZoneManifests {
         kept.addAll(definitions());
         kept.addAll(objects(settings));
         return List.copyOf(kept);
+    }
+
+    /** One of {@link #kept} as the own engine has it: there the master runs workloads, and the owners of projects may have some. */
+    static HasMetadata onOwnEngine(HasMetadata kept) {
+        if (kept instanceof Namespace namespace && kept.equals(namespace())) {
+            return namespace
+                    .edit()
+                    .editMetadata()
+                    .addToAnnotations(Annotations.ENGINE, OWN_ENGINE)
+                    .endMetadata()
+                    .build();
+        }
+        return kept instanceof ClusterRole role
+                ? role.edit()
+                        .addAllToRules(WorkloadRights.of(role.getMetadata().getName()))
+                        .build()
+                : kept;
     }
 
     /** Made where there is none, and from then on their owners': the Lease that masters renew, and where applications go that name no project. */
@@ -92,6 +115,9 @@ public final class ZoneManifests {
                 Roles.masterSecretsBinding(),
                 Roles.ingress(),
                 Roles.binding(Roles.INGRESS, SystemNames.INGRESS_GROUP),
+                Roles.trafficReporter(),
+                Roles.trafficReporterBinding(),
+                IngressClasses.own(false),
                 Roles.leader(),
                 Roles.leaderBinding(),
                 Roles.leaseReader(),

@@ -12,16 +12,18 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import net.statemesh.api.Reason;
 import net.statemesh.api.node.NodeLife;
+import net.statemesh.zone.cache.WorkloadKey;
 import net.statemesh.zone.cache.ZoneCache;
 import net.statemesh.zone.event.EventRecorder;
 import net.statemesh.zone.exact.ExactDeletion;
+import net.statemesh.zone.plan.workload.Workload;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Ends pods of projects whose node is gone, and those that are to end on a node that is dead: nobody else could confirm their end, so they
- * would stay, whoever owns them. Pods outside of projects are the cluster's own. Used by one thread.
+ * would stay, whoever owns them. On somebody's Kubernetes, pods outside of projects are that cluster's own. Used by one thread.
  */
 public final class OrphanedPods {
     /** Time for the node to come back, and for the application's own controller to replace its replicas. */
@@ -32,9 +34,16 @@ public final class OrphanedPods {
     private final KubernetesClient client;
     private final ZoneCache cache;
     private final EventRecorder events;
+    private final boolean everywhere;
     private final Map<String, Long> orphanedSinceNanos = new HashMap<>();
 
     public OrphanedPods(KubernetesClient client, ZoneCache cache, EventRecorder events) {
+        this(client, cache, events, false);
+    }
+
+    /** @param everywhere whether nobody else sees to pods outside of projects */
+    public OrphanedPods(KubernetesClient client, ZoneCache cache, EventRecorder events, boolean everywhere) {
+        this.everywhere = everywhere;
         this.client = client;
         this.cache = cache;
         this.events = events;
@@ -44,8 +53,13 @@ public final class OrphanedPods {
     void collect(long nowNanos) {
         List<Pod> orphans = cache.pods().getIndexer().list().stream()
                 .filter(pod -> pod.getSpec().getNodeName() != null)
-                .filter(pod ->
-                        cache.projects().getIndexer().getByKey(pod.getMetadata().getNamespace()) != null)
+                .filter(pod -> !isStateful(
+                        pod, cache.nodes().getIndexer().getByKey(pod.getSpec().getNodeName())))
+                .filter(pod -> everywhere
+                        || cache.projects()
+                                        .getIndexer()
+                                        .getByKey(pod.getMetadata().getNamespace())
+                                != null)
                 .filter(pod -> nobodyIsLeft(
                         pod, cache.nodes().getIndexer().getByKey(pod.getSpec().getNodeName())))
                 .toList();
@@ -61,6 +75,14 @@ public final class OrphanedPods {
                 }
             }
         }
+    }
+
+    /** Its name would be given again while it may still run on a node that is only cut off. */
+    private static boolean isStateful(Pod pod, @Nullable Node node) {
+        return node != null
+                && WorkloadKey.above(pod)
+                        .filter(owner -> owner.kind() == Workload.STATEFUL_SET)
+                        .isPresent();
     }
 
     private static boolean nobodyIsLeft(Pod pod, @Nullable Node node) {

@@ -14,6 +14,7 @@ import net.statemesh.api.SystemNames;
 import net.statemesh.api.application.Application;
 import net.statemesh.zone.cache.ObjectKey;
 import net.statemesh.zone.cache.PodView;
+import net.statemesh.zone.cache.WorkloadKey;
 import net.statemesh.zone.cache.ZoneCache;
 import net.statemesh.zone.exact.ExactDeletion;
 import net.statemesh.zone.plan.project.ProjectObjects;
@@ -40,6 +41,8 @@ final class ProjectRemoval {
                 .forEach(application -> ExactDeletion.delete(client, application));
         List<Pod> left = pods.ofProject(project).stream()
                 .filter(pod -> isOf(project, pod))
+                // those of workloads would be made again: they end with their owners, when the namespace goes
+                .filter(pod -> WorkloadKey.above(pod).isEmpty())
                 .toList();
         if (!applications.isEmpty() || !left.isEmpty()) {
             left.stream()

@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.zone.scheduler;
 
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import net.statemesh.api.application.Domain;
@@ -10,6 +13,11 @@ import org.jspecify.annotations.Nullable;
 
 /** How many replicas each application has in each domain, and which domains repel it; a change costs the same however large the zone is. */
 final class ApplicationIndex {
+    /** Selections whose counts are kept up to date; the one that was not asked for longest gives way, and is counted again when it is. */
+    private static final int MAX_SELECTIONS = 128;
+
+    private record Located(PlacedPod pod, NodeFacts node) {}
+
     /** Counts by value of each kind of domain. */
     private static final class Counts {
         private final Map<Domain, Map<String, Integer>> byDomain = new EnumMap<>(Domain.class);
@@ -36,13 +44,19 @@ final class ApplicationIndex {
     private final Map<String, Counts> replicas = new HashMap<>();
     private final Map<String, Counts> repelled = new HashMap<>();
     private final Map<String, Integer> staying = new HashMap<>();
+    private final Map<String, Located> pods = new HashMap<>();
+    private final LinkedHashMap<Selection, Counts> selected = new LinkedHashMap<>();
+    /** Of the names in {@link #repelled}, those that are no application's. */
+    private final Map<String, Selection> repelledSelections = new HashMap<>();
 
     void add(PlacedPod pod, NodeFacts node) {
+        pods.put(pod.uid(), new Located(pod, node));
         change(pod, node, 1);
     }
 
     /** With the facts that the node had when the pod was added. */
     void remove(PlacedPod pod, NodeFacts node) {
+        pods.remove(pod.uid());
         change(pod, node, -1);
     }
 
@@ -58,8 +72,34 @@ final class ApplicationIndex {
         return counts == null ? Map.of() : counts.values(domain);
     }
 
-    boolean isRepelled(String application) {
-        return repelled.containsKey(application);
+    /** The pods that a selection has, by value of the domain; the map changes with the ledger. */
+    Map<String, Integer> selected(Selection selection, Domain domain) {
+        Counts counts = selected.get(selection);
+        if (counts == null) {
+            counts = new Counts();
+            for (Located each : pods.values()) {
+                count(selection, counts, each.pod(), each.node(), 1);
+            }
+            if (selected.size() == MAX_SELECTIONS) {
+                selected.pollFirstEntry();
+            }
+        }
+        selected.putLast(selection, counts);
+        return counts.values(domain);
+    }
+
+    /** The names under which pods keep this one away: that of its application, and those of selections that have it. */
+    List<String> repelledAs(PodRequest pod) {
+        List<String> names = new ArrayList<>();
+        if (repelled.containsKey(pod.application())) {
+            names.add(pod.application());
+        }
+        repelledSelections.forEach((name, selection) -> {
+            if (selection.has(pod.key(), pod.labels())) {
+                names.add(name);
+            }
+        });
+        return names;
     }
 
     /** Replicas of the application that have a node and were not told to end. */
@@ -88,9 +128,23 @@ final class ApplicationIndex {
         }
         for (NeighbourRule rule : pod.apart()) {
             change(repelled, rule.application(), rule.within(), node.domain(rule.within()), by);
+            Selection selection = rule.selection();
+            if (selection != null) {
+                repelledSelections.compute(
+                        rule.application(), (name, _) -> repelled.containsKey(name) ? selection : null);
+            }
         }
+        selected.forEach((selection, counts) -> count(selection, counts, pod, node, by));
         if (!pod.ending()) {
             staying.merge(pod.application(), by, (before, more) -> before + more == 0 ? null : before + more);
+        }
+    }
+
+    private static void count(Selection selection, Counts counts, PlacedPod pod, NodeFacts node, int by) {
+        if (selection.has(pod.key(), pod.labels())) {
+            for (Domain domain : Domain.values()) {
+                counts.change(domain, node.domain(domain), by);
+            }
         }
     }
 

@@ -13,6 +13,9 @@ import org.jspecify.annotations.Nullable;
 final class NodeFilters {
     private static final Set<String> KEEP_OFF = Set.of("NoSchedule", "NoExecute");
 
+    /** What Kubernetes puts on a cordoned node; the pods of DaemonSets tolerate it. */
+    private static final Taint CORDON = new Taint("NoSchedule", "node.kubernetes.io/unschedulable", null, null);
+
     private NodeFilters() {}
 
     static @Nullable String ready(Demands pod, NodeFacts node) {
@@ -31,7 +34,7 @@ final class NodeFilters {
     }
 
     static @Nullable String notCordoned(Demands pod, NodeFacts node) {
-        if (!node.cordoned()) {
+        if (!node.cordoned() || isTolerated(pod, CORDON)) {
             return null;
         }
         return node.cordonedBy().isEmpty() ? "cordoned" : "cordoned by " + node.cordonedBy();
@@ -39,12 +42,21 @@ final class NodeFilters {
 
     static @Nullable String tolerated(Demands pod, NodeFacts node) {
         for (Taint taint : node.taints()) {
-            if (KEEP_OFF.contains(taint.getEffect())
-                    && pod.tolerations().stream().noneMatch(toleration -> tolerates(toleration, taint))) {
+            if (KEEP_OFF.contains(taint.getEffect()) && !isTolerated(pod, taint)) {
                 return "tainted " + taint.getKey() + ":" + taint.getEffect();
             }
         }
         return null;
+    }
+
+    /** Whether a taint is against a pod that is there already. */
+    static boolean expels(Demands pod, NodeFacts node) {
+        return node.taints().stream()
+                .anyMatch(taint -> "NoExecute".equals(taint.getEffect()) && !isTolerated(pod, taint));
+    }
+
+    private static boolean isTolerated(Demands pod, Taint taint) {
+        return pod.tolerations().stream().anyMatch(toleration -> tolerates(toleration, taint));
     }
 
     /** Kubernetes API, core/v1 Toleration: an empty key with Exists matches all, an empty effect every effect. */

@@ -3,6 +3,7 @@ package net.statemesh.zone.scheduler;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.List;
+import java.util.Map;
 
 /**
  * A pod that takes room on a node.
@@ -19,7 +20,21 @@ public record PlacedPod(
         Resources resources,
         int priority,
         boolean ending,
-        List<NeighbourRule> apart) {
+        List<NeighbourRule> apart,
+        Map<String, String> labels) {
+    /** Without labels. */
+    public PlacedPod(
+            String uid,
+            String key,
+            String node,
+            String application,
+            Resources resources,
+            int priority,
+            boolean ending,
+            List<NeighbourRule> apart) {
+        this(uid, key, node, application, resources, priority, ending, apart, Map.of());
+    }
+
     /** Of a pod that has a node. */
     static PlacedPod of(Pod pod) {
         return new PlacedPod(
@@ -30,7 +45,8 @@ public record PlacedPod(
                 PodRequest.reserved(pod),
                 PodRequest.priority(pod),
                 pod.getMetadata().getDeletionTimestamp() != null,
-                required(PlacementRules.of(pod).apart()));
+                required(PlacementRules.of(pod).apart()),
+                PodRequest.labels(pod));
     }
 
     /** As it will be once it has the node. */
@@ -43,11 +59,12 @@ public record PlacedPod(
                 pod.resources(),
                 pod.priority(),
                 false,
-                required(pod.apart()));
+                required(pod.apart()),
+                pod.labels());
     }
 
     PlacedPod asEnding(boolean told) {
-        return new PlacedPod(uid, key, node, application, resources, priority, told, apart);
+        return new PlacedPod(uid, key, node, application, resources, priority, told, apart, labels);
     }
 
     private static List<NeighbourRule> required(List<NeighbourRule> rules) {

@@ -2,6 +2,7 @@
 package net.statemesh.zone.scheduler;
 
 import io.fabric8.kubernetes.api.model.LabelSelector;
+import io.fabric8.kubernetes.api.model.LabelSelectorRequirement;
 import io.fabric8.kubernetes.api.model.NodeSelectorTerm;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodAffinityTerm;
@@ -13,13 +14,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import net.statemesh.api.Labels;
 import net.statemesh.api.application.Domain;
 import net.statemesh.api.project.Profile;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads affinity and spread from a pod's spec (Kubernetes API, core/v1): between applications of one namespace, over the domains of
+ * Reads affinity and spread from a pod's spec (Kubernetes API, core/v1): between applications or pods of one namespace, over the domains of
  * {@link Domain}. A required rule of another kind cannot be kept, so the pod is not placed and told so; a preferred one is passed over.
  */
 final class PlacementRules {
@@ -71,9 +73,14 @@ final class PlacementRules {
         boolean own = application(constraint.getLabelSelector())
                 .filter(PodRequest.application(pod)::equals)
                 .isPresent();
-        if (domain.isPresent() && own && constraint.getMinDomains() == null) {
+        Optional<Selection> selection = selection(
+                        constraint.getLabelSelector(), constraint.getMatchLabelKeys(), List.of())
+                .filter(found -> found.has(PodRequest.application(pod), PodRequest.labels(pod)));
+        if (domain.isPresent()
+                && (own || selection.isPresent())
+                && Objects.requireNonNullElse(constraint.getMinDomains(), 1) == 1) {
             int maxSkew = Math.max(1, Objects.requireNonNullElse(constraint.getMaxSkew(), 1));
-            spread.add(new SpreadRule(domain.get(), maxSkew, required));
+            spread.add(new SpreadRule(domain.get(), maxSkew, required, own ? null : selection.orElseThrow()));
         } else if (required) {
             unknown.add("topology spread over " + constraint.getTopologyKey());
         }
@@ -99,7 +106,9 @@ final class PlacementRules {
         for (PodAffinityTerm term : required) {
             rule(term, true)
                     .ifPresentOrElse(
-                            rules::add, () -> unknown.add("pod affinity by other labels than " + Labels.APPLICATION));
+                            rules::add,
+                            () -> unknown.add("pod affinity over " + term.getTopologyKey()
+                                    + " with this selector and these namespaces"));
         }
         preferred.forEach(weighted -> rule(weighted.getPodAffinityTerm(), false).ifPresent(rules::add));
     }
@@ -108,11 +117,31 @@ final class PlacementRules {
         boolean here = term.getNamespaceSelector() == null
                 && (term.getNamespaces().isEmpty()
                         || term.getNamespaces().equals(List.of(pod.getMetadata().getNamespace())));
-        return !here
-                ? Optional.empty()
-                : application(term.getLabelSelector())
-                        .flatMap(application -> Domain.ofLabel(term.getTopologyKey())
-                                .map(domain -> new NeighbourRule(application, domain, required)));
+        return Domain.ofLabel(term.getTopologyKey())
+                .filter(_ -> here)
+                .flatMap(domain -> application(term.getLabelSelector())
+                        .map(application -> new NeighbourRule(application, domain, required))
+                        .or(() -> selection(
+                                        term.getLabelSelector(), term.getMatchLabelKeys(), term.getMismatchLabelKeys())
+                                .map(selection -> new NeighbourRule(selection.name(), domain, required, selection))));
+    }
+
+    /** @param same labels in which the selected pods must be like this one, and {@code other} those in which they must not */
+    private Optional<Selection> selection(@Nullable LabelSelector selector, List<String> same, List<String> other) {
+        return Optional.ofNullable(selector)
+                .map(given -> new Selection(
+                        pod.getMetadata().getNamespace(),
+                        given.edit()
+                                .addAllToMatchExpressions(compared(same, "In"))
+                                .addAllToMatchExpressions(compared(other, "NotIn"))
+                                .build()));
+    }
+
+    private List<LabelSelectorRequirement> compared(List<String> keys, String operator) {
+        return keys.stream()
+                .flatMap(key -> Stream.ofNullable(PodRequest.labels(pod).get(key))
+                        .map(value -> new LabelSelectorRequirement(key, operator, List.of(value))))
+                .toList();
     }
 
     private Optional<String> application(@Nullable LabelSelector selector) {

@@ -14,6 +14,7 @@ import net.statemesh.api.application.Priority;
 import net.statemesh.api.project.Profile;
 import net.statemesh.api.volume.VolumeNames;
 import net.statemesh.zone.plan.application.Allowance;
+import net.statemesh.zone.plan.workload.Metadata;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,8 +38,41 @@ public record PodRequest(
         List<NeighbourRule> near,
         List<NeighbourRule> apart,
         @Nullable Gang gang,
-        List<String> copiesOn) {
+        List<String> copiesOn,
+        Map<String, String> labels) {
     private static final long MILLIS_PER_SECOND = 1000;
+
+    /** Without labels. */
+    public PodRequest(
+            String uid,
+            String key,
+            Demands demands,
+            String application,
+            Resources resources,
+            int priority,
+            Policy policy,
+            List<String> images,
+            List<SpreadRule> spread,
+            List<NeighbourRule> near,
+            List<NeighbourRule> apart,
+            @Nullable Gang gang,
+            List<String> copiesOn) {
+        this(
+                uid,
+                key,
+                demands,
+                application,
+                resources,
+                priority,
+                policy,
+                images,
+                spread,
+                near,
+                apart,
+                gang,
+                copiesOn,
+                Map.of());
+    }
 
     /** Without volumes. */
     public PodRequest(
@@ -76,7 +110,8 @@ public record PodRequest(
                 gang(pod),
                 Stream.ofNullable(annotations(pod).get(VolumeNames.COPIES_ON))
                         .flatMap(nodes -> Stream.of(nodes.split(",")))
-                        .toList());
+                        .toList(),
+                labels(pod));
     }
 
     /** What the pod reserves on its node. */
@@ -88,17 +123,25 @@ public record PodRequest(
                 WholeNumber.of(annotations(pod).get(Annotations.GPUS)));
     }
 
-    /** The same text for all replicas of an application. */
+    /** The same text for all replicas of an application, and for all pods of one controller. */
     static String application(Pod pod) {
+        String application = labels(pod).get(Labels.APPLICATION);
         return pod.getMetadata().getNamespace() + "/"
-                + labels(pod).getOrDefault(Labels.APPLICATION, pod.getMetadata().getName());
+                + (application != null
+                        ? application
+                        : Metadata.controller(pod)
+                                .map(owner -> owner.getKind() + "/" + owner.getName())
+                                .orElse(pod.getMetadata().getName()));
     }
 
-    /** By the pod's label, else as Kubernetes resolved its priority class. */
-    static int priority(Pod pod) {
-        return Priority.ofLabel(labels(pod).getOrDefault(Labels.PRIORITY, ""))
+    /** By the pod's label, else as the API server resolved its priority class; no higher than its project may have. */
+    public static int priority(Pod pod) {
+        int own = Priority.ofLabel(labels(pod).getOrDefault(Labels.PRIORITY, ""))
                 .map(Priority::value)
                 .orElseGet(() -> Objects.requireNonNullElse(pod.getSpec().getPriority(), 0));
+        return Priority.ofLabel(annotations(pod).getOrDefault(Annotations.HIGHEST_PRIORITY, ""))
+                .map(highest -> Math.min(own, highest.value()))
+                .orElse(own);
     }
 
     private static @Nullable Gang gang(Pod pod) {
@@ -111,7 +154,7 @@ public record PodRequest(
                         MILLIS_PER_SECOND * Math.clamp(timeout, 1, Placement.Gang.MAX_TIMEOUT_SECONDS));
     }
 
-    private static Map<String, String> labels(Pod pod) {
+    static Map<String, String> labels(Pod pod) {
         return Objects.requireNonNullElse(pod.getMetadata().getLabels(), Map.of());
     }
 

@@ -28,13 +28,14 @@ final class Surroundings {
     private final List<Spread> spread = new ArrayList<>();
     private final List<Neighbours> near = new ArrayList<>();
     private final List<Neighbours> apart = new ArrayList<>();
-    private final boolean repelled;
+    /** Names under which others keep the pod away. */
+    private final List<String> repelled;
 
     Surroundings(PodRequest pod, ApplicationIndex applications, Eligibility eligible) {
         this.pod = pod;
         this.applications = applications;
         for (SpreadRule rule : pod.spread()) {
-            Map<String, Integer> replicas = applications.replicas(pod.application(), rule.across());
+            Map<String, Integer> replicas = replicas(pod.application(), rule.selection(), rule.across());
             spread.add(new Spread(
                     rule,
                     replicas,
@@ -48,7 +49,7 @@ final class Surroundings {
         pod.apart()
                 .forEach(rule ->
                         apart.add(neighbours(rule, "kept apart from " + rule.shortName() + inTheSame(rule.within()))));
-        repelled = applications.isRepelled(pod.application());
+        repelled = applications.repelledAs(pod);
     }
 
     /** Gives why a required spread rule keeps the pod off the node, or null. */
@@ -72,8 +73,7 @@ final class Surroundings {
     @Nullable
     String nearRefusal(NodeFacts node) {
         for (Neighbours each : near) {
-            boolean first =
-                    each.replicas().isEmpty() && each.rule().application().equals(pod.application());
+            boolean first = each.replicas().isEmpty() && each.rule().isAbout(pod);
             if (each.rule().required() && !first && !each.has(node)) {
                 return each.broken();
             }
@@ -89,7 +89,7 @@ final class Surroundings {
                 return each.broken();
             }
         }
-        return repelled && isRepelling(node) ? "near replicas that keep this application apart" : null;
+        return !repelled.isEmpty() && isRepelling(node) ? "near replicas that keep this application apart" : null;
     }
 
     /** From 0 to 1: how well the node keeps the spread rules, required or not; 1 without any. */
@@ -122,7 +122,13 @@ final class Surroundings {
     }
 
     private Neighbours neighbours(NeighbourRule rule, String broken) {
-        return new Neighbours(rule, applications.replicas(rule.application(), rule.within()), broken);
+        return new Neighbours(rule, replicas(rule.application(), rule.selection(), rule.within()), broken);
+    }
+
+    private Map<String, Integer> replicas(String application, @Nullable Selection selection, Domain domain) {
+        return selection == null
+                ? applications.replicas(application, domain)
+                : applications.selected(selection, domain);
     }
 
     private static String inTheSame(Domain domain) {
@@ -132,9 +138,10 @@ final class Surroundings {
     private boolean isRepelling(NodeFacts node) {
         for (Domain kind : Domain.values()) {
             String domain = node.domain(kind);
-            if (domain != null
-                    && applications.repelling(pod.application(), kind).containsKey(domain)) {
-                return true;
+            for (String name : repelled) {
+                if (domain != null && applications.repelling(name, kind).containsKey(domain)) {
+                    return true;
+                }
             }
         }
         return false;

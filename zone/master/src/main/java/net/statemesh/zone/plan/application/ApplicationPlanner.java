@@ -3,7 +3,6 @@ package net.statemesh.zone.plan.application;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -26,12 +25,9 @@ import org.jspecify.annotations.Nullable;
 public final class ApplicationPlanner {
     /** Pods made in one pass; the rest follows in the next, so that one application cannot hold up the others. */
     static final int MAX_CREATES = 50;
-    /** A replica that ended for good sooner than this after its creation is not replaced at once. */
-    static final Duration SHORT_LIVED = Duration.ofSeconds(10);
-    /** Pause before such a replica is replaced. */
-    static final Duration SHORT_LIVED_PAUSE = Duration.ofSeconds(10);
 
     private final Observation seen;
+    private final Roster roster;
     private final List<Action> actions = new ArrayList<>();
     private final Set<String> ended = new HashSet<>();
     // drained or ended by this plan
@@ -40,6 +36,12 @@ public final class ApplicationPlanner {
 
     private ApplicationPlanner(Observation seen) {
         this.seen = seen;
+        this.roster = new Roster(
+                seen.pods(),
+                seen.nodes(),
+                seen.drainedBy(),
+                seen.now(),
+                Duration.ofSeconds(seen.application().getSpec().progressDeadlineSeconds()));
     }
 
     public static Plan plan(Observation seen) {
@@ -49,11 +51,7 @@ public final class ApplicationPlanner {
     private Plan plan() {
         ApplicationSpec spec = seen.application().getSpec();
         String revision = Revision.of(spec);
-        List<Replica> replicas = Replicas.of(
-                seen.pods(),
-                seen.nodes(),
-                seen.now(),
-                Duration.ofSeconds(seen.application().getSpec().progressDeadlineSeconds()));
+        List<Replica> replicas = roster.replicas();
         ReleaseCommand command = ReleaseCommand.of(seen, replicas, revision);
         ReleasePlan releases = ReleasePlan.of(seen, replicas, revision, command);
         Optional<Release> serving = new ReleaseHistory(seen.releases()).serving(seen.application(), command.holds());
@@ -82,18 +80,18 @@ public final class ApplicationPlanner {
     }
 
     private void replicas(ApplicationSpec spec, String revision, List<Replica> replicas) {
-        endWhatCannotCount(replicas);
+        replicas.forEach(replica -> roster.unfit(replica).ifPresent(reason -> end(replica, reason)));
         replicas.stream().filter(this::isDrained).forEach(replica -> end(replica, Reason.DRAINED));
         if (!seen.violations().isEmpty() && !spec.stopped()) {
             return;
         }
         List<Replica> live = replicas.stream().filter(this::countsAsLive).toList();
-        int wanted = spec.stopped() ? 0 : spec.replicas();
+        int wanted = seen.application().wantedReplicas();
         if (!spec.volumes().isEmpty()) {
             takeTurns(spec, revision, replicas, live, wanted);
             return;
         }
-        Rollout rollout = Rollout.next(wanted, spec.updateStrategy(), revision, live, this::isLeaving);
+        Rollout rollout = Rollout.next(wanted, spec.updateStrategy(), revision, live, roster::isLeaving);
         rollout.removals().forEach(removal -> remove(removal, spec));
         create(rollout.create(), revision);
         endReplaced(replicas, wanted, revision);
@@ -106,14 +104,14 @@ public final class ApplicationPlanner {
     private void takeTurns(
             ApplicationSpec spec, String revision, List<Replica> replicas, List<Replica> live, int wanted) {
         replicas.stream()
-                .filter(replica -> life(replica) == NodeLife.DEAD)
+                .filter(replica -> roster.life(replica) == NodeLife.DEAD)
                 .forEach(replica -> end(replica, Reason.NODE_DEAD));
         Rollout rollout = Rollout.next(wanted, UpdateStrategy.SIMULTANEOUS, revision, live, _ -> false);
         rollout.removals()
                 .forEach(removal ->
                         end(removal.replica(), spec.stopped() ? Reason.APPLICATION_STOPPED : removal.reason()));
-        live.stream().filter(this::isLeaving).forEach(replica -> end(replica, Reason.NODE_DRAINED));
-        if (replicas.stream().noneMatch(replica -> life(replica).reports())) {
+        live.stream().filter(roster::isLeaving).forEach(replica -> end(replica, Reason.NODE_DRAINED));
+        if (replicas.stream().noneMatch(replica -> roster.life(replica).reports())) {
             create(rollout.create(), revision);
         }
     }
@@ -135,10 +133,6 @@ public final class ApplicationPlanner {
         }
     }
 
-    private boolean isLeaving(Replica replica) {
-        return replica.node() != null && seen.drainedBy().apply(replica.node()).isPresent();
-    }
-
     private boolean isDrained(Replica replica) {
         return drainLeft(replica).filter(Duration::isPositive).isEmpty() && replica.drainingSince() != null;
     }
@@ -151,65 +145,26 @@ public final class ApplicationPlanner {
                         Duration.between(seen.now(), replica.drainingSince().plusSeconds(spec.drainSeconds())));
     }
 
-    /** Ended replicas and those whose node will not come back make room for others. */
-    private void endWhatCannotCount(List<Replica> replicas) {
-        for (Replica replica : replicas) {
-            switch (life(replica)) {
-                case GONE -> end(replica, Reason.NODE_GONE);
-                case LOST -> {
-                    if (replica.state() != ReplicaState.STOPPING) {
-                        end(replica, Reason.NODE_LOST);
-                    }
-                }
-                case DEAD -> {}
-                case READY, NOT_READY, SILENT -> {
-                    if (replica.finishedAt() != null
-                            && replica.state() != ReplicaState.STOPPING
-                            && pauseLeft(replica).isEmpty()) {
-                        end(replica, Reason.REPLICA_FAILED);
-                    }
-                }
-            }
-        }
-    }
-
     /** What a dead node had is given up when others serve in its place, not before: the node may return with it. */
     private void endReplaced(List<Replica> replicas, int wanted, String revision) {
         long serving = replicas.stream()
                 .filter(replica -> replica.ready() && replica.revision().equals(revision))
                 .count();
         replicas.stream()
-                .filter(replica -> life(replica) == NodeLife.DEAD && replica.state() != ReplicaState.STOPPING)
+                .filter(replica -> roster.life(replica) == NodeLife.DEAD && replica.state() != ReplicaState.STOPPING)
                 .filter(replica -> serving >= wanted || !replica.revision().equals(revision))
                 .forEach(replica -> end(replica, Reason.NODE_DEAD));
     }
 
-    /** A short-lived replica keeps its place until its pause is over: otherwise a failing node would be hammered. */
     private boolean countsAsLive(Replica replica) {
-        boolean pausing =
-                replica.state() == ReplicaState.FAILED && pauseLeft(replica).isPresent();
-        return (replica.live() || pausing) && life(replica) != NodeLife.DEAD && !ended.contains(replica.uid());
-    }
-
-    private Optional<Duration> pauseLeft(Replica replica) {
-        Instant finishedAt = replica.finishedAt();
-        if (finishedAt == null
-                || Duration.between(replica.createdAt(), finishedAt).compareTo(SHORT_LIVED) >= 0) {
-            return Optional.empty();
-        }
-        Duration left = Duration.between(seen.now(), finishedAt.plus(SHORT_LIVED_PAUSE));
-        return left.isPositive() ? Optional.of(left) : Optional.empty();
-    }
-
-    private NodeLife life(Replica replica) {
-        return replica.node() == null ? NodeLife.READY : seen.nodes().apply(replica.node());
+        return roster.holdsItsPlace(replica) && !ended.contains(replica.uid());
     }
 
     private void end(Replica replica, String reason) {
         if (ended.add(replica.uid())) {
             leaving.add(replica.uid());
-            boolean nobodyLeft = life(replica) == NodeLife.GONE || life(replica) == NodeLife.DEAD;
-            actions.add(new Action.End(replica.name(), replica.uid(), nobodyLeft, reason, endMessage(replica, reason)));
+            actions.add(new Action.End(
+                    replica.name(), replica.uid(), roster.nobodyIsLeft(replica), reason, endMessage(replica, reason)));
         }
     }
 
@@ -222,23 +177,14 @@ public final class ApplicationPlanner {
     }
 
     private String why(Replica replica, String reason) {
-        return switch (reason) {
-            case Reason.NODE_GONE -> "its node left the zone";
-            case Reason.NODE_DEAD ->
-                seen.application().getSpec().volumes().isEmpty()
-                        ? "its node is dead, and others serve in its place"
-                        : "its node is dead, and another one gets its volumes";
-            case Reason.NODE_LOST -> "its node has not reported for too long";
-            case Reason.NEW_REVISION -> "a new revision takes its place";
-            case Reason.SCALED_DOWN -> "fewer replicas are wanted";
-            case Reason.APPLICATION_STOPPED -> "the application was stopped";
-            case Reason.REPLICA_FAILED -> "it ended for good and is replaced";
-            case Reason.DRAINED -> "its requests had their time to end";
-            case Reason.NODE_DRAINED ->
-                "its node is drained by "
-                        + seen.drainedBy().apply(String.valueOf(replica.node())).orElse("somebody");
-            default -> reason;
-        };
+        String why = roster.why(replica, reason);
+        if (!reason.equals(Reason.NODE_DEAD)) {
+            return why;
+        }
+        return why
+                + (seen.application().getSpec().volumes().isEmpty()
+                        ? ", and others serve in its place"
+                        : ", and another one gets its volumes");
     }
 
     private void create(int wanted, String revision) {
@@ -263,7 +209,7 @@ public final class ApplicationPlanner {
                 .anyMatch(replica -> replica.state() == ReplicaState.NOT_READY
                         && (replica.trouble() == null || !replica.trouble().lasting()));
         return Stream.of(
-                        replicas.stream().map(this::pauseLeft).flatMap(Optional::stream),
+                        replicas.stream().map(roster::pauseLeft).flatMap(Optional::stream),
                         replicas.stream().map(this::drainLeft).flatMap(Optional::stream),
                         Stream.ofNullable(releases.recheckAfter()),
                         Stream.ofNullable(timetable.recheckAfter()),

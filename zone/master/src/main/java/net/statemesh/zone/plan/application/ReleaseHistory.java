@@ -29,7 +29,7 @@ final class ReleaseHistory {
 
     /** What makes a release another one: how many replicas run, and whether any, is operated and not released. */
     static ApplicationSpec content(ApplicationSpec spec) {
-        return spec.toBuilder().replicas(1).stopped(false).build();
+        return spec.toBuilder().replicas(1).stopped(false).autoscaling(null).build();
     }
 
     static ReleaseStatus status(Release release) {

@@ -70,9 +70,7 @@ record ReleasePlan(
             this.history = history;
             this.release = release;
             this.before = ReleaseHistory.status(release);
-            this.wanted = seen.application().getSpec().stopped()
-                    ? 0
-                    : seen.application().getSpec().replicas();
+            this.wanted = seen.application().wantedReplicas();
             this.updated = replicas.stream()
                     .filter(Replica::live)
                     .filter(replica ->

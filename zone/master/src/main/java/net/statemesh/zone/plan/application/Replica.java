@@ -6,14 +6,14 @@ import net.statemesh.api.application.ReplicaState;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One pod of an application as the planner sees it.
+ * One pod of an application or a workload as planners see it.
  *
  * @param node absent until it has one
  * @param drainingSince when it was taken out of routing to be ended; absent: never, or it is being ended already
  * @param finishedAt when it ended for good; absent while it has not
  * @param trouble why it is not ready; absent when it is, or just needs time
  */
-record Replica(
+public record Replica(
         String name,
         String uid,
         String revision,
@@ -25,12 +25,12 @@ record Replica(
         int restarts,
         @Nullable Trouble trouble) {
 
-    boolean ready() {
+    public boolean ready() {
         return state == ReplicaState.READY;
     }
 
     /** Still counts as one of the wanted: neither on its way out nor at its end. */
-    boolean live() {
+    public boolean live() {
         return state != ReplicaState.STOPPING && state != ReplicaState.FAILED;
     }
 }

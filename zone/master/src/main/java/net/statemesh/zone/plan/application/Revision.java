@@ -20,7 +20,7 @@ import net.statemesh.api.application.Priority;
  * replaces none. Replicas, entrypoints, strategy, the stopped flag, and how long draining and
  * a rollout may take are left out because they change no pod.
  */
-final class Revision {
+public final class Revision {
     /** Characters of a revision; part of every pod's name. */
     static final int LENGTH = 5;
 
@@ -67,7 +67,7 @@ final class Revision {
         return text.toString();
     }
 
-    private static byte[] sha256(byte[] bytes) {
+    public static byte[] sha256(byte[] bytes) {
         try {
             return MessageDigest.getInstance("SHA-256").digest(bytes);
         } catch (NoSuchAlgorithmException e) {

@@ -21,17 +21,30 @@ import net.statemesh.api.application.UpdateStrategy;
  *
  * @param create how many replicas of the wanted revision to make
  */
-record Rollout(int create, List<Removal> removals) {
+public record Rollout(int create, List<Removal> removals) {
     /** Live replicas above the wanted number while a revision is rolled out. */
     static final int SURGE = 1;
 
     /** A replica to end, and why ({@link Reason}). */
-    record Removal(Replica replica, String reason) {}
+    public record Removal(Replica replica, String reason) {}
+
+    /** For replicas of which none is outdated. */
+    public static Rollout ofEquals(int desired, List<Replica> live, Predicate<Replica> leaving) {
+        return next(desired, UpdateStrategy.ROLLING, _ -> true, live, leaving);
+    }
 
     /** @param leaving whether the replica has to go from its node */
     static Rollout next(
             int desired, UpdateStrategy strategy, String revision, List<Replica> live, Predicate<Replica> leaving) {
-        Predicate<Replica> isWanted = replica -> replica.revision().equals(revision);
+        return next(desired, strategy, replica -> replica.revision().equals(revision), live, leaving);
+    }
+
+    private static Rollout next(
+            int desired,
+            UpdateStrategy strategy,
+            Predicate<Replica> isWanted,
+            List<Replica> live,
+            Predicate<Replica> leaving) {
         boolean together =
                 strategy == UpdateStrategy.SIMULTANEOUS && !live.stream().allMatch(isWanted);
         Predicate<Replica> stays = together ? isWanted : isWanted.and(leaving.negate());

@@ -63,7 +63,7 @@ final class StatusSummary {
         this.release = release;
         this.revision = revision;
         this.withheldByQuota = withheldByQuota;
-        this.wanted = spec.stopped() ? 0 : spec.replicas();
+        this.wanted = seen.application().wantedReplicas();
         List<Replica> live = replicas.stream()
                 .filter(replica -> replica.live() && !leaving.contains(replica.uid()))
                 .toList();
@@ -91,7 +91,8 @@ final class StatusSummary {
                 hosts.names(),
                 hosts.urls(),
                 replicaStatuses(),
-                conditions(phase, trouble));
+                conditions(phase, trouble),
+                spec.autoscaling() == null ? null : before.autoscaled());
     }
 
     private boolean isUpdated(Replica replica) {
@@ -127,6 +128,10 @@ final class StatusSummary {
 
     /** Whether this same spec was served in full once: then what is missing now was lost, not yet to come. */
     private boolean servedBefore() {
+        if (spec.autoscaling() != null && before.phase() == Phase.SERVING && before.replicas() < wanted) {
+            return false; // the autoscaler wants more
+        }
+
         return (before.phase() == Phase.SERVING || before.phase() == Phase.DEGRADED)
                 && Objects.equals(
                         before.observedGeneration(),
@@ -189,7 +194,9 @@ final class StatusSummary {
                         .set(ConditionTypes.SERVING, true, Reason.ALL_REPLICAS_READY, progress)
                         .set(ConditionTypes.PROGRESSING, false, Reason.ALL_REPLICAS_READY, progress);
             case STOPPED, STOPPING -> {
-                String reason = spec.stopped() ? Reason.STOPPED_BY_USER : Reason.SCALED_DOWN;
+                String reason = spec.stopped()
+                        ? Reason.STOPPED_BY_USER
+                        : spec.autoscaling() == null ? Reason.SCALED_DOWN : Reason.ASLEEP;
                 conditions
                         .set(ConditionTypes.SERVING, false, reason, "no replica is wanted")
                         .set(ConditionTypes.PROGRESSING, phase == Phase.STOPPING, reason, null);

@@ -15,7 +15,7 @@ import net.statemesh.api.history.History;
  * Whose history something belongs to.
  *
  * @param namespace where the History is
- * @param kind {@code Application}, {@code Node} or {@code Project}
+ * @param kind {@code Application}, {@code Node}, {@code Project}, or that of a workload
  */
 public record Subject(String namespace, String kind, String name) {
     public static final String APPLICATION = "Application";

@@ -1,0 +1,76 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.zone.install;
+
+import io.fabric8.kubernetes.api.model.rbac.PolicyRule;
+import java.util.List;
+import net.statemesh.api.ApiGroup;
+
+/**
+ * What the roles have in addition on the own engine. On somebody's Kubernetes they have none of it: that cluster's controllers would make any pod that a
+ * template asks for, also one that takes over its node.
+ */
+final class WorkloadRights {
+    private static final String APPS = "apps";
+    private static final String BATCH = "batch";
+    private static final String POLICY = "policy";
+    private static final String AUTOSCALING = "autoscaling";
+    private static final List<String> CHANGE = List.of("get", "list", "watch", "create", "update", "patch", "delete");
+    private static final List<String> SCALE = List.of("get", "update", "patch");
+    private static final List<String> PATCH = List.of("patch");
+
+    private WorkloadRights() {}
+
+    /** For the ClusterRole of this name. */
+    static List<PolicyRule> of(String role) {
+        return switch (role) {
+            case Roles.MASTER -> ofMaster();
+            case Roles.PROJECT_OWNER -> ofOwner();
+            default -> List.of();
+        };
+    }
+
+    private static List<PolicyRule> ofMaster() {
+        return List.of(
+                Roles.rule(APPS, "deployments", "get", "list", "watch", "patch"),
+                Roles.rule(APPS, "replicasets", "get", "list", "watch", "create", "patch", "delete"),
+                Roles.rule(APPS, List.of("statefulsets", "daemonsets"), List.of("get", "list", "watch")),
+                Roles.rule(APPS, "controllerrevisions", "list", "watch", "create", "patch", "delete"),
+                Roles.rule(
+                        APPS,
+                        List.of("deployments/status", "replicasets/status", "statefulsets/status", "daemonsets/status"),
+                        PATCH),
+                Roles.rule(
+                        APPS,
+                        List.of("deployments/scale", "replicasets/scale", "statefulsets/scale"),
+                        List.of("update")),
+                Roles.rule("", "replicationcontrollers", "get", "list", "watch"),
+                Roles.rule("", "replicationcontrollers/status", "patch"),
+                Roles.rule("", "replicationcontrollers/scale", "update"),
+                Roles.rule(ApiGroup.GROUP, "applications/scale", "update"),
+                Roles.rule("", "persistentvolumeclaims", "list", "watch", "patch"),
+                Roles.rule("", "pods/eviction", "create"),
+                Roles.rule(BATCH, "jobs", "get", "list", "watch", "create", "delete"),
+                Roles.rule(BATCH, List.of("cronjobs"), Roles.FOLLOW),
+                Roles.rule(BATCH, List.of("jobs/status", "cronjobs/status"), PATCH),
+                Roles.rule(POLICY, List.of("poddisruptionbudgets"), Roles.FOLLOW),
+                Roles.rule(POLICY, "poddisruptionbudgets/status", "patch"),
+                Roles.rule(AUTOSCALING, List.of("horizontalpodautoscalers"), Roles.FOLLOW),
+                Roles.rule(AUTOSCALING, "horizontalpodautoscalers/status", "patch"));
+    }
+
+    /** No pods: only those that the master makes are confined to the project. */
+    private static List<PolicyRule> ofOwner() {
+        return List.of(
+                Roles.rule(APPS, List.of("deployments", "replicasets", "statefulsets", "daemonsets"), CHANGE),
+                Roles.rule(APPS, List.of("deployments/scale", "replicasets/scale", "statefulsets/scale"), SCALE),
+                Roles.rule(APPS, "controllerrevisions", "get", "list"),
+                Roles.rule(BATCH, List.of("jobs", "cronjobs"), CHANGE),
+                Roles.rule(POLICY, List.of("poddisruptionbudgets"), CHANGE),
+                Roles.rule(AUTOSCALING, List.of("horizontalpodautoscalers"), CHANGE),
+                Roles.rule(
+                        "",
+                        List.of("services", "serviceaccounts", "secrets", "configmaps", "persistentvolumeclaims"),
+                        CHANGE),
+                Roles.rule("networking.k8s.io", List.of("ingresses", "networkpolicies"), CHANGE));
+    }
+}

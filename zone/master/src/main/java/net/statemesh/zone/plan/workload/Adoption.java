@@ -1,0 +1,49 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.zone.plan.workload;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.LabelSelector;
+import io.fabric8.kubernetes.api.model.OwnerReference;
+import java.util.ArrayList;
+import java.util.List;
+import net.statemesh.zone.plan.LabelSelectors;
+
+/** Who controls what: an owner takes what its selector matches and nobody controls, and lets go of what it matches no more. */
+public final class Adoption {
+    private static final ObjectMapper COPIES = new ObjectMapper();
+
+    private Adoption() {}
+
+    /** What the owner controls, oldest first. Whoever finds steps in the plan afterwards ends it there, since this is about to change. */
+    public static <T extends HasMetadata> List<T> claim(
+            HasMetadata owner, LabelSelector selector, Class<T> kind, Stock stock, WorkloadPlan plan) {
+        String namespace = owner.getMetadata().getNamespace();
+        List<T> own = stock.controlledBy(kind, namespace, Metadata.uid(owner));
+        if (!Metadata.isDeleting(owner)) {
+            own.stream()
+                    .filter(object -> !LabelSelectors.matches(selector, object) && !Metadata.isDeleting(object))
+                    .forEach(object -> plan.add(owned(object, kind, owner, false)));
+            List<T> orphans = stock.controlledBy(kind, namespace, "").stream()
+                    .filter(object -> LabelSelectors.matches(selector, object) && !Metadata.isDeleting(object))
+                    .toList();
+            if (!orphans.isEmpty()) {
+                // it may be this very owner whose deletion has left them behind on purpose
+                plan.add(new Write.Confirm(owner));
+                orphans.forEach(object -> plan.add(owned(object, kind, owner, true)));
+            }
+        }
+        return own.stream().sorted(Metadata.oldestFirst()).toList();
+    }
+
+    private static <T extends HasMetadata> Write owned(T object, Class<T> kind, HasMetadata owner, boolean controlled) {
+        List<OwnerReference> owners = new ArrayList<>(object.getMetadata().getOwnerReferences());
+        owners.removeIf(each -> each.getUid().equals(Metadata.uid(owner)));
+        if (controlled) {
+            owners.add(Metadata.asController(owner));
+        }
+        T changed = COPIES.convertValue(COPIES.valueToTree(object), kind);
+        changed.getMetadata().setOwnerReferences(owners);
+        return new Write.Update(object, changed);
+    }
+}

@@ -1,0 +1,77 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.zone.plan.workload;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.OwnerReference;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Reads what any object says about itself, where Kubernetes leaves out what is empty. */
+public final class Metadata {
+    private Metadata() {}
+
+    public static String name(HasMetadata object) {
+        return object.getMetadata().getName();
+    }
+
+    public static String uid(HasMetadata object) {
+        return object.getMetadata().getUid();
+    }
+
+    public static Map<String, String> labels(HasMetadata object) {
+        return Objects.requireNonNullElse(object.getMetadata().getLabels(), Map.of());
+    }
+
+    public static Map<String, String> annotations(HasMetadata object) {
+        return Objects.requireNonNullElse(object.getMetadata().getAnnotations(), Map.of());
+    }
+
+    /** An annotation that is a count; -1 when it is absent or none. */
+    public static long number(HasMetadata object, String annotation) {
+        String text = annotations(object).getOrDefault(annotation, "");
+        return text.matches("[0-9]{1,18}") ? Long.parseLong(text) : -1;
+    }
+
+    public static boolean isDeleting(HasMetadata object) {
+        return object.getMetadata().getDeletionTimestamp() != null;
+    }
+
+    public static Instant created(HasMetadata object) {
+        return time(object.getMetadata().getCreationTimestamp()).orElse(Instant.EPOCH);
+    }
+
+    /** Those made in the same second go by their names. */
+    public static <T extends HasMetadata> Comparator<T> oldestFirst() {
+        return Comparator.<T, Instant>comparing(Metadata::created).thenComparing(Metadata::name);
+    }
+
+    /** RFC 3339; empty when it is absent or malformed. */
+    public static Optional<Instant> time(@Nullable String text) {
+        try {
+            return Optional.ofNullable(text).map(Instant::parse);
+        } catch (DateTimeParseException e) {
+            return Optional.empty();
+        }
+    }
+
+    public static Optional<OwnerReference> controller(HasMetadata object) {
+        return object.getMetadata().getOwnerReferences().stream()
+                .filter(owner -> Boolean.TRUE.equals(owner.getController()))
+                .findFirst();
+    }
+
+    /** Empty text when it has no controller. */
+    public static String controllerUid(HasMetadata object) {
+        return controller(object).map(OwnerReference::getUid).orElse("");
+    }
+
+    /** What an object carries that this one controls. */
+    public static OwnerReference asController(HasMetadata owner) {
+        return new OwnerReference(owner.getApiVersion(), true, true, owner.getKind(), name(owner), uid(owner));
+    }
+}

@@ -1,0 +1,13 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.zone.plan.workload;
+
+/** What becomes an Event of the workload. */
+public record Note(boolean warning, String reason, String message) {
+    public static Note normal(String reason, String message) {
+        return new Note(false, reason, message);
+    }
+
+    public static Note warning(String reason, String message) {
+        return new Note(true, reason, message);
+    }
+}

@@ -1,0 +1,106 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.zone.plan.workload;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.LabelSelector;
+import io.fabric8.kubernetes.api.model.PodTemplateSpec;
+import io.fabric8.kubernetes.api.model.apps.ControllerRevision;
+import io.fabric8.kubernetes.api.model.apps.ControllerRevisionBuilder;
+import io.fabric8.kubernetes.api.model.runtime.RawExtension;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** The templates that a StatefulSet or DaemonSet has had, as the ControllerRevisions that {@code kubectl rollout history} and {@code undo} read. */
+public final class Revisions {
+    /** On pods and revisions. */
+    public static final String LABEL = "controller-revision-hash";
+
+    private static final String DIRECTIVE = "$patch";
+    private static final int DEFAULT_LIMIT = 10;
+
+    private final HasMetadata owner;
+    private final Stock stock;
+    private final WorkloadPlan plan;
+    private final List<ControllerRevision> all;
+
+    /** May add steps of {@link Adoption}. */
+    public Revisions(HasMetadata owner, LabelSelector selector, Stock stock, WorkloadPlan plan) {
+        this.owner = owner;
+        this.stock = stock;
+        this.plan = plan;
+        this.all = Adoption.claim(owner, selector, ControllerRevision.class, stock, plan).stream()
+                .sorted(Comparator.comparing(ControllerRevision::getRevision))
+                .toList();
+    }
+
+    /** The revision of this template; empty while the plan has to make it first. One that returns gets the next number. */
+    public Optional<ControllerRevision> newest(PodTemplateSpec template) {
+        String hash = Templates.hash(template);
+        String free = Templates.freeHash(owner, hash, ControllerRevision.class, stock);
+        Optional<ControllerRevision> found = all.reversed().stream()
+                .filter(revision -> hash(revision).equals(free)
+                        || Templates.hash(template(revision)).equals(hash))
+                .findFirst();
+        long next = all.isEmpty() ? 1 : all.getLast().getRevision() + 1;
+        if (found.isEmpty()) {
+            plan.add(new Write.Create(revision(template, free, next)));
+        } else if (!found.get().equals(all.getLast())) {
+            plan.add(new Write.Update(
+                    found.get(), found.get().edit().withRevision(next).build()));
+        }
+        return found;
+    }
+
+    public Optional<ControllerRevision> named(@Nullable String name) {
+        return all.stream()
+                .filter(revision -> Metadata.name(revision).equals(name))
+                .findFirst();
+    }
+
+    /** Deletes the oldest of those that are not in use. */
+    public void prune(@Nullable Integer limit, Predicate<ControllerRevision> inUse) {
+        List<ControllerRevision> unused = all.stream().filter(inUse.negate()).toList();
+        unused.stream()
+                .limit(Math.max(0, unused.size() - Math.max(0, Objects.requireNonNullElse(limit, DEFAULT_LIMIT))))
+                .filter(revision -> !Metadata.isDeleting(revision))
+                .forEach(revision -> plan.add(new Write.Delete(revision, Write.Manner.GRACEFULLY)));
+    }
+
+    public static String hash(HasMetadata podOrRevision) {
+        return Metadata.labels(podOrRevision).getOrDefault(LABEL, "");
+    }
+
+    public static PodTemplateSpec template(ControllerRevision revision) {
+        JsonNode data = Templates.JSON.valueToTree(revision.getData());
+        return data.at("/spec/template") instanceof ObjectNode template
+                ? Templates.JSON.convertValue(template.without(DIRECTIVE), PodTemplateSpec.class)
+                : new PodTemplateSpec();
+    }
+
+    /** Its data is the patch that brings the template back. */
+    private ControllerRevision revision(PodTemplateSpec template, String hash, long number) {
+        ObjectNode replacing = Templates.JSON.valueToTree(template);
+        Map<?, ?> patch = Templates.JSON.convertValue(replacing.put(DIRECTIVE, "replace"), Map.class);
+        ControllerRevision revision = new ControllerRevisionBuilder()
+                .withNewMetadata()
+                .withNamespace(owner.getMetadata().getNamespace())
+                .withName(Templates.name(Metadata.name(owner), hash))
+                .addToLabels(template.getMetadata().getLabels())
+                .addToLabels(LABEL, hash)
+                .addToAnnotations(Metadata.annotations(owner))
+                .removeFromAnnotations("kubectl.kubernetes.io/last-applied-configuration")
+                .withOwnerReferences(Metadata.asController(owner))
+                .endMetadata()
+                .withRevision(number)
+                .build();
+        revision.setData(new RawExtension(Map.of("spec", Map.of("template", patch))));
+        return revision;
+    }
+}

@@ -1,0 +1,81 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.zone.plan.workload;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.PodTemplateSpec;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import net.statemesh.zone.plan.application.Revision;
+
+/** Tells templates of pods apart, and makes names of them. */
+public final class Templates {
+    /** Of a label's value, and of a host's name (RFC 1123). */
+    static final int MAX_NAME = 63;
+
+    static final ObjectMapper JSON = new ObjectMapper();
+
+    private static final int HASH_LENGTH = 10;
+    /** Without vowels and what looks like them, so that no words come of it. */
+    private static final String ALPHABET = "bcdfghjklmnpqrstvwxz2456789";
+    /** Clients in Go write these when they are empty, others leave them out. */
+    private static final Set<String> SAME_WHEN_EMPTY = Set.of("metadata", "resources", "securityContext");
+
+    private Templates() {}
+
+    /** The same for templates that say the same, whichever client wrote them. */
+    public static String hash(PodTemplateSpec template) {
+        return letters(canonical(JSON.valueToTree(template)).toString(), HASH_LENGTH);
+    }
+
+    /**
+     * {@code OWNER-HASH} for an object that keeps a template. Where that is somebody else's, the hash is hashed again until the name is free or the owner's.
+     *
+     * @return the hash
+     */
+    public static String freeHash(HasMetadata owner, String hash, Class<? extends HasMetadata> kind, Stock stock) {
+        return Stream.iterate(hash, taken -> letters(taken, HASH_LENGTH))
+                .filter(each -> stock.find(kind, owner.getMetadata().getNamespace(), name(Metadata.name(owner), each))
+                        .filter(found -> !Metadata.controllerUid(found).equals(Metadata.uid(owner)))
+                        .isEmpty())
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** Both with a dash between them; the first is shortened where the whole would be too long for a label. */
+    public static String name(String stem, String suffix) {
+        String fitting = stem.substring(0, Math.min(stem.length(), MAX_NAME - 1 - suffix.length()));
+        return fitting.replaceAll("\\.$", "") + "-" + suffix;
+    }
+
+    static String letters(String text, int length) {
+        byte[] digest = Revision.sha256(text.getBytes(StandardCharsets.UTF_8));
+        StringBuilder letters = new StringBuilder(length);
+        for (int i = 0; i < length; i++) {
+            letters.append(ALPHABET.charAt(Byte.toUnsignedInt(digest[i]) % ALPHABET.length()));
+        }
+        return letters.toString();
+    }
+
+    private static JsonNode canonical(JsonNode tree) {
+        if (tree.isArray()) {
+            return JSON.createArrayNode()
+                    .addAll(tree.valueStream().map(Templates::canonical).toList());
+        }
+        if (!tree.isObject()) {
+            return tree;
+        }
+        Map<String, JsonNode> sorted = new TreeMap<>();
+        tree.forEachEntry((field, value) -> {
+            JsonNode kept = canonical(value);
+            if (!kept.isNull() && !(kept.isEmpty() && SAME_WHEN_EMPTY.contains(field))) {
+                sorted.put(field, kept);
+            }
+        });
+        return JSON.createObjectNode().setAll(sorted);
+    }
+}
