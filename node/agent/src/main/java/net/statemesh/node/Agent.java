@@ -36,6 +36,7 @@ import net.statemesh.node.network.CniConfig;
 import net.statemesh.node.network.PodLinks;
 import net.statemesh.node.network.RouteTable;
 import net.statemesh.node.network.Uplink;
+import net.statemesh.node.network.ZoneRanges;
 import net.statemesh.node.pod.NodeServices;
 import net.statemesh.node.pod.PodNetwork;
 import net.statemesh.node.pod.PodWorkers;
@@ -60,6 +61,7 @@ import net.statemesh.node.usage.PodCgroups;
 import net.statemesh.node.usage.TrafficFigures;
 import net.statemesh.node.usage.UsageMeter;
 import net.statemesh.node.volume.Volumes;
+import net.statemesh.node.wall.NodePorts;
 import net.statemesh.node.wall.NodeWalls;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -162,11 +164,16 @@ public final class Agent implements AutoCloseable {
                 config.nodeName(),
                 new InetSocketAddress(config.address(), port),
                 config.stateDirectory(),
-                clock.millis()));
+                clock.millis(),
+                services.fence()::lease));
+        parts.keep(services.fence().enforce(pods::all, runtime, events));
         api.followHealth(health::follow);
         api.followPods(pods);
         RouteTable routes = new RouteTable(config.nodeName(), config.podCidr(), config.address());
+        NodePorts ports =
+                parts.keep(new NodePorts(config.address(), ZoneRanges.ofPods(Ipv4Range.of(config.address()))));
         api.followNodes(all -> {
+            ports.nodes(all);
             routes.nodes(all);
             dns.listeners().forEach(listener -> listener.nodes(all));
             walls.nodes(all);
@@ -175,6 +182,7 @@ public final class Agent implements AutoCloseable {
         api.followServices((all, slices) -> {
             names.services(all, slices);
             walls.services(all, slices);
+            ports.services(all, slices);
         });
         api.followPolicies(walls);
     }

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Semaphore;
+import java.util.function.Consumer;
 import net.statemesh.api.health.HealthDocument;
 import net.statemesh.daemon.DatagramLoop;
 import net.statemesh.health.member.Member;
@@ -34,6 +35,7 @@ public final class MemberLoop implements AutoCloseable, DatagramLoop.Protocol {
     private record Correspondent(InetSocketAddress address, DatagramKey key) {}
 
     private final String nodeName;
+    private final Consumer<Boolean> lease;
     private final Incarnations incarnations;
     private final long incarnation;
     private final BootClock clock = new BootClock();
@@ -51,6 +53,13 @@ public final class MemberLoop implements AutoCloseable, DatagramLoop.Protocol {
      * @param wallMillis Unix time
      */
     public MemberLoop(String nodeName, InetSocketAddress listen, Path stateDirectory, long wallMillis) {
+        this(nodeName, listen, stateDirectory, wallMillis, _ -> {});
+    }
+
+    /** The same; {@code lease} is told when the node gets its lease and when it loses it, and must return at once. */
+    public MemberLoop(
+            String nodeName, InetSocketAddress listen, Path stateDirectory, long wallMillis, Consumer<Boolean> lease) {
+        this.lease = lease;
         this.nodeName = nodeName;
         this.incarnations = new Incarnations(stateDirectory);
         this.incarnation = incarnations.next(wallMillis);
@@ -124,7 +133,10 @@ public final class MemberLoop implements AutoCloseable, DatagramLoop.Protocol {
             switch (output) {
                 case MemberOutput.Send(Envelope envelope) -> send(envelope);
                 case MemberOutput.Knock knock -> knock(knock);
-                case MemberOutput.Lease(boolean held) -> LOG.info("node={} lease held={}", nodeName, held);
+                case MemberOutput.Lease(boolean held) -> {
+                    lease.accept(held);
+                    LOG.info("node={} lease held={}", nodeName, held);
+                }
                 case MemberOutput.Incarnation(long raised) -> incarnations.write(raised);
             }
         }

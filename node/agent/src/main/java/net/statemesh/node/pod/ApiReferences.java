@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.node.pod;
 
-import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.api.model.ServiceAccountTokenProjection;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.List;
 import java.util.Map;
@@ -11,6 +9,7 @@ import java.util.function.Supplier;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.node.NodeErrors;
 import net.statemesh.node.container.References;
+import net.statemesh.node.kube.NodeApi;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -18,37 +17,21 @@ import org.slf4j.LoggerFactory;
  * {@link References} asked of the API each time, so that a restart sees what is true then. While the API does not answer at all, its last
  * answer holds; a refusal is an answer.
  */
-record ApiReferences(NodeServices node, Pod pod) implements References {
+record ApiReferences(NodeApi api, KnownReferences known, String namespace) implements References {
     private static final Logger LOG = LoggerFactory.getLogger(ApiReferences.class);
 
     @Override
     public Optional<Map<String, byte[]>> configMap(String name) {
-        return asked("ConfigMap", name, () -> node.api().configMap(namespace(), name));
+        return asked("ConfigMap", name, () -> api.configMap(namespace, name));
     }
 
     @Override
     public Optional<Map<String, byte[]>> secret(String name) {
-        return asked("Secret", name, () -> node.api().secret(namespace(), name));
-    }
-
-    @Override
-    public Optional<String> token(ServiceAccountTokenProjection wanted) {
-        return node.tokens().of(pod, wanted);
-    }
-
-    @Override
-    public Map<String, String> serviceLinks() {
-        return node.network().serviceLinks(pod);
-    }
-
-    private String namespace() {
-        return pod.getMetadata().getNamespace();
+        return asked("Secret", name, () -> api.secret(namespace, name));
     }
 
     private Optional<Map<String, byte[]>> asked(
             String kind, String name, Supplier<Optional<Map<String, byte[]>>> question) {
-        KnownReferences known = node.known();
-        String namespace = namespace();
         try {
             Optional<Map<String, byte[]>> answer = question.get();
             known.learn(kind, namespace, name, answer);

@@ -30,8 +30,9 @@ record Failure(String reason, String message, int count, Instant retryAt) {
     /** One more failure of the same action at {@code now}. */
     static Failure after(@Nullable Failure previous, String reason, String message, Instant now) {
         int count = previous == null ? 1 : previous.count + 1;
-        Duration pause =
-                reason.equals(Reason.VOLUME_NOT_MOUNTED) ? VOLUME_BACKOFF.after(count) : Restarts.backOff(count - 1);
+        Duration pause = reason.equals(Reason.VOLUME_NOT_MOUNTED) || reason.equals(Fence.REASON)
+                ? VOLUME_BACKOFF.after(count)
+                : Restarts.backOff(count - 1);
         return new Failure(reason, message, count, now.plus(pause));
     }
 

@@ -59,25 +59,27 @@ final class FieldTable {
             ResourceRequirements: limits requests !claims
             Lifecycle: postStart:LifecycleHandler preStop:LifecycleHandler !stopSignal
             LifecycleHandler: exec:ExecAction httpGet:HTTPGetAction tcpSocket:TCPSocketAction sleep:SleepAction
-            Probe: exec:ExecAction httpGet:HTTPGetAction tcpSocket:TCPSocketAction !grpc initialDelaySeconds periodSeconds
+            Probe: exec:ExecAction httpGet:HTTPGetAction tcpSocket:TCPSocketAction grpc:GRPCAction initialDelaySeconds periodSeconds
             Probe: timeoutSeconds successThreshold failureThreshold terminationGracePeriodSeconds
             ExecAction: command
             HTTPGetAction: scheme host port path httpHeaders:HTTPHeader
             HTTPHeader: name value
             TCPSocketAction: host port
             SleepAction: seconds
+            GRPCAction: port service
             SecurityContext: runAsUser runAsGroup runAsNonRoot readOnlyRootFilesystem allowPrivilegeEscalation privileged
             SecurityContext: capabilities:Capabilities seccompProfile:SeccompProfile appArmorProfile:AppArmorProfile procMount=Default
             SecurityContext: !seLinuxOptions !windowsOptions
             Capabilities: add drop
-            VolumeMount: name mountPath readOnly subPath !subPathExpr mountPropagation=None recursiveReadOnly=Disabled|IfPossible
+            VolumeMount: name mountPath readOnly subPath subPathExpr mountPropagation=None recursiveReadOnly=Disabled|IfPossible
             Volume: name emptyDir:EmptyDirVolumeSource configMap:ConfigMapVolumeSource secret:SecretVolumeSource
-            Volume: projected:ProjectedVolumeSource downwardAPI:DownwardAPIVolumeSource !hostPath !image !ephemeral
+            Volume: projected:ProjectedVolumeSource downwardAPI:DownwardAPIVolumeSource hostPath:HostPathVolumeSource !image !ephemeral
             Volume: persistentVolumeClaim:PersistentVolumeClaimVolumeSource
             Volume: !csi !nfs !iscsi !fc !cephfs !rbd !glusterfs !gitRepo !flexVolume !flocker !quobyte
             Volume: !storageos !scaleIO !portworxVolume !photonPersistentDisk !vsphereVolume !cinder !azureDisk !azureFile
             Volume: !awsElasticBlockStore !gcePersistentDisk
             EmptyDirVolumeSource: medium=Memory sizeLimit
+            HostPathVolumeSource: path type
             PersistentVolumeClaimVolumeSource: claimName readOnly
             ConfigMapVolumeSource: name items:KeyToPath defaultMode optional
             SecretVolumeSource: secretName items:KeyToPath defaultMode optional

@@ -35,7 +35,8 @@ public record NodeServices(
         Map<String, Quantity> capacity,
         PodNetwork network,
         KnownReferences known,
-        AccountTokens tokens) {
+        AccountTokens tokens,
+        Fence fence) {
 
     public NodeServices(
             NodeApi api,
@@ -65,7 +66,8 @@ public record NodeServices(
                 capacity,
                 network,
                 known,
-                new AccountTokens(api::token, clock));
+                new AccountTokens(api::token, clock),
+                new Fence());
     }
 
     public NodeServices(

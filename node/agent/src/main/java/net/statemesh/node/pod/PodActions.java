@@ -136,6 +136,9 @@ final class PodActions {
     }
 
     private UnaryOperator<PodMemory> start(Action.StartContainer action, Target target) throws ActionFailed {
+        if (node.fence().stops(target.pod())) {
+            throw new ActionFailed(Fence.REASON, Fence.MESSAGE, null);
+        }
         Container container = target.container(action.container());
         PodFields fields = new PodFields(target.pod(), target.podIp(), node.hostIp(), node.capacity());
         PodSandboxConfig sandbox = config(target.pod(), attempt(target));
@@ -244,6 +247,6 @@ final class PodActions {
     }
 
     private References references(Pod pod) {
-        return new ApiReferences(node, pod);
+        return new PodReferences(node, pod);
     }
 }

@@ -62,7 +62,7 @@ record Refusal(String reason, String message) {
                         host(spec.getHostIPC(), "hostIPC"),
                         trusted ? Optional.<Refusal>empty() : podSecurity(spec.getSecurityContext()),
                         spec.getVolumes().stream()
-                                .flatMap(v -> volume(v).stream())
+                                .flatMap(v -> volume(v, trusted).stream())
                                 .findFirst(),
                         spec.getContainers().stream()
                                 .filter(c -> c.getRestartPolicy() != null)
@@ -70,8 +70,7 @@ record Refusal(String reason, String message) {
                                 .findFirst(),
                         allContainers(spec)
                                 .flatMap(c -> container(c, trusted).stream())
-                                .findFirst(),
-                        allContainers(spec).flatMap(c -> mounts(c).stream()).findFirst())
+                                .findFirst())
                 .flatMap(Optional::stream)
                 .findFirst();
     }
@@ -85,20 +84,6 @@ record Refusal(String reason, String message) {
 
     private static Stream<Container> allContainers(PodSpec spec) {
         return Stream.concat(spec.getInitContainers().stream(), spec.getContainers().stream());
-    }
-
-    private static Optional<Refusal> mounts(Container container) {
-        return container.getVolumeMounts().stream()
-                .filter(mount -> isSet(mount.getSubPathExpr()))
-                .findFirst()
-                .map(mount -> new Refusal(
-                        "SubPathUnsupported",
-                        "spec.containers[" + container.getName() + "].volumeMounts[" + mount.getName()
-                                + "].subPathExpr is " + mount.getSubPathExpr() + "; accepted: none. Use subPath."));
-    }
-
-    private static boolean isSet(@Nullable String text) {
-        return text != null && !text.isEmpty();
     }
 
     private static Optional<Refusal> host(Boolean wanted, String field) {
@@ -132,13 +117,14 @@ record Refusal(String reason, String message) {
                         "spec.securityContext.seccompProfile.type is " + seccomp + "; accepted: RuntimeDefault."));
     }
 
-    private static Optional<Refusal> volume(Volume volume) {
+    private static Optional<Refusal> volume(Volume volume, boolean trusted) {
         String field = "spec.volumes[" + volume.getName() + "]";
-        if (volume.getHostPath() != null) {
+        if (volume.getHostPath() != null && !trusted) {
             return Optional.of(new Refusal(
                     "HostPathForbidden",
                     field + ".hostPath is " + volume.getHostPath().getPath()
-                            + "; folders of the node are not given to pods. Accepted: emptyDir, configMap, secret,"
+                            + "; folders of the node are given only to pods in namespace " + SYSTEM_NAMESPACE
+                            + ". Accepted: emptyDir, configMap, secret,"
                             + " projected, downwardAPI, persistentVolumeClaim."));
         }
         boolean known = Volumes.isWritable(volume)
@@ -196,13 +182,6 @@ record Refusal(String reason, String message) {
         Optional<Refusal> unconfined = trusted ? Optional.empty() : confinement(field, security);
         if (unconfined.isPresent()) {
             return unconfined;
-        }
-        boolean grpc = Stream.of(
-                        container.getStartupProbe(), container.getLivenessProbe(), container.getReadinessProbe())
-                .anyMatch(p -> p != null && p.getGrpc() != null);
-        if (grpc) {
-            return Optional.of(
-                    new Refusal("ProbeUnsupported", field + " has a grpc probe; accepted: httpGet, tcpSocket, exec."));
         }
         boolean hostPort = container.getPorts().stream().anyMatch(p -> p.getHostPort() != null && p.getHostPort() > 0);
         return hostPort

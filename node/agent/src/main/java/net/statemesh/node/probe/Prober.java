@@ -13,6 +13,7 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.IntPredicate;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.node.cri.ContainerRuntime;
@@ -75,7 +76,13 @@ public final class Prober {
             return connected(
                     tcp.getHost(), port(tcp.getPort(), container), podIp, containerId, target -> tcp(target, timeout));
         }
-        return new Answer(false, "the probe has no exec, httpGet or tcpSocket");
+        if (probe.getGrpc() != null && !podIp.isEmpty()) {
+            return GrpcAsk.check(
+                    new InetSocketAddress(podIp, probe.getGrpc().getPort()),
+                    Objects.requireNonNullElse(probe.getGrpc().getService(), ""),
+                    timeout);
+        }
+        return new Answer(false, "the probe has no exec, httpGet, tcpSocket or grpc");
     }
 
     /** Asks whoever listens at an address. */

@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.SecretReference;
+import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
@@ -56,20 +57,38 @@ final class ClaimMounts {
             for (Path folder : entries(paths.claimed())) {
                 Path target = ofPod(folder, uid).resolve(claim);
                 if (Files.isDirectory(target) && Mount.isOn(target.toRealPath())) {
-                    return target;
+                    return grouped(pod, claim, target);
                 }
             }
             PersistentVolume volume = volumeOf(pod.getMetadata().getNamespace(), claim);
             Path folder = paths.claimed().resolve(volume.getMetadata().getName());
             synchronized (lock(folder)) {
-                return publish(
-                        volume.getSpec().getCsi(),
-                        folder,
-                        PrivateFiles.directory(ofPod(folder, uid)).resolve(claim));
+                return grouped(
+                        pod,
+                        claim,
+                        publish(
+                                volume.getSpec().getCsi(),
+                                folder,
+                                PrivateFiles.directory(ofPod(folder, uid)).resolve(claim)));
             }
         } catch (IOException | KubernetesClientException e) {
             throw failure("volume '" + claim + "' cannot be mounted yet: ", e);
         }
+    }
+
+    /** Once for each pod, before its first container starts: what programs do to their files afterwards stays. */
+    private Path grouped(Pod pod, String claim, Path target) throws IOException {
+        var security = pod.getSpec().getSecurityContext();
+        boolean isWritten = pod.getSpec().getVolumes().stream()
+                .map(Volume::getPersistentVolumeClaim)
+                .anyMatch(each ->
+                        each != null && each.getClaimName().equals(claim) && !Boolean.TRUE.equals(each.getReadOnly()));
+        Path done = paths.pod(pod.getMetadata().getUid()).resolve("grouped").resolve(claim);
+        if (security != null && security.getFsGroup() != null && isWritten && Files.notExists(done)) {
+            ClaimGroup.apply(security, target);
+            PrivateFiles.directory(done);
+        }
+        return target;
     }
 
     private PersistentVolume volumeOf(String namespace, String name) throws IOException {

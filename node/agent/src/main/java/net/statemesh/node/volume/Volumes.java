@@ -24,6 +24,7 @@ import net.statemesh.api.error.StateMeshException;
 import net.statemesh.node.NodeErrors;
 import net.statemesh.node.container.PodFields;
 import net.statemesh.node.container.References;
+import net.statemesh.node.container.SubPathExpressions;
 import net.statemesh.node.cri.wire.Mount;
 import net.statemesh.node.kube.Claims;
 import net.statemesh.node.state.PodPaths;
@@ -64,7 +65,9 @@ public final class Volumes {
 
     /** Whether containers write it, and not the agent. */
     public static boolean isWritable(Volume volume) {
-        return volume.getEmptyDir() != null || volume.getPersistentVolumeClaim() != null;
+        return volume.getEmptyDir() != null
+                || volume.getPersistentVolumeClaim() != null
+                || volume.getHostPath() != null;
     }
 
     /** While the sandbox is made. It never fails: the start of a container tries again, and says why not. */
@@ -109,7 +112,7 @@ public final class Volumes {
         for (VolumeMount wanted : container.getVolumeMounts()) {
             Volume volume = named(pod, wanted.getName());
             Path whole = layOut(volume, fields, references);
-            String subPath = Objects.requireNonNullElse(wanted.getSubPath(), "");
+            String subPath = SubPathExpressions.subPath(wanted, container, fields, references);
             Path source = subPath.isEmpty()
                     ? whole
                     : isWritable(volume)
@@ -134,6 +137,9 @@ public final class Volumes {
     private Path layOut(Volume volume, PodFields fields, References references) {
         if (volume.getPersistentVolumeClaim() != null) {
             return claims.mount(fields.pod(), volume.getPersistentVolumeClaim().getClaimName());
+        }
+        if (volume.getHostPath() != null) {
+            return HostPaths.reach(volume.getHostPath());
         }
         Path folder = paths.volume(fields.pod().getMetadata().getUid(), volume.getName());
         if (volume.getEmptyDir() != null) {

@@ -48,7 +48,7 @@ final class ZoneServices {
     }
 
     /** Those that are ready; replicas that end still serve where no other does. */
-    private static List<Target> targets(ServicePort port, List<EndpointSlice> slices, Set<String> lostNodes) {
+    static List<Target> targets(ServicePort port, List<EndpointSlice> slices, Set<String> lostNodes) {
         List<Target> ready = targets(port, slices, lostNodes, ZoneServices::isReady);
         return ready.isEmpty() ? targets(port, slices, lostNodes, ZoneServices::servesToTheEnd) : ready;
     }
