@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.launcher.program;
 
+import io.fabric8.kubernetes.api.model.networking.v1.IngressClass;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -11,8 +12,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import net.statemesh.api.Labels;
+import net.statemesh.api.SystemNames;
 import net.statemesh.api.ZoneSettings;
 import net.statemesh.api.error.StateMeshException;
+import net.statemesh.api.ingress.IngressClasses;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.client.ApiPaths;
 import net.statemesh.daemon.Daemon;
@@ -24,6 +27,7 @@ import net.statemesh.kube.embedded.ApiServerConfig;
 import net.statemesh.kube.embedded.PodAccess;
 import net.statemesh.kube.embedded.authz.NodeLabels;
 import net.statemesh.kube.embedded.standing.ApiService;
+import net.statemesh.kube.embedded.webhook.Exemptions;
 import net.statemesh.launcher.component.Component;
 import net.statemesh.launcher.component.Launch;
 import net.statemesh.launcher.component.Product;
@@ -43,6 +47,7 @@ import net.statemesh.machine.Ipv4Range;
 import net.statemesh.node.network.ZoneRanges;
 import net.statemesh.zone.Master;
 import net.statemesh.zone.MasterConfig;
+import net.statemesh.zone.exact.ServerSideApply;
 import net.statemesh.zone.install.PublicAuthority;
 import net.statemesh.zone.install.VolumeManifests;
 import net.statemesh.zone.install.ZoneInstaller;
@@ -53,6 +58,10 @@ public final class MasterProgram implements Program {
 
     private static final String API_SERVER = "api-server";
     private static final String MASTER = "statemesh:master";
+
+    /** No webhook is asked about what it does: one that made the start fail could never be removed. */
+    private static final String INSTALLER = "statemesh:installer";
+
     /** Always the same: whoever had this name before ended with the API server that it was in, and need not be waited for. */
     private static final String CANDIDATE = "master-in-the-api-server";
 
@@ -156,12 +165,16 @@ public final class MasterProgram implements Program {
                         authority,
                         new NodeLabels(Labels.GIVEN_TO_NODES, Labels.SAID_ONCE_BY_NODES))
                 .withServiceAddresses(ZoneRanges.ofServices(Ipv4Range.of(host)))
-                .withPodAccess(new PodAccess(host, authority, ZoneRanges.ofPods(Ipv4Range.of(host))));
+                .withPodAccess(new PodAccess(host, authority, ZoneRanges.ofPods(Ipv4Range.of(host))))
+                .withExemptions(new Exemptions(List.of(INSTALLER), List.of(SystemNames.NAMESPACE)));
     }
 
     private static void install(String server, Path pki, MasterFile file) {
-        try (KubernetesClient administrator = RoleClient.of(server, pki, ZoneIdentity.ADMIN.name())) {
+        try (KubernetesClient administrator = RoleClient.ofAdministrator(server, pki, INSTALLER)) {
             new ZoneInstaller(administrator, VolumeManifests.all()).install(file.zone());
+            // no other controller is here: an Ingress without a class is the zone's
+            IngressClass onlyClass = IngressClasses.own(true);
+            administrator.resource(onlyClass).patch(ServerSideApply.as("statemesh-engine"), onlyClass);
             new PublicAuthority(administrator)
                     .ensure(
                             file.zone(),

@@ -6,20 +6,34 @@ import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import java.nio.file.Path;
+import net.statemesh.launcher.pki.ZoneIdentity;
 
 /** Kubernetes clients of the zone's processes: mutual TLS with the files of one identity. */
 public final class RoleClient {
     private RoleClient() {}
 
     public static KubernetesClient of(String server, Path pki, String identity) {
-        Config config = new ConfigBuilder(Config.empty())
+        return new KubernetesClientBuilder()
+                .withConfig(config(server, pki, identity).build())
+                .build();
+    }
+
+    /** With all rights of the administrator, under another name. */
+    public static KubernetesClient ofAdministrator(String server, Path pki, String name) {
+        Config config = config(server, pki, ZoneIdentity.ADMIN.name())
+                .withImpersonateUsername(name)
+                .withImpersonateGroups("system:masters")
+                .build();
+        return new KubernetesClientBuilder().withConfig(config).build();
+    }
+
+    private static ConfigBuilder config(String server, Path pki, String identity) {
+        return new ConfigBuilder(Config.empty())
                 .withMasterUrl(server)
                 .withCaCertFile(pki.resolve("zone-ca.crt").toString())
                 .withClientCertFile(pki.resolve(identity + ".crt").toString())
                 .withClientKeyFile(pki.resolve(identity + ".key").toString())
                 .withClientKeyAlgo("EC")
-                .withNamespace("default")
-                .build();
-        return new KubernetesClientBuilder().withConfig(config).build();
+                .withNamespace("default");
     }
 }

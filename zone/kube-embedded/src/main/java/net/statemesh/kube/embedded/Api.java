@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.kube.embedded;
 
+import io.netty.handler.codec.http.HttpMethod;
 import java.util.List;
 import net.statemesh.kube.embedded.authn.Authentication;
 import net.statemesh.kube.embedded.authn.User;
@@ -91,7 +92,9 @@ final class Api implements RequestService {
             throw ApiException.noSuchPath();
         }
         List<String> methods = Methods.of(path, type);
-        if (!methods.contains(request.method().name())) {
+        // what takes every other method passes OPTIONS on as well
+        boolean passedOn = request.method().equals(HttpMethod.OPTIONS) && methods.contains("POST");
+        if (!passedOn && !methods.contains(request.method().name())) {
             throw ApiException.methodNotAllowed(methods);
         }
         ResourceCall call = new ResourceCall(request, exchange, user, verb, path, type);

@@ -30,6 +30,7 @@ import net.statemesh.kube.embedded.crd.CustomRules;
 import net.statemesh.kube.embedded.crd.CustomTypes;
 import net.statemesh.kube.embedded.crd.DefinitionRules;
 import net.statemesh.kube.embedded.crud.Admission;
+import net.statemesh.kube.embedded.crud.DefaultIngressClass;
 import net.statemesh.kube.embedded.crud.Deleter;
 import net.statemesh.kube.embedded.crud.Guard;
 import net.statemesh.kube.embedded.crud.ObjectWriter;
@@ -40,33 +41,42 @@ import net.statemesh.kube.embedded.discovery.Discovery;
 import net.statemesh.kube.embedded.discovery.Documents;
 import net.statemesh.kube.embedded.discovery.OpenApi;
 import net.statemesh.kube.embedded.endpoints.EndpointController;
+import net.statemesh.kube.embedded.endpoints.EndpointsMirror;
 import net.statemesh.kube.embedded.expiry.EventExpiry;
 import net.statemesh.kube.embedded.gc.Collector;
 import net.statemesh.kube.embedded.http.HttpServer;
 import net.statemesh.kube.embedded.http.ServerTls;
 import net.statemesh.kube.embedded.object.Meta;
 import net.statemesh.kube.embedded.pod.Binding;
+import net.statemesh.kube.embedded.pod.DisruptionBudgets;
 import net.statemesh.kube.embedded.pod.Eviction;
+import net.statemesh.kube.embedded.pod.PodPriority;
 import net.statemesh.kube.embedded.pod.ServiceAccountAdmission;
 import net.statemesh.kube.embedded.pod.TokenVolume;
 import net.statemesh.kube.embedded.proxy.KubeletConnector;
 import net.statemesh.kube.embedded.proxy.NodeProxy;
 import net.statemesh.kube.embedded.proxy.PodLogs;
+import net.statemesh.kube.embedded.proxy.PodProxy;
 import net.statemesh.kube.embedded.proxy.PodStreams;
+import net.statemesh.kube.embedded.proxy.PodTargets;
 import net.statemesh.kube.embedded.proxy.ResourceUsage;
+import net.statemesh.kube.embedded.quota.LimitRanges;
 import net.statemesh.kube.embedded.quota.QuotaAdmission;
 import net.statemesh.kube.embedded.quota.QuotaRules;
+import net.statemesh.kube.embedded.quota.QuotaStatus;
 import net.statemesh.kube.embedded.request.Body;
 import net.statemesh.kube.embedded.resource.ResourceRegistry;
 import net.statemesh.kube.embedded.rules.BuiltinRules;
 import net.statemesh.kube.embedded.rules.KindRules;
 import net.statemesh.kube.embedded.rules.ServiceRules;
+import net.statemesh.kube.embedded.service.NodePorts;
 import net.statemesh.kube.embedded.service.ServiceAddresses;
 import net.statemesh.kube.embedded.standing.ApiEndpoints;
 import net.statemesh.kube.embedded.standing.ApiService;
 import net.statemesh.kube.embedded.standing.RootCertificates;
 import net.statemesh.kube.embedded.store.ObjectStore;
 import net.statemesh.kube.embedded.watch.Watches;
+import net.statemesh.kube.embedded.webhook.AdmissionWebhooks;
 import net.statemesh.machine.Parts;
 
 /** One machine's Kubernetes API server: in process, durable on local disk, over HTTPS. It is no cluster and does not become one. */
@@ -131,12 +141,14 @@ public final class ApiServer implements AutoCloseable {
                         registry.builtin("", "configmaps"),
                         Files.readString(config.podAccess().get().authority()))));
         Deleter deleter = new Deleter(writer, clock);
-        QuotaAdmission quotas = new QuotaAdmission(writer, registry.builtin("", "resourcequotas"));
-        Collector collector = new Collector(registry, writer, deleter, clock, gone -> {
-            if (gone.resource().equals("pods")) {
-                quotas.recount(gone.namespace());
-            }
-        });
+        QuotaStatus quotas = parts.keep(new QuotaStatus(writer));
+        Collector collector = new Collector(registry, writer, deleter, clock, gone -> {});
+        PodTargets targets = new PodTargets(
+                store,
+                address ->
+                        config.podAccess().map(access -> access.isPod(address)).orElse(true));
+        Admission admission =
+                admission(config, store, new AdmissionWebhooks(store, registry, targets, config.exemptions()), quotas);
         Watches watches = new Watches(store);
         store.subscribe(CustomTypes.RESOURCE, "", store.revision(), watches::definitionChanged);
         Rbac rbac = new Rbac(store);
@@ -145,7 +157,7 @@ public final class ApiServer implements AutoCloseable {
         ResourceService resources = new ResourceService(
                 writer,
                 validation(clock, config.serviceAddresses().isPresent()),
-                new Admission(store, mutations(config, store), steps(config, store, quotas)),
+                admission,
                 guard(new Escalation(rbac), new CreationRight(audited), new NodeRestriction(config.nodeLabels())),
                 watches,
                 deleter,
@@ -165,7 +177,16 @@ public final class ApiServer implements AutoCloseable {
         ServiceAccountTokens tokens = new ServiceAccountTokens(tokenKey, store, clock);
         Binding binding = new Binding(writer, registry.builtin("", "pods"), clock);
         resources.register("pods/binding", binding);
-        resources.register("pods/eviction", new Eviction(resources::delete));
+        resources.register(
+                "pods/eviction",
+                new Eviction(
+                        writer,
+                        new DisruptionBudgets(writer, registry.builtin("policy", "poddisruptionbudgets"), clock),
+                        resources::delete,
+                        clock));
+        PodProxy proxy = new PodProxy(targets);
+        resources.register("pods/proxy", proxy);
+        resources.register("services/proxy", proxy);
         registerTokens(resources, new TokenRequests(tokens, store, clock));
         KubeletConnector kubelets =
                 new KubeletConnector(config.kubeletClientCertificate(), config.kubeletClientKey(), config.kubeletCa());
@@ -183,7 +204,11 @@ public final class ApiServer implements AutoCloseable {
                         authorizer,
                         rbac,
                         Map.of(
-                                "bindings", binding,
+                                "bindings",
+                                        call -> {
+                                            admission.review(call);
+                                            binding.serve(call);
+                                        },
                                 "nodes.metrics.k8s.io", usage,
                                 "pods.metrics.k8s.io", usage)));
         HttpServer http = parts.keep(new HttpServer(
@@ -199,6 +224,7 @@ public final class ApiServer implements AutoCloseable {
         parts.keep(new EventExpiry(writer, clock)).start();
         parts.keep(new EndpointController(writer, registry.builtin("discovery.k8s.io", "endpointslices"), clock))
                 .start();
+        parts.keep(new EndpointsMirror(writer, registry, clock));
         for (String address : config.listen()) {
             http.listen(address(address));
         }
@@ -272,17 +298,17 @@ public final class ApiServer implements AutoCloseable {
         resources.register("nodes/proxy", new NodeProxy(store, kubelets));
     }
 
-    private static List<Admission.Mutation> mutations(ApiServerConfig config, ObjectStore store) {
-        List<Admission.Mutation> mutations = new ArrayList<>(List.of(new ServiceAccountAdmission(store)));
+    private static Admission admission(
+            ApiServerConfig config, ObjectStore store, Admission.Webhooks webhooks, QuotaStatus quotas) {
+        LimitRanges limits = new LimitRanges(store);
+        List<Admission.Mutation> mutations = new ArrayList<>(List.of(
+                limits, new ServiceAccountAdmission(store), new PodPriority(store), new DefaultIngressClass(store)));
         config.podAccess().ifPresent(_ -> mutations.add(new TokenVolume(store)));
-        return mutations;
-    }
-
-    /** Addresses last: they are held until the Service is stored. */
-    private static List<Admission.Step> steps(ApiServerConfig config, ObjectStore store, QuotaAdmission quotas) {
-        List<Admission.Step> steps = new ArrayList<>(List.of(quotas));
-        config.serviceAddresses().ifPresent(range -> steps.add(new ServiceAddresses(store, range)));
-        return steps;
+        List<Admission.Step> allocations = config.serviceAddresses()
+                .map(range -> List.of(new ServiceAddresses(store, range), new NodePorts(store)))
+                .orElse(List.of());
+        return new Admission(
+                store, mutations, allocations, webhooks, List.of(limits, new QuotaAdmission(store, quotas)));
     }
 
     private static Validation validation(InstantSource clock, boolean servicesHaveAddresses) {

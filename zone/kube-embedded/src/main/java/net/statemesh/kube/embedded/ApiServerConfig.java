@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import net.statemesh.kube.embedded.authz.NodeLabels;
+import net.statemesh.kube.embedded.webhook.Exemptions;
 import net.statemesh.machine.Ipv4Range;
 
 /**
@@ -18,6 +19,7 @@ import net.statemesh.machine.Ipv4Range;
  * @param nodeLabels those that nodes may not change
  * @param serviceAddresses what Services get addresses from; without it all of them are headless
  * @param podAccess without it pods do not find the server
+ * @param exemptions what admission webhooks are not asked about
  */
 public record ApiServerConfig(
         Path dataDirectory,
@@ -30,7 +32,8 @@ public record ApiServerConfig(
         Path kubeletCa,
         NodeLabels nodeLabels,
         Optional<Ipv4Range> serviceAddresses,
-        Optional<PodAccess> podAccess) {
+        Optional<PodAccess> podAccess,
+        Exemptions exemptions) {
     private static final NodeLabels OF_EARLIER_VERSIONS = new NodeLabels(
             List.of("statemesh.net/only-project", "statemesh.net/profile"),
             List.of("statemesh.net/operator", "topology.kubernetes.io/region", "topology.kubernetes.io/zone"));
@@ -65,7 +68,8 @@ public record ApiServerConfig(
                 kubeletCa,
                 nodeLabels,
                 serviceAddresses,
-                Optional.empty());
+                Optional.empty(),
+                Exemptions.NONE);
     }
 
     /** Of a server whose Services are headless. */
@@ -105,7 +109,8 @@ public record ApiServerConfig(
                 kubeletCa,
                 nodeLabels,
                 Optional.of(range),
-                podAccess);
+                podAccess,
+                exemptions);
     }
 
     /** The same for a server that pods find. */
@@ -121,7 +126,25 @@ public record ApiServerConfig(
                 kubeletCa,
                 nodeLabels,
                 serviceAddresses,
-                Optional.of(access));
+                Optional.of(access),
+                exemptions);
+    }
+
+    /** The same with more that no webhook can hold up. */
+    public ApiServerConfig withExemptions(Exemptions more) {
+        return new ApiServerConfig(
+                dataDirectory,
+                listen,
+                certificate,
+                key,
+                clientCa,
+                kubeletClientCertificate,
+                kubeletClientKey,
+                kubeletCa,
+                nodeLabels,
+                serviceAddresses,
+                podAccess,
+                more);
     }
 
     /**

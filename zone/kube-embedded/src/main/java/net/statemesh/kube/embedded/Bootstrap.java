@@ -29,6 +29,8 @@ final class Bootstrap {
 
     void run() throws IOException {
         NAMESPACES.forEach(this::namespace);
+        priorityClass("system-cluster-critical", 2_000_000_000);
+        priorityClass("system-node-critical", 2_000_001_000);
         try (InputStream in = Bootstrap.class.getResourceAsStream("authz/bootstrap-roles.json")) {
             if (in == null) {
                 throw new IOException("bootstrap-roles.json is missing from the jar");
@@ -42,6 +44,11 @@ final class Bootstrap {
     /** The account that pods of a namespace run as unless they name another. */
     void defaultAccount(String namespace) {
         createUnlessThere(registry.builtin("", "serviceaccounts"), namespace, "default", Json.object());
+    }
+
+    private void priorityClass(String name, int value) {
+        ObjectNode object = Json.object().put("value", value).put("preemptionPolicy", "PreemptLowerPriority");
+        createUnlessThere(registry.builtin("scheduling.k8s.io", "priorityclasses"), "", name, object);
     }
 
     private void namespace(String name) {

@@ -3,19 +3,29 @@ package net.statemesh.kube.embedded.crud;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
+import net.statemesh.kube.embedded.crd.Scale;
 import net.statemesh.kube.embedded.object.Meta;
 import net.statemesh.kube.embedded.request.ResourceCall;
 import net.statemesh.kube.embedded.status.ApiException;
 import net.statemesh.kube.embedded.store.ObjectKey;
 import net.statemesh.kube.embedded.store.ObjectStore;
 import net.statemesh.kube.embedded.store.StoredObject;
+import org.jspecify.annotations.Nullable;
 
-/** What must hold around an object for it to be created: a living namespace, room in its quotas. */
+/**
+ * The way of a write to the store, in Kubernetes' order: mutations, mutating webhooks, allocations, validation, validating webhooks,
+ * bounds.
+ */
 public final class Admission {
+
     private final ObjectStore store;
     private final List<Mutation> mutations;
-    private final List<Step> steps;
+    private final List<Step> allocations;
+    private final Webhooks webhooks;
+    private final List<Step> bounds;
 
     /** Completes an object that is about to be created, or refuses it. A second call changes nothing. */
     @FunctionalInterface
@@ -23,32 +33,103 @@ public final class Admission {
         void mutate(ResourceCall call, ObjectNode tree);
     }
 
-    /** One named check; may complete the tree. It runs the rest of the creation itself, so that it can hold a lock over it. */
+    /** May complete or refuse the tree. It runs the rest of the write itself, so that it can hold something over it. */
     @FunctionalInterface
     public interface Step {
-        ObjectNode admit(ResourceCall call, ObjectNode tree, Supplier<ObjectNode> rest);
+        /** {@code before} is null on creation. */
+        ObjectNode admit(ResourceCall call, @Nullable ObjectNode before, ObjectNode tree, Supplier<ObjectNode> rest);
     }
 
-    public Admission(ObjectStore store, List<Mutation> mutations, List<Step> steps) {
+    /** Others who have a say. Both methods block, and refuse by throwing. */
+    public interface Webhooks {
+
+        /**
+         * The proposal's object as they want it; empty when they leave it as it is.
+         *
+         * @param decode checks what one of them has made of it and fills in defaults
+         * @param complete lets the server's own mutations see what they have added
+         */
+        Optional<ObjectNode> mutate(Proposal proposal, Consumer<ObjectNode> decode, Consumer<ObjectNode> complete);
+
+        void validate(Proposal proposal);
+    }
+
+    public Admission(
+            ObjectStore store, List<Mutation> mutations, List<Step> allocations, Webhooks webhooks, List<Step> bounds) {
         this.store = store;
         this.mutations = List.copyOf(mutations);
-        this.steps = List.copyOf(steps);
+        this.allocations = List.copyOf(allocations);
+        this.webhooks = webhooks;
+        this.bounds = List.copyOf(bounds);
     }
 
-    void mutate(ResourceCall call, ObjectNode tree) {
+    /** Asks webhooks about a call of a subresource that is no part of its object. */
+    public void review(ResourceCall call) {
+        Proposal.ofSubresource(call).ifPresent(this::review);
+    }
+
+    /** For what can only be allowed or refused. */
+    void review(Proposal proposal) {
+        webhooks.mutate(proposal, _ -> {}, _ -> {});
+        webhooks.validate(proposal);
+    }
+
+    /** What is to be created in the place of {@code tree}, which is handed over. */
+    ObjectNode mutateNew(ResourceCall call, ObjectNode tree, Consumer<ObjectNode> decode) {
         namespaceLives(call, tree);
-        mutations.forEach(each -> each.mutate(call, tree));
+        Consumer<ObjectNode> complete = object -> mutations.forEach(each -> each.mutate(call, object));
+        complete.accept(tree);
+        return webhooks.mutate(Proposal.write(call, null, tree), decode, complete)
+                .orElse(tree);
     }
 
-    ObjectNode admit(ResourceCall call, ObjectNode tree, Supplier<ObjectNode> create) {
-        namespaceLives(call, tree);
-        return run(0, call, tree, create);
+    /** Empty when {@code next} stays as it is. */
+    Optional<ObjectNode> mutateChange(
+            ResourceCall call, ObjectNode before, ObjectNode next, Consumer<ObjectNode> decode) {
+        Proposal proposal = proposal(call, before, next);
+        return isScale(call)
+                ? webhooks.mutate(proposal, _ -> {}, _ -> {})
+                        .map(scale -> Scale.apply(call.type(), next.deepCopy(), scale))
+                : webhooks.mutate(proposal, decode, _ -> {});
     }
 
-    private ObjectNode run(int step, ResourceCall call, ObjectNode tree, Supplier<ObjectNode> create) {
-        return step == steps.size()
-                ? create.get()
-                : steps.get(step).admit(call, tree, () -> run(step + 1, call, tree, create));
+    /** Answers what {@code write} answers. */
+    ObjectNode admit(
+            ResourceCall call,
+            @Nullable ObjectNode before,
+            ObjectNode tree,
+            Runnable validate,
+            Supplier<ObjectNode> write) {
+        return run(allocations, call, before, tree, () -> {
+            validate.run();
+            webhooks.validate(proposal(call, before, tree));
+            if (before == null) {
+                namespaceLives(call, tree); // webhooks take their time
+            }
+            return run(bounds, call, before, tree, write);
+        });
+    }
+
+    private static Proposal proposal(ResourceCall call, @Nullable ObjectNode before, ObjectNode tree) {
+        return before != null && isScale(call)
+                ? Proposal.write(call, Scale.of(call.type(), before), Scale.of(call.type(), tree))
+                : Proposal.write(call, before, tree);
+    }
+
+    private static boolean isScale(ResourceCall call) {
+        return call.path().subresource().equals("scale");
+    }
+
+    private static ObjectNode run(
+            List<Step> steps,
+            ResourceCall call,
+            @Nullable ObjectNode before,
+            ObjectNode tree,
+            Supplier<ObjectNode> last) {
+        return steps.isEmpty()
+                ? last.get()
+                : steps.getFirst()
+                        .admit(call, before, tree, () -> run(steps.subList(1, steps.size()), call, before, tree, last));
     }
 
     private void namespaceLives(ResourceCall call, ObjectNode tree) {

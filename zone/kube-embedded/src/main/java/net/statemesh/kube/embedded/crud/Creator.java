@@ -28,12 +28,20 @@ public final class Creator {
     private static final int MAX_NAME_ATTEMPTS = 8;
 
     private final ObjectWriter writer;
+    private final Intake intake;
     private final Validation validation;
     private final Admission admission;
     private final Guard guard;
     private final InstantSource clock;
 
-    Creator(ObjectWriter writer, Validation validation, Admission admission, Guard guard, InstantSource clock) {
+    Creator(
+            ObjectWriter writer,
+            Intake intake,
+            Validation validation,
+            Admission admission,
+            Guard guard,
+            InstantSource clock) {
+        this.intake = intake;
         this.writer = writer;
         this.validation = validation;
         this.admission = admission;
@@ -51,7 +59,17 @@ public final class Creator {
         return create(call, tree, false);
     }
 
-    private ObjectNode create(ResourceCall call, ObjectNode tree, boolean track) {
+    private ObjectNode mutated(ResourceCall call, ObjectNode sent) {
+        place(call, Meta.of(sent));
+        validation.fillIn(call.type(), sent);
+        return admission.mutateNew(call, sent, patched -> {
+            intake.decode(call.type(), patched);
+            validation.fillIn(call.type(), patched);
+        });
+    }
+
+    private ObjectNode create(ResourceCall call, ObjectNode sent, boolean track) {
+        ObjectNode tree = mutated(call, sent.deepCopy());
         boolean generated = Meta.name(tree).isEmpty() && Meta.of(tree).hasNonNull("generateName");
         for (int attempt = 1; ; attempt++) {
             try {
@@ -84,13 +102,11 @@ public final class Creator {
         if (type.isCustom() && type.hasSubresource("status")) {
             tree.remove("status");
         }
-        validation.fillIn(type, tree);
-        admission.mutate(call, tree);
+
         validation.prepareCreate(type, tree);
         ObjectKey key = type.key(Meta.namespace(tree), Meta.name(tree));
         guard.check(call, null, tree);
-        return admission.admit(call, tree, () -> {
-            validate(type, tree);
+        return admission.admit(call, null, tree, () -> validate(type, tree), () -> {
             if (track) {
                 Ownership.update(null, tree, owner(call));
             }

@@ -8,6 +8,7 @@ import net.statemesh.kube.embedded.http.ApiRequest;
 import net.statemesh.kube.embedded.object.Json;
 import net.statemesh.kube.embedded.object.Meta;
 import net.statemesh.kube.embedded.request.Body;
+import net.statemesh.kube.embedded.request.ResourceCall;
 import net.statemesh.kube.embedded.resource.ResourceType;
 import net.statemesh.kube.embedded.status.ApiException;
 import net.statemesh.kube.embedded.status.Cause;
@@ -24,6 +25,8 @@ public final class DeleteOptions {
         FOREGROUND,
         BACKGROUND,
         ORPHAN,
+        /** Unless the object has the finalizer of a deletion in the foreground. */
+        ORPHAN_UNLESS_MARKED,
         UNSET
     }
 
@@ -33,9 +36,25 @@ public final class DeleteOptions {
         this.grace = grace;
     }
 
-    public static DeleteOptions of(ApiRequest request) {
+    /** Of a client. As in Kubernetes, the pods of a Job or a ReplicationController stay unless it says otherwise. */
+    static DeleteOptions of(ResourceCall call) {
+        ApiRequest request = call.http();
         JsonNode body = request.body().length == 0 ? Json.object() : Body.object(request);
-        return of(body, request);
+        DeleteOptions options = of(body, request);
+        boolean isSilent = options.propagation == Propagation.UNSET
+                && !body.hasNonNull("orphanDependents")
+                && request.parameter("orphanDependents").isEmpty();
+        if (!isSilent
+                || !List.of("jobs.batch", "replicationcontrollers")
+                        .contains(call.type().id())) {
+            return options;
+        }
+        if (call.type().plural().equals("jobs")) {
+            call.exchange()
+                    .warn(
+                            "child pods are preserved by default when jobs are deleted; set propagationPolicy=Background to remove them or set propagationPolicy=Orphan to suppress this warning");
+        }
+        return new DeleteOptions(body, Propagation.ORPHAN_UNLESS_MARKED, options.grace);
     }
 
     /** Options of a deletion by this server itself, of exactly the object with this uid. */

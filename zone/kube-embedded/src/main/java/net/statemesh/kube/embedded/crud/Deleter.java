@@ -85,7 +85,7 @@ public final class Deleter {
                     : clock.instant();
             metadata.put("deletionTimestamp", Meta.time(base.plusSeconds(grace)));
             metadata.put("deletionGracePeriodSeconds", grace);
-            if (!again && Creator.counts(type)) {
+            if (!again && metadata.has("generation")) {
                 metadata.put("generation", metadata.path("generation").asLong(0) + 1);
             }
         }
@@ -124,6 +124,11 @@ public final class Deleter {
             case BACKGROUND -> {
                 Meta.removeFinalizer(object, FOREGROUND);
                 Meta.removeFinalizer(object, ORPHAN);
+            }
+            case ORPHAN_UNLESS_MARKED -> {
+                if (!Meta.deleting(object) && !Meta.hasFinalizer(object, FOREGROUND)) {
+                    Meta.addFinalizer(object, ORPHAN);
+                }
             }
             case UNSET -> {}
         }

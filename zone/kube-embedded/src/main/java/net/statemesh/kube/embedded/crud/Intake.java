@@ -4,6 +4,7 @@ package net.statemesh.kube.embedded.crud;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import net.statemesh.kube.embedded.object.Json;
 import net.statemesh.kube.embedded.object.Meta;
 import net.statemesh.kube.embedded.request.ResourceCall;
@@ -25,7 +26,12 @@ final class Intake {
 
     /** Checks and prunes in place; unknown fields are refused, warned about or ignored, as {@code fieldValidation} says. */
     ObjectNode accept(ResourceCall call, ObjectNode sent) {
-        ResourceType type = call.type();
+        report(call, decode(call.type(), sent));
+        return sent;
+    }
+
+    /** The same for what a webhook has made of it, whose unknown fields are not the client's fault; answers those. */
+    List<String> decode(ResourceType type, ObjectNode sent) {
         checkKind(type, sent);
         sent.put("apiVersion", type.apiVersion()).put("kind", type.kind());
         if (sent.has("metadata") && !sent.path("metadata").isObject()) {
@@ -46,15 +52,14 @@ final class Intake {
         }
         misfit(type, Times.rewrite(sent, type.schema(), ""));
         Json.child(sent, "metadata");
-        report(call, unknownMeta.stream().map(each -> "metadata." + each).toList(), unknown);
-        return sent;
+        return Stream.concat(unknownMeta.stream().map(each -> "metadata." + each), unknown.stream())
+                .toList();
     }
 
-    private static void report(ResourceCall call, List<String> unknownMeta, List<String> unknown) {
+    private static void report(ResourceCall call, List<String> unknown) {
         String mode = call.http().parameter("fieldValidation");
-        List<String> lines = java.util.stream.Stream.concat(unknownMeta.stream(), unknown.stream())
-                .map(field -> "unknown field \"" + field + "\"")
-                .toList();
+        List<String> lines =
+                unknown.stream().map(field -> "unknown field \"" + field + "\"").toList();
         switch (mode) {
             case "Strict" -> {
                 if (!lines.isEmpty()) {

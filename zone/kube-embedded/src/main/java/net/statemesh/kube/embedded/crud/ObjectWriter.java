@@ -2,6 +2,7 @@
 package net.statemesh.kube.embedded.crud;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Function;
 import net.statemesh.kube.embedded.object.Meta;
@@ -47,21 +48,25 @@ public final class ObjectWriter {
             if (seen == null) {
                 throw ApiException.notFound(type.group(), type.plural(), key.name());
             }
-            ObjectNode next = change.apply(seen);
-            if (next.equals(seen.tree())) {
-                return seen;
-            }
-            WriteResult result = submit(new Write(key, seen.revision(), next, done(next)));
-            switch (result) {
-                case WriteResult.Done done -> {
-                    return done.object();
-                }
-                case WriteResult.Stale stale -> {}
-                case WriteResult.Full full -> throw full(full);
-                case WriteResult.Refused refused -> throw refused(refused);
+            Optional<StoredObject> written = replace(seen, change.apply(seen));
+            if (written.isPresent()) {
+                return written.get();
             }
         }
         throw ApiException.modified(type.group(), type.plural(), key.name());
+    }
+
+    /** Replaces an object that is still as it was seen; empty when it is not. */
+    public Optional<StoredObject> replace(StoredObject seen, ObjectNode next) {
+        if (next.equals(seen.tree())) {
+            return Optional.of(seen);
+        }
+        return switch (submit(new Write(seen.key(), seen.revision(), next, done(next)))) {
+            case WriteResult.Done done -> Optional.of(done.object());
+            case WriteResult.Stale stale -> Optional.empty();
+            case WriteResult.Full full -> throw full(full);
+            case WriteResult.Refused refused -> throw refused(refused);
+        };
     }
 
     /** Removes an object that is still as it was seen. */

@@ -22,6 +22,7 @@ import net.statemesh.kube.embedded.store.ObjectKey;
 import net.statemesh.kube.embedded.store.ObjectStore;
 import net.statemesh.kube.embedded.store.StoredObject;
 import net.statemesh.kube.embedded.view.Presenter;
+import net.statemesh.kube.embedded.view.ViewWrites;
 import net.statemesh.kube.embedded.watch.Watches;
 
 /** Answers authorised requests on stored resources. */
@@ -41,6 +42,7 @@ public final class ResourceService {
     private final Updater updater;
     private final Deleter deleter;
     private final Guard guard;
+    private final Admission admission;
     private final Patcher patcher;
     private final Watches watches;
     private final InstantSource clock;
@@ -71,8 +73,9 @@ public final class ResourceService {
         this.store = writer.store();
         this.reader = new Reader(store, new ListSnapshots(clock));
         this.intake = new Intake(objectMeta);
-        this.creator = new Creator(writer, validation, admission, guard, clock);
-        this.updater = new Updater(writer, validation, guard, clock);
+        this.creator = new Creator(writer, intake, validation, admission, guard, clock);
+        this.updater = new Updater(writer, intake, validation, admission, guard, clock);
+        this.admission = admission;
         this.patcher = new Patcher(store, intake, creator, updater, this::stored);
         this.deleter = deleter;
         this.guard = guard;
@@ -105,10 +108,15 @@ public final class ResourceService {
             if (special == null) {
                 throw ApiException.noSuchPath();
             }
+            admission.review(call);
             special.serve(call);
             return;
         }
         Presenter presenter = new Presenter(call, clock);
+        ViewWrites.pass(call, store, stored -> serve(stored, presenter));
+    }
+
+    private void serve(ResourceCall call, Presenter presenter) {
         switch (call.verb()) {
             case GET -> reader.get(call, presenter);
             case LIST -> reader.list(call, presenter);
@@ -191,17 +199,20 @@ public final class ResourceService {
 
     private void delete(ResourceCall call, Presenter presenter) {
         guardDeletion(call, call.key());
-        Deleter.Outcome outcome = deleter.delete(call.type(), call.key(), DeleteOptions.of(call.http()), call.dryRun());
+        DeleteOptions options = DeleteOptions.of(call);
+        reviewDeletion(call, call.key(), options);
+        Deleter.Outcome outcome = deleter.delete(call.type(), call.key(), options, call.dryRun());
         boolean shown = !outcome.gone() || call.type().id().equals("pods");
         call.exchange().json(200, shown ? presenter.present(outcome.object()) : success(call, outcome.object()));
     }
 
     private void deleteCollection(ResourceCall call, Presenter presenter) {
-        DeleteOptions options = DeleteOptions.of(call.http());
+        DeleteOptions options = DeleteOptions.of(call);
         Predicate<StoredObject> selection = Reader.selection(call);
         var listing = store.list(call.type().id(), call.namespace());
         var selected = listing.objects().stream().filter(selection).toList();
         selected.forEach(each -> guardDeletion(call, each.key()));
+        selected.forEach(each -> reviewDeletion(call, each.key(), options));
         for (StoredObject each : selected) {
             deleteIfThere(call, each.key(), options);
         }
@@ -213,6 +224,14 @@ public final class ResourceService {
         StoredObject seen = store.get(key);
         if (seen != null) {
             guard.check(call, seen.tree(), null);
+        }
+    }
+
+    private void reviewDeletion(ResourceCall call, ObjectKey key, DeleteOptions options) {
+        StoredObject seen = store.get(key);
+        if (seen != null) {
+            admission.review(new Proposal(
+                    call, Proposal.Operation.DELETE, seen.tree(), null, call.dryRun() || options.dryRun()));
         }
     }
 

@@ -21,11 +21,30 @@ import org.jspecify.annotations.Nullable;
 /** update and patch, of the object itself and of its status. */
 public final class Updater {
     private final ObjectWriter writer;
+    private final Intake intake;
     private final Validation validation;
+    private final Admission admission;
     private final Guard guard;
     private final InstantSource clock;
 
-    Updater(ObjectWriter writer, Validation validation, Guard guard, InstantSource clock) {
+    /** Somebody else was faster. */
+    private static final class Overtaken extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        Overtaken() {
+            super(null, null, false, false);
+        }
+    }
+
+    Updater(
+            ObjectWriter writer,
+            Intake intake,
+            Validation validation,
+            Admission admission,
+            Guard guard,
+            InstantSource clock) {
+        this.intake = intake;
+        this.admission = admission;
         this.writer = writer;
         this.validation = validation;
         this.guard = guard;
@@ -59,18 +78,34 @@ public final class Updater {
 
     private ObjectNode write(ResourceCall call, UnaryOperator<ObjectNode> change, boolean track) {
         ObjectKey key = call.key();
-        if (call.dryRun()) {
+        for (int attempt = 1; ; attempt++) {
             StoredObject seen = writer.store().get(key);
             if (seen == null) {
                 throw call.notFound(key.name());
             }
-            return next(call, seen, change, track);
+            ObjectNode before = seen.tree();
+            ObjectNode next = next(call, seen, change);
+            guard.check(call, before, next);
+            try {
+                return admission.admit(call, before, next, () -> validate(call.type(), next, before), () -> {
+                    if (track) {
+                        track(call, next, before);
+                    }
+                    return call.dryRun()
+                            ? next
+                            : writer.replace(seen, next)
+                                    .orElseThrow(Overtaken::new)
+                                    .tree();
+                });
+            } catch (Overtaken e) {
+                if (attempt == ObjectWriter.MAX_ATTEMPTS) {
+                    throw call.modified(key.name());
+                }
+            }
         }
-        return writer.update(call.type(), key, seen -> next(call, seen, change, track))
-                .tree();
     }
 
-    private ObjectNode next(ResourceCall call, StoredObject seen, UnaryOperator<ObjectNode> change, boolean track) {
+    private ObjectNode next(ResourceCall call, StoredObject seen, UnaryOperator<ObjectNode> change) {
         ResourceType type = call.type();
         ObjectNode before = seen.tree();
         ObjectNode next = change.apply(seen.copy());
@@ -94,12 +129,25 @@ public final class Updater {
                     seen.key().name(),
                     "Precondition failed: UID in precondition: " + uid + ", UID in object meta: " + Meta.uid(before));
         }
-        keepIdentity(metadata, before.path("metadata"));
-        boolean status = call.path().subresource().equals("status");
-        keepOtherHalf(type, next, before, status);
-        validation.prepareUpdate(type, next, before);
-        generation(type, next, before);
-        guard.check(call, before, next);
+        prepare(call, next, before);
+        return admission
+                .mutateChange(call, before, next, patched -> {
+                    intake.decode(type, patched);
+                    validation.fillIn(type, patched);
+                })
+                .map(changed -> prepare(call, changed, before))
+                .orElse(next);
+    }
+
+    private ObjectNode prepare(ResourceCall call, ObjectNode next, ObjectNode before) {
+        keepIdentity(Meta.of(next), before.path("metadata"));
+        keepOtherHalf(call.type(), next, before, call.path().subresource().equals("status"));
+        validation.prepareUpdate(call.type(), next, before);
+        generation(call.type(), next, before);
+        return next;
+    }
+
+    private void validate(ResourceType type, ObjectNode next, ObjectNode before) {
         List<Cause> causes = new ArrayList<>();
         validation.validate(type, next, causes);
         if (!causes.isEmpty() && !type.isCustom()) {
@@ -110,12 +158,8 @@ public final class Updater {
         }
         validation.validateUpdate(type, next, before, causes);
         if (!causes.isEmpty()) {
-            throw ApiException.invalid(type.group(), type.kind(), seen.key().name(), causes);
+            throw ApiException.invalid(type.group(), type.kind(), Meta.name(before), causes);
         }
-        if (track) {
-            track(call, next, before);
-        }
-        return next;
     }
 
     /** An update that changes nothing but its own traces is no update. */

@@ -52,12 +52,21 @@ final class Slices {
 
     private static ObjectNode slice(JsonNode service, ArrayNode ports, List<ObjectNode> endpoints) {
         ObjectNode slice = Json.object();
-        ObjectNode metadata = Meta.of(slice);
+        belongsTo(slice, service).put(SERVICE_NAME, Meta.name(service)).put(MANAGED_BY, CONTROLLER);
+        slice.put("addressType", "IPv4");
+        slice.putArray("endpoints").addAll(endpoints);
+        slice.set("ports", ports);
+        return slice;
+    }
+
+    /** Gives an object a Service as its owner, and that one's labels; answers the labels. */
+    static ObjectNode belongsTo(ObjectNode object, JsonNode service) {
+        ObjectNode metadata = Meta.of(object);
         ObjectNode labels = metadata.putObject("labels");
         if (Meta.labels(service) instanceof ObjectNode own) {
             labels.setAll(own.deepCopy());
         }
-        labels.put(SERVICE_NAME, Meta.name(service)).put(MANAGED_BY, CONTROLLER);
+
         if (Json.text(service, "spec", "clusterIP").equals("None")) {
             labels.put(HEADLESS, "");
         }
@@ -69,10 +78,7 @@ final class Slices {
                 .put("uid", Meta.uid(service))
                 .put("controller", true)
                 .put("blockOwnerDeletion", true);
-        slice.put("addressType", "IPv4");
-        slice.putArray("endpoints").addAll(endpoints);
-        slice.set("ports", ports);
-        return slice;
+        return labels;
     }
 
     /** Whether it has an address and may still answer there. */

@@ -11,6 +11,7 @@ import io.netty.handler.codec.http.DefaultFullHttpResponse;
 import io.netty.handler.codec.http.DefaultHttpResponse;
 import io.netty.handler.codec.http.EmptyHttpHeaders;
 import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpServerCodec;
@@ -19,10 +20,11 @@ import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.websocketx.WebSocketServerHandshaker;
 import io.netty.handler.codec.http.websocketx.WebSocketServerHandshakerFactory;
 import io.netty.handler.timeout.IdleStateHandler;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.List;
+import java.util.LinkedHashSet;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import net.statemesh.kube.embedded.object.Json;
 import net.statemesh.kube.embedded.status.ApiException;
 import org.jspecify.annotations.Nullable;
@@ -38,10 +40,13 @@ public final class Exchange {
     private final Channel channel;
     private final Channel connection;
     private final boolean keepAlive;
-    private final List<String> warnings = new ArrayList<>();
+    private final HttpServer server;
+    private final Set<String> warnings = new LinkedHashSet<>();
+    private boolean isWorthRepeating = true;
     private String allowed = "";
 
-    Exchange(Channel channel, Channel connection, boolean keepAlive) {
+    Exchange(HttpServer server, Channel channel, Channel connection, boolean keepAlive) {
+        this.server = server;
         this.channel = channel;
         this.connection = connection;
         this.keepAlive = keepAlive;
@@ -57,6 +62,14 @@ public final class Exchange {
         warnings.add("299 - \"" + text.replace("\\", "\\\\").replace("\"", "\\\"") + '"');
     }
 
+    /**
+     * Waits for somebody outside the server. Meanwhile the request leaves its place to others, so that nobody who is slow stops the zone.
+     * Only for the thread that serves the request; refuses with 429 when too many wait.
+     */
+    public <T> T waitAside(ApiRequest request, Supplier<T> waiting) {
+        return server.aside(request.body().length, waiting);
+    }
+
     public void json(int status, JsonNode body) {
         send(status, "application/json", Json.bytes(body));
     }
@@ -64,6 +77,8 @@ public final class Exchange {
     /** Answers with the Status of a refusal. */
     public void refuse(ApiException refusal) {
         allowed = String.join(", ", refusal.allowedMethods());
+        // clients repeat by themselves what has a Retry-After; a refusal with causes is for their users to see
+        isWorthRepeating = !refusal.details().has("causes") || refusal.details().has("retryAfterSeconds");
         json(refusal.code(), refusal.status());
     }
 
@@ -84,6 +99,18 @@ public final class Exchange {
         HttpResponse response = new DefaultHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.valueOf(status));
         head(response, contentType);
         HttpUtil.setTransferEncodingChunked(response, true);
+        return begin(response);
+    }
+
+    /** The same with headers of the caller's own; without a length among them, the body is chunked. */
+    public Stream stream(int status, HttpHeaders headers) {
+        HttpResponse response =
+                new DefaultHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.valueOf(status), headers);
+        HttpUtil.setTransferEncodingChunked(response, !HttpUtil.isContentLengthSet(response));
+        return begin(response);
+    }
+
+    private Stream begin(HttpResponse response) {
         HttpUtil.setKeepAlive(response, keepAlive);
         var _ = channel.writeAndFlush(response);
         return new Stream(channel, keepAlive);
@@ -177,7 +204,7 @@ public final class Exchange {
         if (!allowed.isEmpty()) {
             response.headers().set(HttpHeaderNames.ALLOW, allowed);
         }
-        if (response.status().code() == 429) {
+        if (response.status().code() == 429 && isWorthRepeating) {
             response.headers().set(HttpHeaderNames.RETRY_AFTER, "1");
         }
     }

@@ -204,7 +204,8 @@ final class ExchangeHandler extends ChannelDuplexHandler {
             server.dispatch(
                     request(context.channel(), request),
                     held,
-                    new Exchange(context.channel(), clientOf(context.channel()), HttpUtil.isKeepAlive(request)));
+                    new Exchange(
+                            server, context.channel(), clientOf(context.channel()), HttpUtil.isKeepAlive(request)));
         }
     }
 

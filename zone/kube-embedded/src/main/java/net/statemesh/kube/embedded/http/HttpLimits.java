@@ -25,6 +25,11 @@ final class HttpLimits {
     /** Bodies held in memory by all requests together. */
     static final int MAX_BODY_BYTES_HELD = 32 << 20;
 
+    /** Of these, by requests that wait for somebody outside; each counts for at least {@link #LEAST_BYTES_ASIDE}, so that 256 can. */
+    static final int MAX_BYTES_ASIDE = MAX_BODY_BYTES_HELD / 4;
+
+    static final int LEAST_BYTES_ASIDE = MAX_BYTES_ASIDE / 256;
+
     static final int REQUEST_TIMEOUT_SECONDS = 60;
     /** How long a client whose request was refused may go on sending it. */
     static final int REFUSED_SECONDS = 5;

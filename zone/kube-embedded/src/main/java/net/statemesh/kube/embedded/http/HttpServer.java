@@ -26,6 +26,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import net.statemesh.kube.embedded.status.ApiException;
 import org.slf4j.Logger;
@@ -42,6 +43,7 @@ public final class HttpServer implements AutoCloseable {
     private final ExecutorService requests = Executors.newVirtualThreadPerTaskExecutor();
     private final Semaphore admitted = new Semaphore(HttpLimits.MAX_IN_FLIGHT + HttpLimits.MAX_WAITING);
     private final Semaphore inFlight = new Semaphore(HttpLimits.MAX_IN_FLIGHT);
+    private final Semaphore bytesAside = new Semaphore(HttpLimits.MAX_BYTES_ASIDE);
     private final RequestFigures figures =
             new RequestFigures(() -> HttpLimits.MAX_IN_FLIGHT - inFlight.availablePermits());
     private final BodyBudget bodies = new BodyBudget(HttpLimits.MAX_BODY_BYTES_HELD);
@@ -131,6 +133,23 @@ public final class HttpServer implements AutoCloseable {
                 admitted.release();
             }
         });
+    }
+
+    <T> T aside(int bodyBytes, Supplier<T> waiting) {
+        int bytes = Math.max(bodyBytes, HttpLimits.LEAST_BYTES_ASIDE);
+        if (!bytesAside.tryAcquire(bytes)) {
+            throw ApiException.of(
+                    429,
+                    "TooManyRequests",
+                    "too many requests are waiting for admission webhooks, please try again later");
+        }
+        inFlight.release();
+        try {
+            return waiting.get();
+        } finally {
+            bytesAside.release(bytes);
+            inFlight.acquireUninterruptibly();
+        }
     }
 
     void identify(ApiRequest head) {

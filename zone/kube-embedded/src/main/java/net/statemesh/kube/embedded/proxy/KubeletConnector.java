@@ -1,14 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.kube.embedded.proxy;
 
-import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
-import io.netty.channel.ChannelInitializer;
-import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
-import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslHandler;
@@ -22,7 +18,6 @@ import javax.net.ssl.SSLException;
 
 /** Opens mutually authenticated connections to kubelets, and makes sure that the one who answers is the node that was meant. */
 public final class KubeletConnector {
-    private static final int CONNECT_TIMEOUT_MILLIS = 5_000;
 
     private final SslContext tls;
 
@@ -43,25 +38,18 @@ public final class KubeletConnector {
     }
 
     void connect(KubeletAddress to, EventLoop loop, Outcome outcome) {
-        Bootstrap bootstrap = new Bootstrap()
-                .group(loop)
-                .channel(NioSocketChannel.class)
-                .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_TIMEOUT_MILLIS)
-                .option(ChannelOption.TCP_NODELAY, true)
-                .handler(new ChannelInitializer<Channel>() {
-                    @Override
-                    protected void initChannel(Channel channel) {
-                        channel.pipeline()
+        Connections.open(
+                        loop,
+                        to.address(),
+                        channel -> channel.pipeline()
                                 .addLast("tls", tls.newHandler(channel.alloc()))
-                                .addLast("identified", new Identified(to.node(), outcome));
+                                .addLast("identified", new Identified(to.node(), outcome)))
+                .addListener(connected -> {
+                    if (!connected.isSuccess()) {
+                        outcome.failed("node " + to.node() + " at " + to.address() + " is not reachable: "
+                                + connected.cause().getMessage());
                     }
                 });
-        bootstrap.connect(to.address()).addListener(connected -> {
-            if (!connected.isSuccess()) {
-                outcome.failed("node " + to.node() + " at " + to.address() + " is not reachable: "
-                        + connected.cause().getMessage());
-            }
-        });
     }
 
     /** Waits for the handshake and compares the certificate's name with the node's. */

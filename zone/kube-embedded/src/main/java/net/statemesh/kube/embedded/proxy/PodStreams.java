@@ -30,7 +30,7 @@ public final class PodStreams implements ResourceService.Subresource {
     private static final Map<String, String> KUBELET_FLAGS =
             Map.of("stdin", "input", "stdout", "output", "stderr", "error", "tty", "tty");
     private static final String PROTOCOLS = "Sec-WebSocket-Protocol";
-    private static final String BEARER = "base64url.bearer.authorization.k8s.io.";
+    static final String BEARER = "base64url.bearer.authorization.k8s.io.";
     private static final List<String> NOT_FORWARDED =
             List.of("host", "authorization", "content-length", "transfer-encoding", "cookie");
 

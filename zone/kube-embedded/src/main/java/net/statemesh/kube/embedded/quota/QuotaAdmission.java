@@ -1,20 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.kube.embedded.quota;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import net.statemesh.kube.embedded.crud.Admission;
-import net.statemesh.kube.embedded.crud.ObjectWriter;
-import net.statemesh.kube.embedded.object.Json;
 import net.statemesh.kube.embedded.object.Meta;
 import net.statemesh.kube.embedded.request.ResourceCall;
 import net.statemesh.kube.embedded.resource.ResourceType;
@@ -22,114 +18,91 @@ import net.statemesh.kube.embedded.rules.Quantity;
 import net.statemesh.kube.embedded.status.ApiException;
 import net.statemesh.kube.embedded.store.ObjectStore;
 import net.statemesh.kube.embedded.store.StoredObject;
+import org.jspecify.annotations.Nullable;
 
-/** Holds the pods of a namespace within its ResourceQuotas: their number, requests and limits of CPU and memory. */
+/** Holds a namespace within its ResourceQuotas. It counts the objects themselves: a status may be late, or written by anybody. */
 public final class QuotaAdmission implements Admission.Step {
-    /** Names of quotas that are held; others are refused, since nobody would hold them. */
-    public static final Set<String> ENFORCED = Set.of(
-            "pods", "count/pods", "cpu", "memory", "requests.cpu", "requests.memory", "limits.cpu", "limits.memory");
 
-    private final ObjectWriter writer;
+    /** Namespaces share that many locks. */
+    private static final int LOCKS = 64;
+
     private final ObjectStore store;
-    private final ResourceType quotas;
-    private final Map<String, Object> locks = new ConcurrentHashMap<>();
+    private final QuotaStatus status;
+    private final List<Object> locks = Stream.generate(Object::new).limit(LOCKS).toList();
 
-    public QuotaAdmission(ObjectWriter writer, ResourceType quotas) {
-        this.writer = writer;
-        this.store = writer.store();
-        this.quotas = quotas;
+    public QuotaAdmission(ObjectStore store, QuotaStatus status) {
+        this.store = store;
+        this.status = status;
     }
 
     @Override
-    public ObjectNode admit(ResourceCall call, ObjectNode tree, Supplier<ObjectNode> rest) {
-        if (!call.type().id().equals("pods")) {
+    public ObjectNode admit(
+            ResourceCall call, @Nullable ObjectNode before, ObjectNode tree, Supplier<ObjectNode> rest) {
+        String resource = call.type().id();
+        // what a pod is said to do by now, it does whatever a quota says
+        if (call.namespace().isEmpty() || call.path().subresource().equals("status")) {
             return rest.get();
         }
-        String namespace = Meta.namespace(tree);
-        // between counting and creating nobody else may create in this namespace
-        synchronized (locks.computeIfAbsent(namespace, n -> new Object())) {
-            List<StoredObject> present = store.list("resourcequotas", namespace).objects();
-            if (!present.isEmpty()) {
-                present.stream()
-                        .filter(quota -> Scopes.include(quota.tree(), tree))
-                        .forEach(quota -> check(quota, tree, used(quota)));
-            }
-            ObjectNode created = rest.get();
-            if (!present.isEmpty() && !call.dryRun()) {
-                recount(namespace);
-            }
-            return created;
+        List<StoredObject> quotas = store.list(QuotaStatus.QUOTAS, call.namespace()).objects().stream()
+                .filter(quota -> !hard(quota, resource).isEmpty() && Scopes.include(quota.tree(), tree))
+                .toList();
+        if (quotas.isEmpty()) {
+            return rest.get();
+        }
+        // between counting and writing nobody else may write in this namespace
+        synchronized (locks.get(Math.floorMod(call.namespace().hashCode(), LOCKS))) {
+            quotas.forEach(quota -> check(call.type(), quota, before, tree));
+            ObjectNode written = rest.get();
+            status.recount(call.namespace());
+            return written;
         }
     }
 
-    /** Writes what is used into the status of a namespace's quotas. */
-    public void recount(String namespace) {
-        for (StoredObject quota : store.list("resourcequotas", namespace).objects()) {
-            Map<String, BigInteger> used = used(quota);
-            writer.update(quotas, quota.key(), seen -> {
-                ObjectNode next = seen.copy();
-                ObjectNode status = Json.child(next, "status");
-                status.set("hard", next.path("spec").path("hard").deepCopy());
-                ObjectNode amounts = status.putObject("used");
-                hard(seen.tree())
-                        .fieldNames()
-                        .forEachRemaining(name ->
-                                amounts.put(name, text(name, used.getOrDefault(Usage.plain(name), BigInteger.ZERO))));
-                return next;
-            });
+    private void check(ResourceType type, StoredObject quota, @Nullable ObjectNode before, ObjectNode tree) {
+        Map<String, BigInteger> more = status.usage(type.id(), tree);
+        if (before != null && Scopes.include(quota.tree(), before)) {
+            status.usage(type.id(), before)
+                    .forEach((name, amount) -> more.merge(name, amount.negate(), BigInteger::add));
         }
-    }
-
-    private void check(StoredObject quota, ObjectNode pod, Map<String, BigInteger> used) {
-        Map<String, BigInteger> wanted = Usage.of(pod);
-        Map<String, String> exceeded = new TreeMap<>();
-        TreeMap<String, String> missing = new TreeMap<>();
-        hard(quota.tree()).properties().forEach(each -> {
-            String name = each.getKey();
-            if (!ENFORCED.contains(name)) {
-                return;
-            }
-            BigInteger asked = wanted.getOrDefault(Usage.plain(name), BigInteger.ZERO);
-            if (asked.signum() == 0 && !Usage.everyContainerSays(pod, name)) {
-                missing.put(name, name);
-            }
-            BigInteger total = asked.add(used.getOrDefault(Usage.plain(name), BigInteger.ZERO));
-            if (asked.signum() > 0
-                    && total.compareTo(Quantity.milli(each.getValue().asText())) > 0) {
-                exceeded.put(name, each.getValue().asText());
-            }
-        });
-        String name = quota.key().name();
+        Map<String, String> hard = hard(quota, type.id());
+        List<String> missing = hard.keySet().stream()
+                .filter(name -> before == null && of(more, name).signum() == 0 && !Usage.everyContainerSays(tree, name))
+                .toList();
         if (!missing.isEmpty()) {
-            throw refused(pod, "failed quota: " + name + ": must specify " + String.join(",", missing.keySet()));
-        }
-        if (!exceeded.isEmpty()) {
             throw refused(
-                    pod,
-                    "exceeded quota: " + name
-                            + ", requested: "
-                            + list(exceeded, n -> text(n, wanted.getOrDefault(Usage.plain(n), BigInteger.ZERO)))
-                            + ", used: "
-                            + list(exceeded, n -> text(n, used.getOrDefault(Usage.plain(n), BigInteger.ZERO)))
-                            + ", limited: " + list(exceeded, n -> exceeded.getOrDefault(n, "")));
+                    type, tree, "failed quota: " + quota.key().name() + ": must specify " + String.join(",", missing));
+        }
+        Map<String, BigInteger> used = status.used(quota, type.id());
+        hard.entrySet()
+                .removeIf(limit -> of(more, limit.getKey()).signum() <= 0
+                        || of(more, limit.getKey())
+                                        .add(of(used, limit.getKey()))
+                                        .compareTo(Quantity.milli(limit.getValue()))
+                                <= 0);
+        if (!hard.isEmpty()) {
+            throw refused(
+                    type,
+                    tree,
+                    "exceeded quota: " + quota.key().name()
+                            + ", requested: " + list(hard, name -> QuotaNames.text(name, of(more, name)))
+                            + ", used: " + list(hard, name -> QuotaNames.text(name, of(used, name)))
+                            + ", limited: " + list(hard, name -> hard.getOrDefault(name, "")));
         }
     }
 
-    /** What the pods that a quota counts use together. */
-    private Map<String, BigInteger> used(StoredObject quota) {
-        Map<String, BigInteger> sum = new TreeMap<>();
-        for (StoredObject pod : store.list("pods", quota.key().namespace()).objects()) {
-            String phase = Json.text(pod.tree(), "status", "phase");
-            boolean ended = phase.equals("Succeeded") || phase.equals("Failed");
-            if (!ended && Scopes.include(quota.tree(), pod.tree())) {
-                Usage.of(pod.tree()).forEach((name, amount) -> sum.merge(name, amount, BigInteger::add));
-            }
-        }
-        return sum;
+    /** The limits of a quota that are about one resource. */
+    private static Map<String, String> hard(StoredObject quota, String resource) {
+        Map<String, String> limits = new TreeMap<>();
+        quota.tree()
+                .at("/spec/hard")
+                .propertyStream()
+                .filter(limit -> QuotaNames.resource(limit.getKey()).equals(resource))
+                .forEach(limit -> limits.put(limit.getKey(), limit.getValue().asText()));
+        return limits;
     }
 
-    private static JsonNode hard(JsonNode quota) {
-        return quota.path("spec").path("hard");
+    private static BigInteger of(Map<String, BigInteger> amounts, String name) {
+        return amounts.getOrDefault(QuotaNames.plain(name), BigInteger.ZERO);
     }
 
     private static String list(Map<String, String> names, Function<String, String> amount) {
@@ -138,13 +111,7 @@ public final class QuotaAdmission implements Admission.Step {
                 .collect(Collectors.joining(","));
     }
 
-    private static String text(String name, BigInteger milli) {
-        return name.endsWith("memory")
-                ? Quantity.ofBytes(milli.divide(BigInteger.valueOf(1000)))
-                : Quantity.ofMilli(milli);
-    }
-
-    private static ApiException refused(ObjectNode pod, String why) {
-        return ApiException.forbidden("", "pods", Meta.name(pod), why);
+    private static ApiException refused(ResourceType type, ObjectNode object, String why) {
+        return ApiException.forbidden(type.group(), type.plural(), Meta.name(object), why);
     }
 }

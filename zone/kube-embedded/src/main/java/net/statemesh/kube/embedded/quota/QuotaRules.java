@@ -18,15 +18,14 @@ public final class QuotaRules implements KindRules {
         Scopes.validate(object.path("spec"), causes);
         object.path("spec").path("hard").properties().forEach(each -> {
             String at = "spec.hard[" + each.getKey() + "]";
-            if (!QuotaAdmission.ENFORCED.contains(each.getKey())) {
-                causes.add(Cause.notSupported(
-                        at,
-                        each.getKey(),
-                        QuotaAdmission.ENFORCED.stream().sorted().toList()));
+            if (QuotaNames.resource(each.getKey()).isEmpty()) {
+                causes.add(Cause.notSupported(at, each.getKey(), QuotaNames.EXAMPLES));
             } else if (!Quantity.isValid(each.getValue().asText())) {
                 throw ApiException.badRequest("ResourceQuota in version \"v1\" cannot be handled as a ResourceQuota: "
                         + at + ": '" + each.getValue().asText() + "' is no quantity, for example 500m or 2Gi");
-            } else if (Usage.plain(each.getKey()).equals("pods")
+            } else if (Quantity.milli(each.getValue().asText()).signum() < 0) {
+                causes.add(Cause.invalidText(at, each.getValue().asText(), "must be greater than or equal to 0"));
+            } else if (QuotaNames.isCount(each.getKey())
                     && !isWhole(each.getValue().asText())) {
                 causes.add(Cause.invalidText(at, each.getValue().asText(), "must be an integer"));
             }

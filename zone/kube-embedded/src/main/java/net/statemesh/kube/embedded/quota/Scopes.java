@@ -121,8 +121,10 @@ final class Scopes {
             }
         }
         hard.fieldNames().forEachRemaining(name -> {
-            if (scopes.contains("BestEffort") && !OF_BEST_EFFORT.contains(name)) {
-                causes.add(Cause.invalidText(at, "BestEffort", "unsupported scope applied to resource " + name));
+            if ((scopes.contains("BestEffort") && !OF_BEST_EFFORT.contains(name))
+                    || (!scopes.isEmpty() && !QuotaNames.resource(name).equals(QuotaNames.PODS))) {
+                causes.add(Cause.invalidText(
+                        at, String.join(", ", scopes), "unsupported scope applied to resource " + name));
             }
         });
     }

@@ -3,32 +3,77 @@ package net.statemesh.kube.embedded.quota;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.math.BigInteger;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
+import net.statemesh.kube.embedded.object.Json;
 import net.statemesh.kube.embedded.rules.Quantity;
 
-/** What one pod counts for, in thousandths, as Kubernetes' scheduler and quotas have it. */
+/** What one object counts for, in thousandths, as Kubernetes' scheduler and quotas have it. */
 final class Usage {
     private static final BigInteger ONE = BigInteger.valueOf(1000);
 
     private Usage() {}
 
-    static Map<String, BigInteger> of(JsonNode pod) {
-        Map<String, BigInteger> usage = new TreeMap<>();
-        usage.put("pods", ONE);
-        for (String kind : new String[] {"requests", "limits"}) {
-            for (String resource : new String[] {"cpu", "memory"}) {
-                usage.put(kind + "." + resource, sum(pod.path("spec"), kind, resource));
-            }
+    /** By the {@link QuotaNames#plain} names of quotas. */
+    static Map<String, BigInteger> of(String resource, JsonNode object) {
+        Map<String, BigInteger> usage = new TreeMap<>(Map.of(QuotaNames.COUNT + resource, ONE, resource, ONE));
+        switch (resource) {
+            case QuotaNames.PODS -> pod(object, usage);
+            case QuotaNames.CLAIMS -> claim(object.path("spec"), usage);
+            case "services" -> service(object.path("spec"), usage);
+            default -> {}
         }
         return usage;
+    }
+
+    /** One that has ended is an object, and nothing else. */
+    private static void pod(JsonNode pod, Map<String, BigInteger> usage) {
+        if (List.of("Succeeded", "Failed").contains(Json.text(pod, "status", "phase"))) {
+            usage.remove(QuotaNames.PODS);
+            return;
+        }
+        for (String kind : List.of("requests", "limits")) {
+            Stream.concat(
+                            Stream.of("cpu", "memory"),
+                            containers(pod)
+                                    .flatMap(container -> container
+                                            .path("resources")
+                                            .path(kind)
+                                            .propertyStream()
+                                            .map(Map.Entry::getKey)))
+                    .distinct()
+                    .forEach(resource -> usage.put(kind + "." + resource, sum(pod.path("spec"), kind, resource)));
+        }
+    }
+
+    private static void claim(JsonNode spec, Map<String, BigInteger> usage) {
+        BigInteger size = Quantity.milli(spec.at("/resources/requests/storage").asText());
+        String ofClass = spec.path("storageClassName").asText("") + QuotaNames.OF_CLASS;
+        usage.putAll(
+                Map.of("requests.storage", size, ofClass + "requests.storage", size, ofClass + QuotaNames.CLAIMS, ONE));
+    }
+
+    private static void service(JsonNode spec, Map<String, BigInteger> usage) {
+        long ports = spec.path("ports")
+                .valueStream()
+                .filter(port -> port.path("nodePort").asInt() > 0)
+                .count();
+        usage.put("services.nodeports", ONE.multiply(BigInteger.valueOf(ports)));
+        usage.put("services.loadbalancers", spec.path("type").asText().equals("LoadBalancer") ? ONE : BigInteger.ZERO);
+    }
+
+    static Stream<JsonNode> containers(JsonNode pod) {
+        return Stream.of("initContainers", "containers")
+                .flatMap(list -> pod.path("spec").path(list).valueStream());
     }
 
     /**
      * Containers and sidecars run together; an init container runs beside the sidecars that stand before it, alone otherwise; the pod itself
      * costs its overhead.
      */
-    private static BigInteger sum(JsonNode spec, String kind, String resource) {
+    static BigInteger sum(JsonNode spec, String kind, String resource) {
         BigInteger sidecars = BigInteger.ZERO;
         BigInteger mostAtStart = BigInteger.ZERO;
         for (JsonNode container : spec.path("initContainers")) {
@@ -49,18 +94,10 @@ final class Usage {
                 : most.add(Quantity.milli(spec.path("overhead").path(resource).asText("0")));
     }
 
-    /** Quotas name requests also without the prefix, and pods also as a count. */
-    static String plain(String name) {
-        return switch (name) {
-            case "count/pods" -> "pods";
-            case "cpu", "memory" -> "requests." + name;
-            default -> name;
-        };
-    }
-
+    /** Only processor and memory are used whether a container asks for them or not. */
     static boolean everyContainerSays(JsonNode pod, String name) {
-        String[] parts = plain(name).split("\\.", 2);
-        if (parts.length < 2) {
+        String[] parts = QuotaNames.plain(name).split("\\.", 2);
+        if (parts.length < 2 || !List.of("cpu", "memory").contains(parts[1])) {
             return true;
         }
         for (JsonNode container : pod.path("spec").path("containers")) {

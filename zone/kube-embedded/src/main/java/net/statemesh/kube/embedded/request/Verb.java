@@ -25,6 +25,7 @@ public enum Verb {
             case "PUT" -> UPDATE;
             case "PATCH" -> PATCH;
             case "DELETE" -> named ? DELETE : DELETECOLLECTION;
+            case "OPTIONS" -> path.subresource().equals("proxy") ? GET : null;
             default -> null;
         };
     }

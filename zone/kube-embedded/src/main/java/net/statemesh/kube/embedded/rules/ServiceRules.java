@@ -2,10 +2,13 @@
 package net.statemesh.kube.embedded.rules;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import net.statemesh.kube.embedded.object.Json;
 import net.statemesh.kube.embedded.status.Cause;
 
@@ -23,6 +26,11 @@ public final class ServiceRules implements KindRules {
 
     public ServiceRules(boolean haveAddresses) {
         this.haveAddresses = haveAddresses;
+    }
+
+    /** Whether the nodes listen for a Service with this specification. */
+    public static boolean hasNodePorts(JsonNode spec) {
+        return List.of("NodePort", "LoadBalancer").contains(spec.path("type").asText());
     }
 
     @Override
@@ -53,10 +61,23 @@ public final class ServiceRules implements KindRules {
 
     @Override
     public List<String> warnings(ObjectNode object) {
-        return object.path("spec").path("type").asText().equals("LoadBalancer")
-                ? List.of("spec.type: this zone has no load balancers, the Service stays without an address; deploy an"
-                        + " application to get a URL")
-                : List.of();
+        JsonNode spec = object.path("spec");
+        List<String> warnings = new ArrayList<>();
+        if (spec.path("type").asText().equals("LoadBalancer")) {
+            warnings.add(
+                    "spec.type: this zone has no load balancers, the Service stays without an external address, and whoever waits for one waits in vain; use ClusterIP with an Ingress to get a URL");
+        }
+        if (hasNodePorts(spec)
+                && spec.path("ports")
+                        .valueStream()
+                        .anyMatch(port -> !port.path("protocol").asText("TCP").equals("TCP"))) {
+            warnings.add("spec.ports: nodes pass on TCP alone; other protocols work at the Service's clusterIP");
+        }
+        if (!spec.path("externalIPs").isEmpty()) {
+            warnings.add(
+                    "spec.externalIPs: nothing leads from these addresses to the Service; use an Ingress, or the type NodePort");
+        }
+        return warnings;
     }
 
     @Override
@@ -66,7 +87,12 @@ public final class ServiceRules implements KindRules {
         if (!TYPES.contains(type)) {
             causes.add(Cause.notSupported("spec.type", type, TYPES));
         }
-        if (type.equals("NodePort")) {
+        if (type.equals("NodePort")
+                && haveAddresses
+                && spec.path("clusterIP").asText().equals(NONE)) {
+            causes.add(Cause.invalidText("spec.clusterIPs[0]", NONE, "may not be set to 'None' for NodePort services"));
+        }
+        if (type.equals("NodePort") && !haveAddresses) {
             causes.add(Cause.invalidText(
                     "spec.type",
                     type,
@@ -96,12 +122,20 @@ public final class ServiceRules implements KindRules {
         }
         JsonNode ports = spec.path("ports");
         Set<String> names = new HashSet<>();
+        Set<String> nodePorts = new HashSet<>();
         for (int i = 0; i < ports.size(); i++) {
             String at = "spec.ports[" + i + "]";
             long number = ports.get(i).path("port").asLong(0);
             if (number < 1 || number > MAX_PORT) {
                 causes.add(
                         Cause.invalid(at + ".port", Long.toString(number), "must be between 1 and 65535, inclusive"));
+            }
+            int nodePort = ports.get(i).path("nodePort").asInt();
+            if (nodePort != 0 && !hasNodePorts(spec)) {
+                causes.add(Cause.forbidden(at + ".nodePort", "may not be used when `type` is '" + type + "'"));
+            } else if (nodePort != 0
+                    && !nodePorts.add(nodePort + ports.get(i).path("protocol").asText())) {
+                causes.add(Cause.duplicate(at + ".nodePort", Integer.toString(nodePort)));
             }
             String name = ports.get(i).path("name").asText("");
             if (name.isEmpty() && ports.size() > 1) {
@@ -115,15 +149,47 @@ public final class ServiceRules implements KindRules {
     @Override
     public void prepareUpdate(ObjectNode next, ObjectNode before) {
         ObjectNode spec = Json.child(next, "spec");
+        keepNodePorts(spec, before.path("spec"));
+        boolean wasExternal = Json.text(before, "spec", "type").equals(EXTERNAL);
         if (spec.path("type").asText().equals(EXTERNAL)) {
+            if (!wasExternal) {
+                spec.remove(List.of("clusterIP", "clusterIPs"));
+            }
             return;
         }
-        if (!before.path("spec").has("clusterIP") && !spec.has("clusterIP")) {
+        if (spec.path("clusterIP").asText("").isEmpty()) {
+            spec.remove("clusterIP"); // charts write an empty one, and again with each upgrade
+        }
+        if (!wasExternal && !before.path("spec").has("clusterIP") && !spec.has("clusterIP")) {
             spec.put("clusterIP", NONE); // it was created without an address
         }
         for (String field : List.of("clusterIP", "clusterIPs")) {
             if (!spec.has(field) && before.path("spec").has(field)) {
                 spec.set(field, before.path("spec").get(field));
+            }
+        }
+    }
+
+    /** Who does not name the ports that the Service was given keeps them, and loses them with its type. */
+    private static void keepNodePorts(JsonNode spec, JsonNode before) {
+        Set<JsonNode> named = spec.path("ports")
+                .valueStream()
+                .map(port -> port.path("nodePort"))
+                .collect(Collectors.toSet());
+        for (JsonNode each : spec.path("ports")) {
+            JsonNode had = before.path("ports")
+                    .valueStream()
+                    .filter(old ->
+                            old.path("name").asText("").equals(each.path("name").asText("")))
+                    .map(old -> old.path("nodePort"))
+                    .findFirst()
+                    .orElse(MissingNode.getInstance());
+            if (each instanceof ObjectNode port && had.asInt() != 0 && hasNodePorts(before)) {
+                if (!hasNodePorts(spec) && had.equals(port.path("nodePort"))) {
+                    port.remove("nodePort");
+                } else if (hasNodePorts(spec) && port.path("nodePort").asInt() == 0 && !named.contains(had)) {
+                    port.set("nodePort", had);
+                }
             }
         }
     }

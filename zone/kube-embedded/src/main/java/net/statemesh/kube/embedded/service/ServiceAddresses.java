@@ -4,8 +4,7 @@ package net.statemesh.kube.embedded.service;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import net.statemesh.kube.embedded.crud.Admission;
 import net.statemesh.kube.embedded.object.Json;
@@ -13,75 +12,53 @@ import net.statemesh.kube.embedded.object.Meta;
 import net.statemesh.kube.embedded.request.ResourceCall;
 import net.statemesh.kube.embedded.status.ApiException;
 import net.statemesh.kube.embedded.status.Cause;
-import net.statemesh.kube.embedded.store.Change;
-import net.statemesh.kube.embedded.store.ChangeListener;
 import net.statemesh.kube.embedded.store.ObjectStore;
-import net.statemesh.kube.embedded.store.StoredObject;
 import net.statemesh.machine.Ipv4Range;
+import org.jspecify.annotations.Nullable;
 
-/** Every Service that wants an address gets one that no other has. It keeps it as long as it lives. */
-public final class ServiceAddresses implements Admission.Step, ChangeListener {
-    private static final String SERVICES = "services";
-    private static final String NONE = "None";
+/** Every Service that wants an address gets one that no other has. It keeps it as long as it lives, or until it becomes an ExternalName. */
+public final class ServiceAddresses implements Admission.Step {
+
+    private static final String ADDRESS = "clusterIP";
 
     private final Ipv4Range range;
-    /** An address is here before its Service is there, so that the end of that cannot come first. */
-    private final Set<String> taken = ConcurrentHashMap.newKeySet();
+    private final Pool<String> pool;
 
-    /** @param range its first and its last address are never given */
+    /** Of the range, the first and the last address are never given. */
     public ServiceAddresses(ObjectStore store, Ipv4Range range) {
         this.range = range;
-        store.listAndSubscribe(
-                SERVICES,
-                "",
-                present -> {
-                    present.objects().forEach(each -> taken.add(address(each)));
-                    return true;
-                },
-                this);
+        this.pool = new Pool<>(store, spec -> Set.of(spec.path(ADDRESS).asText("")));
     }
 
     @Override
-    public void changed(Change change) {
-        if (change.removed()) {
-            taken.remove(address(change.object()));
-        }
-    }
-
-    private static String address(StoredObject service) {
-        return Json.text(service.tree(), "spec", "clusterIP");
-    }
-
-    @Override
-    public ObjectNode admit(ResourceCall call, ObjectNode tree, Supplier<ObjectNode> rest) {
-        if (!call.type().id().equals(SERVICES)
+    public ObjectNode admit(
+            ResourceCall call, @Nullable ObjectNode before, ObjectNode tree, Supplier<ObjectNode> rest) {
+        String wanted = Json.text(tree, "spec", ADDRESS);
+        if (!call.type().id().equals("services")
                 || Json.text(tree, "spec", "type").equals("ExternalName")
-                || Json.text(tree, "spec", "clusterIP").equals(NONE)) {
+                || wanted.equals("None")
+                || (before != null && !Json.text(before, "spec", ADDRESS).isEmpty())) {
             return rest.get();
         }
-        String wanted = Json.text(tree, "spec", "clusterIP");
-        String address = wanted.isEmpty() ? free() : claimed(tree, wanted);
-        boolean isStored = false;
-        try {
-            ObjectNode spec = Json.child(tree, "spec");
-            spec.put("clusterIP", address);
-            spec.putArray("clusterIPs").add(address);
-            ObjectNode created = rest.get();
-            isStored = !call.dryRun();
-            return created;
-        } finally {
-            if (!isStored) {
-                taken.remove(address);
-            }
-        }
+        return pool.during(
+                call,
+                take -> {
+                    String address = wanted.isEmpty() ? free(take) : claimed(tree, wanted, take);
+                    Json.child(tree, "spec")
+                            .put(ADDRESS, address)
+                            .putArray("clusterIPs")
+                            .add(address);
+                },
+                rest);
     }
 
-    private String claimed(ObjectNode tree, String wanted) {
+    private String claimed(ObjectNode tree, String wanted, Predicate<String> take) {
         String why = Ipv4Range.parse(wanted)
+                .filter(address -> address.toString().equals(wanted))
                 .map(address -> !range.contains(address) || address.prefix() != Integer.SIZE || isEdge(address.first())
                         ? "the provided IP (" + wanted + ") is not in the valid range. The range of valid IPs is "
                                 + range
-                        : taken.add(wanted) ? "" : "provided IP is already allocated")
+                        : take.test(wanted) ? "" : "provided IP is already allocated")
                 .orElse("must be empty, 'None', or a valid IP address");
         if (!why.isEmpty()) {
             throw ApiException.invalid(
@@ -90,19 +67,11 @@ public final class ServiceAddresses implements Admission.Step, ChangeListener {
         return wanted;
     }
 
-    /** From anywhere in the range: whoever remembers the address of a Service that is gone should not meet the next one at it. */
-    private String free() {
-        int size = 1 << (Integer.SIZE - range.prefix());
-        int start = ThreadLocalRandom.current().nextInt(size);
-        for (int i = 0; i < size; i++) {
-            int address = range.first() + (start + i) % size;
-            String text = new Ipv4Range(address, Integer.SIZE).toString();
-            if (!isEdge(address) && taken.add(text)) {
-                return text;
-            }
-        }
-        throw ApiException.internal("failed to allocate a serviceIP: all " + (size - 2) + " addresses of " + range
-                + " have a Service; delete one, or give this one clusterIP None");
+    private String free(Predicate<String> take) {
+        int size = (1 << (Integer.SIZE - range.prefix())) - 2;
+        return Pool.any(size, i -> new Ipv4Range(range.first() + 1 + i, Integer.SIZE).toString(), take)
+                .orElseThrow(() -> ApiException.internal("failed to allocate a serviceIP: all " + size
+                        + " addresses of " + range + " have a Service; delete one, or give this one clusterIP None"));
     }
 
     private boolean isEdge(int address) {

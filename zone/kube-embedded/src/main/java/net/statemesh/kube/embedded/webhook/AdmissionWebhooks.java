@@ -1,0 +1,187 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.kube.embedded.webhook;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+import net.statemesh.kube.embedded.crud.Admission;
+import net.statemesh.kube.embedded.crud.Proposal;
+import net.statemesh.kube.embedded.proxy.PodTargets;
+import net.statemesh.kube.embedded.request.ResourceCall;
+import net.statemesh.kube.embedded.resource.ResourceRegistry;
+import net.statemesh.kube.embedded.resource.ResourceType;
+import net.statemesh.kube.embedded.status.ApiException;
+import net.statemesh.kube.embedded.store.ObjectKey;
+import net.statemesh.kube.embedded.store.ObjectStore;
+import net.statemesh.kube.embedded.store.StoredObject;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Asks the webhooks that are configured: mutating ones in turn, by the names of their configurations; validating ones all at once. */
+public final class AdmissionWebhooks implements Admission.Webhooks {
+
+    private static final Logger LOG = LoggerFactory.getLogger(AdmissionWebhooks.class);
+
+    private final ObjectStore store;
+    private final ResourceRegistry registry;
+    private final Exemptions exemptions;
+    private final WebhookClient client;
+
+    private record Asked(Review review, CompletableFuture<byte[]> answer) {}
+
+    public AdmissionWebhooks(ObjectStore store, ResourceRegistry registry, PodTargets targets, Exemptions exemptions) {
+        this.store = store;
+        this.registry = registry;
+        this.exemptions = exemptions;
+        this.client = new WebhookClient(targets);
+    }
+
+    @Override
+    public Optional<ObjectNode> mutate(Proposal first, Consumer<ObjectNode> decode, Consumer<ObjectNode> complete) {
+        Proposal proposal = first;
+        Map<Hook, ObjectNode> leftBy = new LinkedHashMap<>();
+        for (Hook hook : hooks("mutating", first)) {
+            Optional<Review> review = review(hook, proposal);
+            if (review.isPresent()) {
+                proposal = mutated(review.get(), decode);
+                leftBy.put(hook, proposal.subject());
+            }
+        }
+        if (leftBy.isEmpty() || proposal.equals(first)) {
+            return Optional.empty();
+        }
+        proposal = completed(proposal, complete);
+        for (Map.Entry<Hook, ObjectNode> left : leftBy.entrySet()) {
+            if (left.getKey().wantsSecondLook() && !left.getValue().equals(proposal.subject())) {
+                proposal = review(left.getKey(), proposal)
+                        .map(review -> mutated(review, decode))
+                        .orElse(proposal);
+            }
+        }
+        return Optional.of(completed(proposal, complete).subject());
+    }
+
+    @Override
+    public void validate(Proposal proposal) {
+        if (proposal.call().type().group().equals(Hook.GROUP) && proposal.after() != null) {
+            proposal.after()
+                    .path("webhooks")
+                    .valueStream()
+                    .filter(hook -> !hook.path("matchConditions").isEmpty())
+                    .forEach(
+                            hook -> proposal.call()
+                                    .exchange()
+                                    .warn(
+                                            "webhooks[" + hook.path("name").asText()
+                                                    + "].matchConditions are not evaluated here: the webhook is asked about all that its rules and selectors match"));
+        }
+        List<Review> reviews = hooks("validating", proposal).stream()
+                .flatMap(hook -> review(hook, proposal).stream())
+                .toList();
+        if (!reviews.isEmpty()) {
+            ask(proposal.call(), reviews).forEach(this::allowed);
+        }
+    }
+
+    private Proposal mutated(Review review, Consumer<ObjectNode> decode) {
+        return allowed(ask(review.proposal().call(), List.of(review)).getFirst())
+                .flatMap(response -> review.patched(response, decode))
+                .map(review.proposal()::with)
+                .orElse(review.proposal());
+    }
+
+    private static Proposal completed(Proposal proposal, Consumer<ObjectNode> complete) {
+        ObjectNode object = proposal.subject().deepCopy();
+        complete.accept(object);
+        return proposal.with(object);
+    }
+
+    /** Returns when all have answered or failed. */
+    private List<Asked> ask(ResourceCall call, List<Review> reviews) {
+        return call.exchange().waitAside(call.http(), () -> {
+            List<Asked> all = reviews.stream()
+                    .map(review -> new Asked(
+                            review,
+                            client.post(
+                                    review.hook().spec().path("clientConfig"),
+                                    review.hook().timeoutSeconds(),
+                                    review.question(),
+                                    call.exchange().channel().eventLoop())))
+                    .toList();
+            all.forEach(asked -> asked.answer().handle((_, _) -> true).join());
+            return all;
+        });
+    }
+
+    /** The response; empty where the webhook has failed and may. Throws where the request ends here. */
+    private Optional<JsonNode> allowed(Asked asked) {
+        Review review = asked.review();
+        try {
+            JsonNode response = review.response(asked.answer().join());
+            Review.warnings(response).forEach(review.proposal().call().exchange()::warn);
+            review.requireAllowed(response);
+            return Optional.of(response);
+        } catch (IOException | CompletionException e) {
+            Hook hook = review.hook();
+            String failure = "failed calling webhook \"" + hook.name() + "\": " + why(hook, e);
+            if (!hook.mayFail()) {
+                throw ApiException.internal(
+                        failure + "; mend it, or delete its configuration \"" + hook.configuration() + "\"");
+            }
+            LOG.warn("{}; its failurePolicy lets the request go on", failure);
+            return Optional.empty();
+        }
+    }
+
+    private static String why(Hook hook, Exception failure) {
+        Throwable cause =
+                failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
+        return cause instanceof TimeoutException
+                ? "context deadline exceeded: no answer within its timeout of " + hook.timeoutSeconds() + " s"
+                : String.valueOf(cause.getMessage());
+    }
+
+    private List<Hook> hooks(String kind, Proposal proposal) {
+        return exemptions.cover(proposal.call())
+                ? List.of()
+                : store.list(kind + "webhookconfigurations." + Hook.GROUP, "").objects().stream()
+                        .flatMap(configuration -> configuration
+                                .tree()
+                                .path("webhooks")
+                                .valueStream()
+                                .map(spec -> new Hook(configuration.key().name(), spec)))
+                        .toList();
+    }
+
+    private Optional<Review> review(Hook hook, Proposal proposal) {
+        ResourceType type = proposal.call().type();
+        List<String> versions = type.isCustom()
+                ? registry.all().stream()
+                        .filter(each -> each.id().equals(type.id()))
+                        .map(ResourceType::version)
+                        .toList()
+                : List.of();
+        return hook.version(proposal, versions)
+                .filter(_ -> hook.selects(proposal, namespace(proposal)))
+                .map(version ->
+                        new Review(hook, proposal, version, UUID.randomUUID().toString()));
+    }
+
+    private Optional<JsonNode> namespace(Proposal proposal) {
+        if (proposal.call().type().id().equals("namespaces")) {
+            return Optional.of(proposal.subject());
+        }
+        return Optional.ofNullable(store.get(
+                        new ObjectKey("namespaces", "", proposal.call().namespace())))
+                .map(StoredObject::head);
+    }
+}

@@ -1,0 +1,98 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.kube.embedded.webhook;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import net.statemesh.kube.embedded.crud.Proposal;
+import net.statemesh.kube.embedded.resource.ResourceType;
+import net.statemesh.kube.embedded.selector.LabelSelector;
+
+/** One entry of a configuration's {@code webhooks}, and which requests it wants. Pure. */
+record Hook(String configuration, JsonNode spec) {
+
+    static final String GROUP = "admissionregistration.k8s.io";
+
+    private static final String ANY = "*";
+    private static final int DEFAULT_SECONDS = 10;
+
+    String name() {
+        return spec.path("name").asText();
+    }
+
+    boolean mayFail() {
+        return spec.path("failurePolicy").asText().equals("Ignore");
+    }
+
+    boolean wantsSecondLook() {
+        return spec.path("reinvocationPolicy").asText().equals("IfNeeded");
+    }
+
+    int timeoutSeconds() {
+        return spec.path("timeoutSeconds").asInt(DEFAULT_SECONDS);
+    }
+
+    /** Of the AdmissionReview. */
+    String apiVersion() {
+        return "admission.k8s.io/"
+                + spec.path("admissionReviewVersions")
+                        .valueStream()
+                        .map(JsonNode::asText)
+                        .filter(List.of("v1", "v1beta1")::contains)
+                        .findFirst()
+                        .orElse("v1");
+    }
+
+    /**
+     * The version in which it wants to see the object; empty when its rules are about something else.
+     *
+     * @param others further versions of the same resource
+     */
+    Optional<String> version(Proposal proposal, List<String> others) {
+        boolean exact = spec.path("matchPolicy").asText().equals("Exact");
+        return Stream.concat(Stream.of(proposal.call().type().version()), exact ? Stream.empty() : others.stream())
+                .filter(version -> spec.path("rules").valueStream().anyMatch(rule -> matches(rule, proposal, version)))
+                .findFirst();
+    }
+
+    /** @param namespace the one that the object is in, or is; empty for other objects outside of namespaces */
+    boolean selects(Proposal proposal, Optional<JsonNode> namespace) {
+        LabelSelector objects = selector("objectSelector");
+        // who takes a label away does not get past the webhook by that
+        boolean selected = objects.requirements().isEmpty()
+                || Stream.of(proposal.before(), proposal.after())
+                        .anyMatch(object -> object != null && object.has("metadata") && objects.matches(object));
+        return selected && namespace.map(selector("namespaceSelector")::matches).orElse(true);
+    }
+
+    private LabelSelector selector(String field) {
+        return LabelSelector.parse(LabelSelector.text(spec.path(field)));
+    }
+
+    private static boolean matches(JsonNode rule, Proposal proposal, String version) {
+        ResourceType type = proposal.call().type();
+        String scope = rule.path("scope").asText(ANY);
+        return has(rule.path("operations"), proposal.operation().name())
+                && has(rule.path("apiGroups"), type.group())
+                && has(rule.path("apiVersions"), version)
+                && (scope.equals(ANY) || scope.equals("Namespaced") == type.namespaced())
+                && rule.path("resources")
+                        .valueStream()
+                        .anyMatch(each -> isResource(
+                                each.asText(),
+                                type.plural(),
+                                proposal.call().path().subresource()));
+    }
+
+    /** A lone star means all resources and none of their subresources. */
+    private static boolean isResource(String pattern, String plural, String subresource) {
+        String[] parts = pattern.split("/", 2);
+        String below = parts.length == 1 ? "" : parts[1];
+        return (parts[0].equals(ANY) || parts[0].equals(plural)) && (below.equals(ANY) || below.equals(subresource));
+    }
+
+    private static boolean has(JsonNode list, String value) {
+        return list.valueStream().map(JsonNode::asText).anyMatch(each -> each.equals(ANY) || each.equals(value));
+    }
+}
