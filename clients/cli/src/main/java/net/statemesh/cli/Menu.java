@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import net.statemesh.cli.apps.AddRemote;
 import net.statemesh.cli.apps.CancelRun;
 import net.statemesh.cli.apps.ConnectionsCommand;
 import net.statemesh.cli.apps.Copy;
@@ -59,6 +60,7 @@ final class Menu {
             "Deploy applications and look after them.",
             leaf("deploy", "Create an application, or bring the one of that name to what is asked for.", Deploy::new),
             leaf("install", "Run an image of a registry as a new application.", Install::new),
+            leaf("remote", "Add a git remote that deploys what is pushed to it.", AddRemote::new),
             leaf("list", "List the applications of a project.", ListApplications::new),
             leaf("info", "Show replicas, nodes, conditions, addresses and events.", InfoCommand::new),
             leaf(

@@ -94,6 +94,7 @@ public final class Delete implements Callable<Integer> {
     }
 
     private void clearAfter(ApplicationView application, Applications applications) {
+        DeployedStack.deleteNames(applications, application.object());
         if (application.object().path("spec").findValue("secret") != null) {
             new GivenSecrets(applications, application.name()).deleteAll();
         }

@@ -128,7 +128,7 @@ final class MachineChecks {
     /** Packages that help but are not needed. */
     static Finding optional(String searchPath) {
         return RequiredPackage.isOnPath("buildah", searchPath)
-                ? Finding.good("build", "buildah builds Dockerfiles")
-                : Finding.good("build", "static sites only; Dockerfiles need the package buildah");
+                ? Finding.good("build", "buildah builds Dockerfiles and sources")
+                : Finding.good("build", "static sites only; Dockerfiles and sources need the package buildah");
     }
 }
