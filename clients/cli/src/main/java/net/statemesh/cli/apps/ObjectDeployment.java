@@ -4,16 +4,13 @@ package net.statemesh.cli.apps;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.function.BiPredicate;
-import java.util.stream.Collectors;
 import net.statemesh.api.application.Phase;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.Session;
@@ -55,19 +52,8 @@ final class ObjectDeployment {
             }
             checked.put(key(write.manifest()), write);
         }
-        // an application may name a volume that is written before it, which no dry run can see
-        Set<String> claims = manifests.stream()
-                .filter(each -> each.kind().equals("PersistentVolumeClaim"))
-                .map(Manifest::name)
-                .collect(Collectors.toSet());
-        boolean newProject = checked.values().stream()
-                .anyMatch(write -> write.change() == Plan.Kind.CREATED
-                        && write.manifest().kind().equals("Project")
-                        && write.manifest().name().equals(applications.project()));
         List<ObjectNode> checkable = manifests.stream()
-                .filter(each -> each.isApplication()
-                        && !newProject
-                        && Collections.disjoint(claims, ProjectVolumes.namedBy(each.object())))
+                .filter(each -> each.isApplication() && !needsWhatIsNew(each))
                 .map(each -> each.object().deepCopy())
                 .toList();
         Console silent =
@@ -75,9 +61,24 @@ final class ObjectDeployment {
         deployment(silent, true).fromManifests(checkable);
     }
 
+    /** Its project or a volume, which no dry run makes. */
+    private boolean needsWhatIsNew(Manifest application) {
+        List<String> claims = ProjectVolumes.namedBy(application.object());
+        return checked.values().stream()
+                .filter(write -> write.change() == Plan.Kind.CREATED)
+                .map(ObjectWrites.Write::manifest)
+                .anyMatch(made -> made.kind().equals("Project")
+                        ? made.name().equals(applications.project())
+                        : made.kind().equals("PersistentVolumeClaim") && claims.contains(made.name()));
+    }
+
     /** In a dry run, only says so. */
     void write(Manifest manifest, int toleratedRestarts) {
         Console console = session.console();
+        if (manifest.isApplication() && mode.dryRun() && needsWhatIsNew(manifest)) {
+            console.progress(manifest.name() + "  would be written" + ObjectWrites.UNCHECKED);
+            return;
+        }
         if (manifest.isApplication()) {
             Deployment.Outcome outcome = deployment(console, mode.dryRun())
                     .fromManifests(List.of(manifest.object()))
@@ -86,8 +87,8 @@ final class ObjectDeployment {
             waits.put(key(manifest), () -> outcomes.put(manifest.name(), served(outcome, toleratedRestarts)));
             return;
         }
-        ObjectWrites.Write write = checked.remove(key(manifest));
-        if (write == null) {
+        ObjectWrites.Write write = checked.get(key(manifest));
+        if (write == null || written.contains(write)) {
             return; // the same object twice
         }
         boolean neededAtOnce = manifest.kind().matches("CustomResourceDefinition|Project");

@@ -28,6 +28,8 @@ import net.statemesh.cli.text.Nearest;
 
 /** Writes objects of any kind by server-side apply, after the zone has checked them all. */
 final class ObjectWrites {
+    static final String UNCHECKED = "  (not checked in full: it needs what is not written yet)";
+
     private static final Set<ErrorCode> NOT_ITS_FAULT =
             Set.of(ClientErrors.UNREACHABLE, ClientErrors.TLS, ClientErrors.NOT_AUTHENTICATED);
     private static final int MIN_MASKED_CHARS = 3;
@@ -57,7 +59,7 @@ final class ObjectWrites {
         String line(boolean dryRun) {
             return manifest + (namespace.isEmpty() ? "" : "  project " + namespace) + "  " + (dryRun ? "would be " : "")
                     + change.name().toLowerCase(Locale.ROOT)
-                    + (dryRun && !checked ? "  (not checked: it needs what is not written yet)" : "");
+                    + (dryRun && !checked ? UNCHECKED : "");
         }
 
         ObjectNode document() {
@@ -149,6 +151,9 @@ final class ObjectWrites {
                     .noneMatch(other -> other.change() == Plan.Kind.CREATED && misses(e, other.manifest()))) {
                 throw e;
             }
+            if (resource.namespaced() && !namespace.equals(project)) {
+                tryInProject(manifest, resource);
+            }
             return new Write(
                     manifest,
                     collection,
@@ -156,6 +161,22 @@ final class ObjectWrites {
                     before.isEmpty() ? Plan.Kind.CREATED : Plan.Kind.UPDATED,
                     false,
                     false);
+        }
+    }
+
+    /** Its own namespace is not there yet, but what is malformed is so everywhere. */
+    private void tryInProject(Manifest manifest, Discovery.Resource resource) {
+        String path = resource.collection(project) + "/" + ApiPaths.encode(manifest.name());
+        ObjectNode moved = manifest.object().deepCopy();
+        moved.withObject("/metadata").put("namespace", project);
+        try {
+            if (api.findPath(path).isEmpty()) {
+                api.apply(path, moved, true);
+            }
+        } catch (StateMeshException e) {
+            if (e.code().equals(ClientErrors.INVALID)) {
+                throw e;
+            }
         }
     }
 

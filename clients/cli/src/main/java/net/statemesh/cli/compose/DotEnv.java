@@ -37,7 +37,8 @@ final class DotEnv {
      * @param into has those of earlier files
      */
     static void read(String text, Place file, Map<String, Value> outer, Map<String, Value> into, Findings findings) {
-        new DotEnv(text, file, outer, into, findings).statements();
+        // with the line ends of old Macs, all would be the value of the first variable
+        new DotEnv(text.contains("\n") ? text : text.replace('\r', '\n'), file, outer, into, findings).statements();
     }
 
     /** {@code format: raw}: a value is all that follows the first {@code =}. */

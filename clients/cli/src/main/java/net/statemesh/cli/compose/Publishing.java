@@ -48,7 +48,7 @@ record Publishing(Value service, Findings findings) {
                     port,
                     "it gets no public address: " + obstacle(port).orElse("a service has one")
                             + "; services reach it by name",
-                    chosen.isEmpty() && isTcp(port) ? ASK : "");
+                    chosen.isEmpty() && isTcp(port) && !isStore() ? ASK : "");
         }
         chosen.filter(port -> !isSaidToBeWeb(port))
                 .ifPresent(port -> findings.note(
@@ -59,7 +59,7 @@ record Publishing(Value service, Findings findings) {
     }
 
     private Optional<String> obstacle(Value port) {
-        String image = service.get("image").text().replaceFirst("(:[^/]*)?(@.*)?$", "");
+
         if (!isTcp(port)) {
             return Optional.of("only HTTP gets one");
         }
@@ -69,7 +69,7 @@ record Publishing(Value service, Findings findings) {
         if (isSaidToBeWeb(port)) {
             return Optional.empty();
         }
-        if (STORES.matcher(image.substring(image.indexOf('/') + 1)).find()) {
+        if (isStore()) {
             return Optional.of("it looks like that of a database");
         }
         boolean web =
@@ -77,6 +77,11 @@ record Publishing(Value service, Findings findings) {
         return web && !port.get("app_protocol").isGiven()
                 ? Optional.empty()
                 : Optional.of("it is not known to serve plain HTTP");
+    }
+
+    private boolean isStore() {
+        String image = service.get("image").text().replaceFirst("(:[^/]*)?(@.*)?$", "");
+        return STORES.matcher(image.substring(image.indexOf('/') + 1)).find();
     }
 
     private Optional<PortSpec> port(Value port) {

@@ -31,6 +31,9 @@ public final class Translation {
     /** Programs that look a name up when they start, and never again. */
     private static final Pattern ASKS_ONCE = Pattern.compile("(.*/)?(nginx|openresty|haproxy)[^/]*");
 
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final Schema SCHEMA = Schema.ofApplications();
+
     private final ComposeProject project;
     private final Findings findings;
     private final Amounts amounts;
@@ -39,7 +42,6 @@ public final class Translation {
     private final Names names;
     private final Secrecy secrecy;
     private final SecretKeeper keeper;
-    private final Schema schema = Schema.ofApplications();
 
     private Translation(ComposeProject project, Selection selection, SecretKeeper keeper) {
         this.project = project;
@@ -68,8 +70,15 @@ public final class Translation {
                 ? List.of()
                 : new Translation(project, new Selection(project, profiles, only), keeper).workloads(zone);
         String name = Hostnames.shortened(Names.label(project.name()), Hostnames.MAX_LABEL_LENGTH);
+        if (name.isEmpty()) {
+            project.findings()
+                    .stop(
+                            project.get("name"),
+                            "the project's name has no letter from a to z",
+                            "give it one: 'name: shop'");
+        }
         return new Stack(
-                name.isEmpty() ? "compose" : name,
+                name,
                 workloads,
                 project.get("services").fields().keySet().stream()
                         .map(Names::label)
@@ -236,7 +245,7 @@ public final class Translation {
 
     /** By the rules for every application, so that these are told with a line, too. */
     private void validate(Workload workload, ZoneSettings zone) {
-        List<Violation> violations = new ArrayList<>(schema.check(new ObjectMapper().valueToTree(workload.spec())));
+        List<Violation> violations = new ArrayList<>(SCHEMA.check(JSON.valueToTree(workload.spec())));
         violations.addAll(ApplicationValidation.check(workload.name(), workload.spec(), zone, HostOwners.UNKNOWN));
         violations.forEach(violation -> findings.stop(
                 workload.place(),

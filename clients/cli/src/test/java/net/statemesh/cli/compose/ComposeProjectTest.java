@@ -190,6 +190,10 @@ class ComposeProjectTest {
                 .containsValue("shop");
         assertThat(ProjectFolder.ofWeb("").override("name: My_Shop").stack().name())
                 .isEqualTo("my-shop");
+        assertThat(ProjectFolder.ofWeb("").override("name: магазин").stops())
+                .singleElement()
+                .asString()
+                .contains("no letter from a to z");
         assertThat(ProjectFolder.ofWeb("")
                         .override("name: a")
                         .file(".env", "COMPOSE_PROJECT_NAME=b")

@@ -143,6 +143,14 @@ class VariablesTest {
     }
 
     @Test
+    void linesMayEndWithACarriageReturnAlone() {
+        assertThat(ProjectFolder.ofWeb("env_file: vars")
+                        .file("vars", "# mine\rA=1\rB=2\r")
+                        .environment())
+                .containsOnly(entry("A", "1"), entry("B", "2"));
+    }
+
+    @Test
     void wordsAreThoseOfComposesYaml() {
         assertThat(ProjectFolder.ofWeb(
                                 "environment: {A: yes, B: 010, C: 1.10, D: True, E: 0x1F, F: 12:30, G: '010', H: !!str 010}")

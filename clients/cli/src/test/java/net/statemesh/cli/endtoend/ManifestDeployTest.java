@@ -90,10 +90,34 @@ class ManifestDeployTest extends EndToEndFixture {
                 """;
         assertThat(apply(text, "--dry-run").err())
                 .contains("widget/one  project fresh  would be created  (not checked");
+        assertThat(apply(text + "---\n{apiVersion: v1, kind: ConfigMap, metadata: {name: Bad!, namespace: fresh}}")
+                        .err())
+                .contains("Nothing was changed", "configmap/Bad!");
         Run run = apply(text);
         assertThat(run.code()).as(run.err()).isZero();
         assertThat(apply(text).err())
                 .contains("widget/one  project fresh  unchanged", "configmap/one  project fresh  unchanged");
+    }
+
+    @Test
+    void aProjectMayComeWithItsApplicationsAndTheirVolumes() throws IOException {
+        String text = """
+                apiVersion: statemesh.net/v1alpha1
+                kind: Application
+                metadata: {name: db}
+                spec: {stopped: true, containers: [{name: db, image: "ok:1"}], volumes: [{name: data, path: /data}]}
+                ---
+                apiVersion: v1
+                kind: PersistentVolumeClaim
+                metadata: {name: data}
+                spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
+                ---
+                {apiVersion: statemesh.net/v1alpha1, kind: Project, metadata: {name: whole}, spec: {}}
+                """;
+        assertThat(apply(text, "--project", "whole", "--dry-run").err()).contains("db  would be written  (not checked");
+        Run run = apply(text, "--project", "whole");
+        assertThat(run.err())
+                .containsSubsequence("✓ project/whole  ready", "persistentvolumeclaim/data", "✓ db  stopped");
     }
 
     @Test
