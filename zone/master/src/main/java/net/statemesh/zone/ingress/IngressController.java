@@ -1,0 +1,237 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.zone.ingress;
+
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.networking.v1.Ingress;
+import io.fabric8.kubernetes.api.model.networking.v1.IngressBuilder;
+import io.fabric8.kubernetes.api.model.networking.v1.IngressClass;
+import io.fabric8.kubernetes.api.model.networking.v1.IngressLoadBalancerIngress;
+import io.fabric8.kubernetes.api.model.networking.v1.IngressLoadBalancerIngressBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
+import io.fabric8.kubernetes.client.informers.cache.Cache;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import net.statemesh.api.ConsistentIndex;
+import net.statemesh.api.Hostnames;
+import net.statemesh.api.Reason;
+import net.statemesh.api.ZoneSettings;
+import net.statemesh.api.application.Application;
+import net.statemesh.api.application.ApplicationStatus;
+import net.statemesh.api.application.Entrypoint;
+import net.statemesh.api.ingress.IngressClasses;
+import net.statemesh.api.ingress.IngressNames;
+import net.statemesh.daemon.Daemon;
+import net.statemesh.zone.cache.ChangeHandler;
+import net.statemesh.zone.cache.ObjectKey;
+import net.statemesh.zone.cache.ZoneCache;
+import net.statemesh.zone.event.EventRecorder;
+import net.statemesh.zone.plan.ingress.IngressVerdict;
+import net.statemesh.zone.queue.WorkQueue;
+import net.statemesh.zone.queue.Workers;
+import org.jspecify.annotations.Nullable;
+
+/** Keeps the status of every Ingress of the zone's class: the hosts that it holds. */
+public final class IngressController implements AutoCloseable {
+    /** Kubernetes forgets an Event after an hour, and an Ingress has no conditions: what is still wrong is said again. */
+    private static final Duration REMINDER = Duration.ofMinutes(30);
+
+    private static final Duration SETTINGS_LOOKS = Duration.ofSeconds(5);
+    /** Events about one Ingress at a time. */
+    private static final int MAX_WARNINGS = 16;
+
+    private static final long NO_RESYNC = 0;
+
+    private final KubernetesClient client;
+    private final ZoneCache cache;
+    private final Supplier<ZoneSettings> zone;
+    private final EventRecorder events;
+    private final Consumer<ObjectKey> applications;
+    private final SharedIndexInformer<Service> services;
+    private final WorkQueue<ObjectKey> queue = new WorkQueue<>();
+    private final HostIndex ingressHosts = new HostIndex();
+    private final HostIndex applicationHosts = new HostIndex();
+    private final Map<ObjectKey, Said> said = new HashMap<>();
+    private final Workers<ObjectKey> worker;
+    private final Daemon settings;
+    private volatile @Nullable ZoneSettings judgedBy;
+    private boolean watchesServices;
+
+    private record Said(String uid, List<IngressVerdict.Warning> warnings, long sinceNanos) {}
+
+    /**
+     * Starts at once; the cache must have seen the whole zone.
+     *
+     * @param applications told of one that asks for a host which an Ingress has taken or given up
+     */
+    public IngressController(
+            KubernetesClient client,
+            ZoneCache cache,
+            Supplier<ZoneSettings> zone,
+            EventRecorder events,
+            Consumer<ObjectKey> applications) {
+        this.client = client;
+        this.cache = cache;
+        this.zone = zone;
+        this.events = events;
+        this.applications = applications;
+        services = client.services().inAnyNamespace().runnableInformer(NO_RESYNC);
+        services.exceptionHandler((_, _) -> true);
+        services.addEventHandler(ChangeHandler.of(this::addNeighbours, this::addNeighbours));
+        cache.ingresses()
+                .addEventHandler(ChangeHandler.of(each -> changed(each, hosts(each)), gone -> changed(gone, Set.of())));
+        cache.ingressClasses().addEventHandler(ChangeHandler.of(_ -> addAll(), _ -> addAll()));
+        cache.applications()
+                .addEventHandler(ChangeHandler.of(each -> changed(each, hosts(each)), gone -> changed(gone, Set.of())));
+        // one grant at a time
+        worker = Workers.start("ingress", 1, queue, this::reconcile);
+        settings = Daemon.start("ingress-settings", Set.of(), () -> {
+            ZoneSettings before = judgedBy;
+            if (before != null && !before.equals(zone.get())) {
+                judgedBy = zone.get();
+                addAll();
+            }
+            return SETTINGS_LOOKS;
+        });
+    }
+
+    private void changed(Ingress ingress, Set<String> hosts) {
+        Set<String> moved = ingressHosts.put(ObjectKey.of(ingress), hosts);
+        queue.add(ObjectKey.of(ingress));
+        ingressHosts.withAnyOf(moved).forEach(queue::add);
+        applicationHosts.withAnyOf(moved).forEach(applications);
+    }
+
+    private void changed(Application application, Set<String> hosts) {
+        ingressHosts
+                .withAnyOf(applicationHosts.put(ObjectKey.of(application), hosts))
+                .forEach(queue::add);
+    }
+
+    private Set<String> hosts(Ingress ingress) {
+        ZoneSettings now = zone.get();
+        return Stream.of(
+                        IngressNames.wanted(ingress, now),
+                        IngressNames.held(ingress),
+                        List.of(IngressNames.generated(ingress, now)))
+                .flatMap(List::stream)
+                .filter(host -> Hostnames.isInZone(host, now))
+                .collect(Collectors.toSet());
+    }
+
+    private static Set<String> hosts(Application application) {
+        return Stream.concat(
+                        Stream.ofNullable(application.getSpec())
+                                .flatMap(spec -> spec.entrypoints().stream())
+                                .map(Entrypoint::host)
+                                .filter(Objects::nonNull),
+                        Objects.requireNonNullElse(application.getStatus(), ApplicationStatus.NONE).hosts().stream())
+                .collect(Collectors.toSet());
+    }
+
+    private void addNeighbours(Service service) {
+        ConsistentIndex.read(
+                        cache.ingresses().getIndexer(),
+                        Cache.NAMESPACE_INDEX,
+                        service.getMetadata().getNamespace())
+                .forEach(ingress -> queue.add(ObjectKey.of(ingress)));
+    }
+
+    private void addAll() {
+        cache.ingresses().getStore().list().forEach(ingress -> queue.add(ObjectKey.of(ingress)));
+    }
+
+    private void reconcile(ObjectKey key) {
+        Ingress ingress = cache.ingresses().getStore().getByKey(key.toString());
+        if (ingress == null) {
+            said.remove(key);
+            return;
+        }
+        ZoneSettings now = zone.get();
+        judgedBy = Objects.requireNonNullElse(judgedBy, now);
+        List<IngressClass> classes = cache.ingressClasses().getStore().list();
+        boolean ours = IngressClasses.isOurs(ingress, classes);
+        if (ours && !knowsServices()) {
+            return;
+        }
+        IngressVerdict verdict = ours
+                ? IngressVerdict.of(
+                        ingress,
+                        IngressHosts.claims(cache, now),
+                        name -> services.getStore().getByKey(new ObjectKey(key.namespace(), name).toString()))
+                : IngressVerdict.ofForeign(ingress, classes, now);
+        if (!verdict.hosts().equals(IngressNames.held(ingress))) {
+            write(ingress, verdict.hosts(), ours);
+            if (ours && !verdict.hosts().isEmpty()) {
+                events.record(
+                        ingress,
+                        EventRecorder.NORMAL,
+                        Reason.INGRESS_SERVED,
+                        "served at "
+                                + verdict.hosts().stream().map(now::httpsUrl).collect(Collectors.joining(", ")));
+            }
+        }
+        warn(key, ingress, verdict.warnings().stream().limit(MAX_WARNINGS).toList());
+    }
+
+    /** They are watched from the first Ingress on that is the zone's; when they are there, every Ingress comes again. */
+    private boolean knowsServices() {
+        if (!watchesServices) {
+            watchesServices = true;
+            var _ = services.start().whenComplete((_, _) -> addAll());
+        }
+        return services.hasSynced();
+    }
+
+    /** Fails with a conflict when somebody has changed the Ingress meanwhile. */
+    private void write(Ingress ingress, List<String> hosts, boolean ours) {
+        List<IngressLoadBalancerIngress> entries = ours
+                ? hosts.stream()
+                        .map(host -> new IngressLoadBalancerIngressBuilder()
+                                .withHostname(host)
+                                .build())
+                        .toList()
+                : ingress.getStatus().getLoadBalancer().getIngress().stream()
+                        .filter(entry -> entry.getHostname() == null || hosts.contains(entry.getHostname()))
+                        .toList();
+        client.resource(new IngressBuilder(ingress)
+                        .withNewStatus()
+                        .withNewLoadBalancer()
+                        .withIngress(entries)
+                        .endLoadBalancer()
+                        .endStatus()
+                        .build())
+                .updateStatus();
+    }
+
+    private void warn(ObjectKey key, Ingress ingress, List<IngressVerdict.Warning> warnings) {
+        String uid = ingress.getMetadata().getUid();
+        long now = System.nanoTime();
+        Said last = said.remove(key);
+        Said before = last != null && last.uid().equals(uid) && now - last.sinceNanos() < REMINDER.toNanos()
+                ? last
+                : new Said(uid, List.of(), now);
+        warnings.stream()
+                .filter(warning -> !before.warnings().contains(warning))
+                .forEach(warning -> events.record(ingress, EventRecorder.WARNING, warning.reason(), warning.message()));
+        if (!warnings.isEmpty()) {
+            said.put(key, new Said(uid, warnings, before.sinceNanos()));
+            queue.addAfter(key, REMINDER.minusNanos(now - before.sinceNanos()));
+        }
+    }
+
+    @Override
+    public void close() {
+        settings.close();
+        worker.close();
+        services.stop();
+    }
+}

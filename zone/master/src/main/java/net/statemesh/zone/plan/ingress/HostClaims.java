@@ -1,0 +1,114 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.zone.plan.ingress;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.networking.v1.Ingress;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import net.statemesh.api.Hostnames;
+import net.statemesh.api.ZoneSettings;
+import net.statemesh.api.application.Application;
+import net.statemesh.api.application.ApplicationStatus;
+import net.statemesh.api.application.Entrypoint;
+import net.statemesh.api.ingress.IngressNames;
+import net.statemesh.api.ingress.IngressPath;
+import net.statemesh.api.ingress.IngressRules;
+
+/**
+ * Which project a host belongs to: the one that holds it; else the one whose generated name it is; else the one that asked first. Should an
+ * application and an Ingress be granted it in the same moment, the application keeps it, as routers decide.
+ *
+ * @param ingresses those that are the zone's to serve
+ */
+public record HostClaims(Collection<Application> applications, Collection<Ingress> ingresses, ZoneSettings zone) {
+    private enum Strength {
+        APPLICATION_HOLDS,
+        INGRESS_HOLDS,
+        GENERATED,
+        ASKS
+    }
+
+    private record Claim(HasMetadata by, Strength strength) {}
+
+    /** As routers decide. */
+    static final Comparator<HasMetadata> OLDEST_FIRST = Comparator.<HasMetadata, String>comparing(
+                    object -> Objects.requireNonNullElse(object.getMetadata().getCreationTimestamp(), ""))
+            .thenComparing(object -> object.getMetadata().getNamespace())
+            .thenComparing(object -> object.getMetadata().getName());
+
+    /** The application or Ingress by which a project has the host; empty when it is free. */
+    public Optional<HasMetadata> owner(String host) {
+        return Stream.concat(
+                        applications.stream()
+                                .flatMap(each ->
+                                        strength(each, host).map(strength -> new Claim(each, strength)).stream()),
+                        ingresses.stream()
+                                .flatMap(each ->
+                                        strength(each, host).map(strength -> new Claim(each, strength)).stream()))
+                .min(Comparator.comparing(Claim::strength).thenComparing(Claim::by, OLDEST_FIRST))
+                .map(Claim::by);
+    }
+
+    private Optional<Strength> strength(Application application, String host) {
+        ApplicationStatus status = Objects.requireNonNullElse(application.getStatus(), ApplicationStatus.NONE);
+        if (status.hosts().contains(host)) {
+            return Optional.of(Strength.APPLICATION_HOLDS);
+        }
+        if (isGeneratedName(application, host)) {
+            return Optional.of(Strength.GENERATED);
+        }
+        return entrypoints(application).anyMatch(entrypoint -> host.equals(entrypoint.host()))
+                ? Optional.of(Strength.ASKS)
+                : Optional.empty();
+    }
+
+    private Optional<Strength> strength(Ingress ingress, String host) {
+        if (IngressNames.held(ingress).contains(host)) {
+            return Optional.of(Strength.INGRESS_HOLDS);
+        }
+        if (IngressNames.generated(ingress, zone).equals(host)) {
+            return Optional.of(Strength.GENERATED);
+        }
+        boolean asks = IngressNames.wanted(ingress, zone).contains(host)
+                && IngressRules.of(ingress, zone).hosts().contains(host);
+        return asks ? Optional.of(Strength.ASKS) : Optional.empty();
+    }
+
+    private boolean isGeneratedName(Application application, String host) {
+        String name = application.getMetadata().getName();
+        String id =
+                application.getStatus() == null ? null : application.getStatus().id();
+        return id != null && host.startsWith(name) && host.equals(name + "-" + id + "." + Hostnames.suffix(zone));
+    }
+
+    private static Stream<Entrypoint> entrypoints(Application application) {
+        return application.getSpec() == null ? Stream.empty() : application.getSpec().entrypoints().stream();
+    }
+
+    /** Who else of its project gets the requests for a path of an Ingress: any application, or an older Ingress. */
+    Optional<HasMetadata> before(Ingress ingress, IngressPath path) {
+        Predicate<HasMetadata> near = other ->
+                other.getMetadata().getNamespace().equals(ingress.getMetadata().getNamespace());
+        return Stream.<HasMetadata>concat(
+                        applications.stream()
+                                .filter(near)
+                                .filter(application -> entrypoints(application)
+                                        .filter(each -> each.host() == null
+                                                ? isGeneratedName(application, path.host())
+                                                : each.host().equals(path.host()))
+                                        .anyMatch(each ->
+                                                path.isAt(each.path(), each.pathType() == Entrypoint.PathType.EXACT))),
+                        ingresses.stream()
+                                .filter(near)
+                                .filter(other -> OLDEST_FIRST.compare(other, ingress) < 0
+                                        && IngressNames.held(other).contains(path.host()))
+                                .filter(other -> IngressRules.of(other, zone).paths().stream()
+                                        .anyMatch(each -> each.host().equals(path.host())
+                                                && path.isAt(each.path(), each.exact()))))
+                .findFirst();
+    }
+}
