@@ -7,6 +7,8 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
+import net.statemesh.api.Reason;
+import net.statemesh.api.application.Application;
 
 /**
  * What people see of an application. Read from the tree by hand: binding the whole object would cost every listing its start-up.
@@ -41,14 +43,14 @@ record ApplicationView(
                 reason = condition.path("reason").asText();
             }
         }
-        boolean stopped = spec.path("stopped").asBoolean();
+
         return new ApplicationView(
                 metadata.path("name").asText(),
                 metadata.path("namespace").asText(),
                 status.path("id").asText(),
                 status.path("phase").asText(),
                 status.path("readyReplicas").asInt(),
-                stopped ? 0 : spec.path("replicas").asInt(1),
+                wanted(object),
                 spec.path("containers").path(0).path("image").asText(),
                 List.copyOf(urls),
                 reason,
@@ -56,9 +58,25 @@ record ApplicationView(
                 object);
     }
 
-    /** Word for a phase that is not there yet, too. */
+    /** As {@link Application#wantedReplicas} has it. */
+    private static int wanted(JsonNode object) {
+        JsonNode spec = object.path("spec");
+        int given = spec.path("replicas").asInt(1);
+        if (spec.path("stopped").asBoolean() || !spec.hasNonNull("autoscaling")) {
+            return spec.path("stopped").asBoolean() ? 0 : given;
+        }
+        Application application = new Application();
+        application
+                .getMetadata()
+                .setGeneration(object.at("/metadata/generation").asLong());
+        application.setSpec(Statuses.spec(object));
+        application.setStatus(Statuses.status(object));
+        return application.wantedReplicas();
+    }
+
+    /** Word for a phase that is not there yet, too, and for one that a request would end. */
     String phaseOrPending() {
-        return phase.isEmpty() ? "Pending" : phase;
+        return phase.isEmpty() ? "Pending" : reason.equals(Reason.ASLEEP) ? Reason.ASLEEP : phase;
     }
 
     String ready() {
@@ -75,7 +93,8 @@ record ApplicationView(
         document.put("name", name);
         document.put("project", project);
         document.put("id", id);
-        document.put("phase", phaseOrPending());
+        document.put("phase", phase.isEmpty() ? phaseOrPending() : phase);
+        document.put("asleep", reason.equals(Reason.ASLEEP));
         document.put("readyReplicas", readyReplicas);
         document.put("replicas", wantedReplicas);
         document.put("image", image);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.apps;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -11,6 +12,8 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import net.statemesh.api.Condition;
 import net.statemesh.api.application.ApplicationStatus;
+import net.statemesh.api.application.Autoscaled;
+import net.statemesh.api.application.Autoscaling;
 import net.statemesh.api.application.ReplicaStatus;
 import net.statemesh.cli.ProjectOption;
 import net.statemesh.cli.Session;
@@ -20,6 +23,7 @@ import net.statemesh.cli.output.Console;
 import net.statemesh.cli.output.Documents;
 import net.statemesh.cli.output.OutputOption;
 import net.statemesh.cli.output.Table;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -82,9 +86,21 @@ public final class InfoCommand implements Callable<Integer> {
         if (!usage.isEmpty()) {
             console.result("  usage     " + ReplicaUsage.sum(usage));
         }
+        scaling(view, status.autoscaled(), console, now);
         replicas(status.replicaStatuses(), console, now);
         conditions(status.conditions(), console, now);
         events(events, console, now);
+    }
+
+    private static void scaling(ApplicationView view, @Nullable Autoscaled last, Console console, Instant now) {
+        JsonNode spec = view.object().at("/spec/autoscaling");
+        if (spec.isObject()) {
+            console.result("  scaling   " + AutoscaleFlags.describe(Statuses.bind(spec, Autoscaling.class)));
+            if (last != null && last.since() != null) {
+                console.result("            to " + last.replicas() + ", " + Ages.since(last.since(), now) + " ago: "
+                        + last.why());
+            }
+        }
     }
 
     private static void replicas(List<ReplicaStatus> replicas, Console console, Instant now) {
@@ -148,6 +164,7 @@ public final class InfoCommand implements Callable<Integer> {
         ObjectNode document = view.document();
         document.set("spec", view.object().path("spec"));
         document.set("replicaStatuses", json.valueToTree(status.replicaStatuses()));
+        document.set("autoscaled", json.valueToTree(status.autoscaled()));
         document.set("conditions", json.valueToTree(status.conditions()));
         ArrayNode list = document.putArray("events");
         events.forEach(event -> list.add(event.document()));

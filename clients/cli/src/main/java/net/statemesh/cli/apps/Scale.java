@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.apps;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import net.statemesh.api.application.ApplicationSpec;
+import net.statemesh.api.application.Autoscaling;
 import net.statemesh.api.application.Phase;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.api.validation.ApplicationValidation;
@@ -11,22 +13,26 @@ import net.statemesh.cli.CliErrors;
 import net.statemesh.cli.Session;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code apps scale}. */
+/** {@code apps scale}: to a count, or between bounds by the load. */
 @Command(mixinStandardHelpOptions = true)
 public final class Scale extends ChangeVerb {
     @Parameters(
             index = "1",
             arity = "0..1",
             paramLabel = "REPLICAS",
-            description = "0 to " + ApplicationSpec.MAX_REPLICAS + ".")
+            description = "0 to " + ApplicationSpec.MAX_REPLICAS + "; ends autoscaling.")
     private @Nullable Integer number;
 
     /** As StateMesh's public command line has it. */
     @Option(names = "--replicas", paramLabel = "N", hidden = true)
     private @Nullable Integer option;
+
+    @Mixin
+    private final AutoscaleFlags flags = new AutoscaleFlags();
 
     public Scale(Session session) {
         super(session);
@@ -34,6 +40,30 @@ public final class Scale extends ChangeVerb {
 
     @Override
     ObjectNode patchOf(ApplicationView application) {
+        return flags.isGiven() ? byLoad(application) : fixed(application);
+    }
+
+    private ObjectNode byLoad(ApplicationView application) {
+        if (number != null || option != null) {
+            throw new StateMeshException(
+                    CliErrors.USAGE,
+                    "REPLICAS is '" + (number == null ? option : number)
+                            + "': accepted is a count or the options of autoscaling, not both.",
+                    List.of(),
+                    List.of("statemesh apps scale " + application.name() + " --min 1 --max 5 --requests 50"));
+        }
+        Autoscaling wanted = flags.over(application);
+        if (wanted.equals(Statuses.spec(application.object()).autoscaling())) {
+            return object();
+        }
+        // in a merge patch, null takes away what is no longer wanted
+        ObjectNode fields = object();
+        application.object().at("/spec/autoscaling").fieldNames().forEachRemaining(fields::putNull);
+        fields.setAll(new ObjectMapper().<ObjectNode>valueToTree(wanted));
+        return object().set("autoscaling", fields);
+    }
+
+    private ObjectNode fixed(ApplicationView application) {
         int replicas = replicas();
         ApplicationValidation.ofReplicas(Statuses.spec(application.object()), replicas)
                 .ifPresent(violation -> {
@@ -43,6 +73,9 @@ public final class Scale extends ChangeVerb {
                             List.of(),
                             List.of());
                 });
+        if (application.object().path("spec").has("autoscaling")) {
+            return object().put("replicas", replicas).putNull("autoscaling");
+        }
         int now = application.object().at("/spec/replicas").asInt(1);
         return now == replicas ? object() : object().put("replicas", replicas);
     }
@@ -55,7 +88,11 @@ public final class Scale extends ChangeVerb {
     @Override
     String done(ApplicationView application) {
         boolean stopped = application.object().at("/spec/stopped").asBoolean();
-        return "scaled to " + Words.count(replicas(), "replica") + (stopped ? " (it is stopped)" : "");
+        Autoscaling autoscaling = Statuses.spec(application.object()).autoscaling();
+        return (autoscaling == null
+                        ? "scaled to " + Words.count(replicas(), "replica")
+                        : "scales from " + AutoscaleFlags.describe(autoscaling))
+                + (stopped ? " (it is stopped)" : "");
     }
 
     private int replicas() {
@@ -66,7 +103,9 @@ public final class Scale extends ChangeVerb {
                     (given == null ? "REPLICAS is missing" : "REPLICAS is '" + given + "'")
                             + ": accepted is a whole number from 0 to " + ApplicationSpec.MAX_REPLICAS + ".",
                     List.of(),
-                    List.of("statemesh apps stop NAME to end all replicas"));
+                    List.of(
+                            "statemesh apps stop NAME to end all replicas",
+                            "--min, --max and a target to let the load decide"));
         }
         return given;
     }

@@ -1,0 +1,143 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.cli.apps;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import net.statemesh.api.application.ApplicationSpec;
+import net.statemesh.api.application.Autoscaling;
+import net.statemesh.api.error.StateMeshException;
+import net.statemesh.api.validation.ApplicationValidation;
+import net.statemesh.api.validation.Violation;
+import net.statemesh.cli.CliErrors;
+import net.statemesh.cli.WaitOptions;
+import net.statemesh.cli.manifest.Schema;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.TypeConversionException;
+
+/** What {@code apps scale} is told of autoscaling. What is not given stays as it is, but targets are given as a whole. */
+final class AutoscaleFlags {
+    @Option(
+            names = "--min",
+            paramLabel = "N",
+            description = "Fewest replicas (1). With 0 it sleeps while no request comes.")
+    private @Nullable Integer min;
+
+    @Option(names = "--max", paramLabel = "N", description = "Most replicas.")
+    private @Nullable Integer max;
+
+    @Option(names = "--requests", paramLabel = "N", description = "Requests a second that one replica is to get.")
+    private @Nullable Integer requests;
+
+    @Option(
+            names = "--cpu",
+            paramLabel = "PERCENT",
+            converter = Percent.class,
+            description = "Share of its processor time that a replica is to use.")
+    private @Nullable Integer cpu;
+
+    @Option(
+            names = "--memory",
+            paramLabel = "PERCENT",
+            converter = Percent.class,
+            description = "Share of its memory that a replica is to use.")
+    private @Nullable Integer memory;
+
+    @Option(
+            names = "--calm",
+            paramLabel = "TIME",
+            converter = WaitOptions.Converter.class,
+            description = "How long fewer replicas must have been enough before any ends (5m).")
+    private @Nullable Duration calm;
+
+    @Option(
+            names = "--idle",
+            paramLabel = "TIME",
+            converter = WaitOptions.Converter.class,
+            description = "With --min 0: how long without a request until it sleeps (5m).")
+    private @Nullable Duration idle;
+
+    /** Reads {@code 70} and {@code 70%}. */
+    public static final class Percent implements ITypeConverter<Integer> {
+        @Override
+        public Integer convert(String text) {
+            if (!text.matches("\\d{1,6}%?")) {
+                throw new TypeConversionException(
+                        "'" + text
+                                + "' is no share: accepted is a percentage of what a replica requests, such as 70%; amounts are for apps deploy");
+            }
+            return Integer.valueOf(text.replace("%", ""));
+        }
+    }
+
+    boolean isGiven() {
+        return givesTarget() || Stream.of(min, max, calm, idle).anyMatch(Objects::nonNull);
+    }
+
+    private boolean givesTarget() {
+        return requests != null || cpu != null || memory != null;
+    }
+
+    /** Throws unless the zone would accept it for this application. */
+    Autoscaling over(ApplicationView application) {
+        ApplicationSpec spec = Statuses.spec(application.object());
+        if (spec.autoscaling() == null && max == null && (givesTarget() || !Objects.equals(min, 0))) {
+            throw new StateMeshException(
+                    CliErrors.USAGE,
+                    "--max is missing: accepted is the most replicas that the application may get.",
+                    List.of(),
+                    List.of("statemesh apps scale " + application.name() + " --min 1 --max 5 --requests 50"));
+        }
+        int window = Autoscaling.DEFAULT_WINDOW_SECONDS;
+        Autoscaling before =
+                Objects.requireNonNullElse(spec.autoscaling(), new Autoscaling(1, 1, null, null, null, window, window));
+        Autoscaling wanted = new Autoscaling(
+                Objects.requireNonNullElse(min, before.minReplicas()),
+                Objects.requireNonNullElse(max, before.maxReplicas()),
+                givesTarget() ? requests : before.requestsPerSecond(),
+                givesTarget() ? cpu : before.cpuPercent(),
+                givesTarget() ? memory : before.memoryPercent(),
+                calm == null ? before.calmSeconds() : seconds(calm),
+                idle == null ? before.idleSeconds() : seconds(idle));
+        ApplicationSpec changed = spec.toBuilder().autoscaling(wanted).build();
+        List<String> mistakes = Stream.concat(
+                        Schema.ofApplications().check(Statuses.tree(changed)).stream(),
+                        ApplicationValidation.ofAutoscaling(changed).stream())
+                .map(Violation::sentence)
+                .toList();
+        if (!mistakes.isEmpty()) {
+            throw new StateMeshException(
+                    CliErrors.USAGE,
+                    "'" + application.name() + "' cannot scale like this: " + Words.count(mistakes.size(), "mistake")
+                            + ".",
+                    mistakes,
+                    List.of("statemesh apps scale --help"));
+        }
+        return wanted;
+    }
+
+    private static int seconds(Duration time) {
+        return Math.clamp(time.toSeconds(), 0, Integer.MAX_VALUE);
+    }
+
+    /** {@code 0 to 5 replicas by 50 requests/s each; sleeps after 300 s without a request}. */
+    static String describe(Autoscaling spec) {
+        List<String> targets = new ArrayList<>();
+        if (spec.requestsPerSecond() != null) {
+            targets.add(spec.requestsPerSecond() + " requests/s each");
+        }
+        if (spec.cpuPercent() != null) {
+            targets.add(spec.cpuPercent() + "% processor");
+        }
+        if (spec.memoryPercent() != null) {
+            targets.add(spec.memoryPercent() + "% memory");
+        }
+        return spec.minReplicas() + " to " + Words.count(spec.maxReplicas(), "replica")
+                + (targets.isEmpty() ? "" : " by " + String.join(", ", targets))
+                + (spec.sleeps() ? "; sleeps after " + spec.idleSeconds() + " s without a request" : "");
+    }
+}
