@@ -1,0 +1,44 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.zone.autoscale;
+
+import java.util.Optional;
+import net.statemesh.zone.plan.autoscale.Scaler;
+
+/** Notices that the figures of one application stay out, and says so once. */
+final class Blindness {
+    /** Longer than a replica warms up and a router that has ended is waited for. */
+    static final long PATIENCE_MILLIS = 90_000;
+
+    private long seenMillis;
+    private boolean said;
+
+    Blindness(long nowMillis) {
+        seenMillis = nowMillis;
+    }
+
+    /** What the owner is to be told now. */
+    Optional<String> of(Scaler.Look look) {
+        Optional<String> missing = missing(look);
+        if (missing.isEmpty() || look.starting()) {
+            seenMillis = look.nowMillis();
+            said = false;
+        }
+        if (said || look.nowMillis() - seenMillis < PATIENCE_MILLIS) {
+            return Optional.empty();
+        }
+        said = true;
+        return missing;
+    }
+
+    private static Optional<String> missing(Scaler.Look look) {
+        if (look.spec().countsRequests() && !look.requests().complete()) {
+            return Optional.of(
+                    "not every router reports its requests, so no replica is ended; the routers' logs say why, and statemesh zone install gives them the right to");
+        }
+        return look.replicas() > 0
+                        && look.use().values().stream().anyMatch(reading -> reading.unknown() == look.replicas())
+                ? Optional.of(
+                        "no ready replica is measured, so none is ended; on a Kubernetes cluster that needs a metrics server, as kubectl top pods does")
+                : Optional.empty();
+    }
+}

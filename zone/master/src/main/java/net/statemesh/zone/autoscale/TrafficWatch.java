@@ -1,0 +1,86 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.zone.autoscale;
+
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
+import java.util.List;
+import java.util.Map;
+import java.util.function.LongSupplier;
+import net.statemesh.api.SystemNames;
+import net.statemesh.zone.cache.ChangeHandler;
+import net.statemesh.zone.cache.ObjectKey;
+import net.statemesh.zone.plan.autoscale.Requests;
+import net.statemesh.zone.plan.autoscale.RouterReports;
+
+/** Follows the routers' reports, from the first application on that needs them. */
+final class TrafficWatch implements AutoCloseable {
+    private static final long NO_RESYNC = 0;
+
+    private final KubernetesClient client;
+    private final LongSupplier millis;
+    private final SharedIndexInformer<ConfigMap> informer;
+    private final RouterReports reports = new RouterReports();
+    private boolean started;
+
+    /** @param heard called after each report */
+    TrafficWatch(KubernetesClient client, LongSupplier millis, Runnable heard) {
+        this.client = client;
+        this.millis = millis;
+        informer = client.configMaps()
+                .inNamespace(SystemNames.NAMESPACE)
+                .withName(SystemNames.TRAFFIC_CONFIG_MAP)
+                .runnableInformer(NO_RESYNC);
+        informer.exceptionHandler((_, _) -> true);
+        informer.addEventHandler(ChangeHandler.of(
+                traffic -> {
+                    take(traffic.getData());
+                    heard.run();
+                },
+                _ -> take(Map.of())));
+    }
+
+    private synchronized void take(Map<String, String> texts) {
+        reports.take(texts, millis.getAsLong());
+    }
+
+    synchronized Requests of(ObjectKey application) {
+        return reports.of(application.toString(), millis.getAsLong());
+    }
+
+    private synchronized List<String> gone() {
+        return reports.gone(millis.getAsLong());
+    }
+
+    /** Makes the place where routers write, which they may not make themselves, and clears it of those that have ended. */
+    void tend() {
+        if (!started) {
+            started = true;
+            var _ = informer.start();
+        }
+        if (!informer.hasSynced()) {
+            return;
+        }
+        List<ConfigMap> present = informer.getStore().list();
+        List<String> gone = gone();
+        if (present.isEmpty()) {
+            client.resource(new ConfigMapBuilder()
+                            .withNewMetadata()
+                            .withNamespace(SystemNames.NAMESPACE)
+                            .withName(SystemNames.TRAFFIC_CONFIG_MAP)
+                            .endMetadata()
+                            .build())
+                    .create();
+        } else if (!gone.isEmpty()) {
+            ConfigMapBuilder cleared = new ConfigMapBuilder(present.getFirst());
+            gone.forEach(cleared::removeFromData);
+            client.resource(cleared.build()).update();
+        }
+    }
+
+    @Override
+    public void close() {
+        informer.stop();
+    }
+}

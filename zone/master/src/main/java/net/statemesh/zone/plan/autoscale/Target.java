@@ -1,0 +1,37 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.zone.plan.autoscale;
+
+import java.util.Locale;
+import net.statemesh.api.application.Autoscaling;
+import org.jspecify.annotations.Nullable;
+
+/** What a replica is to have no more of than the spec says. */
+public enum Target {
+    REQUESTS,
+    CPU,
+    MEMORY;
+
+    /** For one replica: requests per second, or percent of what it requests; null when the spec does not go by it. */
+    public @Nullable Integer in(Autoscaling spec) {
+        return switch (this) {
+            case REQUESTS -> spec.requestsPerSecond();
+            case CPU -> spec.cpuPercent();
+            case MEMORY -> spec.memoryPercent();
+        };
+    }
+
+    /** @param total of all replicas */
+    String describe(double total, int wanted, int replicas) {
+        return switch (this) {
+            case REQUESTS ->
+                String.format(Locale.ROOT, "%.1f requests a second come, and a replica is to get %d", total, wanted);
+            case CPU, MEMORY ->
+                String.format(
+                        Locale.ROOT,
+                        "replicas use %.0f %% of the %s that they request, and are to use %d %%",
+                        total / replicas,
+                        this == CPU ? "processor time" : "memory",
+                        wanted);
+        };
+    }
+}
