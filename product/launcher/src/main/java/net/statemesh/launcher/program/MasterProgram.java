@@ -149,7 +149,7 @@ public final class MasterProgram implements Program {
         return URI.create("udp://" + file.listen().getLast());
     }
 
-    private static ApiServerConfig apiServer(MasterFile file, Path pki) {
+    static ApiServerConfig apiServer(MasterFile file, Path pki) {
         Path authority = pki.resolve("zone-ca.crt");
         Path certificate = pki.resolve(API_SERVER + ".crt");
         Path key = pki.resolve(API_SERVER + ".key");
@@ -169,7 +169,7 @@ public final class MasterProgram implements Program {
                 .withExemptions(new Exemptions(List.of(INSTALLER), List.of(SystemNames.NAMESPACE)));
     }
 
-    private static void install(String server, Path pki, MasterFile file) {
+    static void install(String server, Path pki, MasterFile file) {
         try (KubernetesClient administrator = RoleClient.ofAdministrator(server, pki, INSTALLER)) {
             new ZoneInstaller(administrator, VolumeManifests.all()).install(file.zone());
             // no other controller is here: an Ingress without a class is the zone's

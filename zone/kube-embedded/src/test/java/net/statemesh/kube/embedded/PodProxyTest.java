@@ -101,6 +101,11 @@ class PodProxyTest {
                         .code())
                 .isEqualTo(403);
 
+        zone.user("node", "system:node:n1", "system:nodes");
+        assertThat(zone.as("node", "GET", WEB + "/", null).code())
+                .as("who may read Services")
+                .isEqualTo(403);
+
         Answer seen = zone.call(
                 TestZone.ADMIN,
                 "GET",

@@ -10,6 +10,7 @@ import net.statemesh.kube.embedded.rules.PodReferences;
 import net.statemesh.kube.embedded.store.ObjectKey;
 import net.statemesh.kube.embedded.store.ObjectStore;
 import net.statemesh.kube.embedded.store.StoredObject;
+import net.statemesh.zone.scheduler.Decision;
 
 /**
  * What a node may do: read the pods bound to it, services and nodes; write its own Node, its Lease, the status of pods; and read a Secret
@@ -53,7 +54,7 @@ public final class NodeAuthorizer implements Authorizer {
                                         || wanted.subresource().equals("status")));
             case "/pods" -> pods(node, wanted);
             case "/services", "/namespaces", "discovery.k8s.io/endpointslices", "networking.k8s.io/networkpolicies" ->
-                READ.contains(verb);
+                READ.contains(verb) && !wanted.subresource().equals("proxy");
             case "/events" -> verb.equals("create") || verb.equals("update") || verb.equals("patch");
             case "/persistentvolumes" ->
                 verb.equals("get")
