@@ -13,6 +13,7 @@ import net.statemesh.daemon.Daemon;
 import net.statemesh.machine.Parts;
 import net.statemesh.zone.application.ApplicationController;
 import net.statemesh.zone.application.Replacements;
+import net.statemesh.zone.autoscale.AutoscaleController;
 import net.statemesh.zone.binding.Bindings;
 import net.statemesh.zone.binding.SchedulingController;
 import net.statemesh.zone.cache.ObjectKey;
@@ -28,6 +29,7 @@ import net.statemesh.zone.election.SeatMarks;
 import net.statemesh.zone.election.Seats;
 import net.statemesh.zone.event.EventRecorder;
 import net.statemesh.zone.health.HealthController;
+import net.statemesh.zone.ingress.IngressController;
 import net.statemesh.zone.install.PublicAuthority;
 import net.statemesh.zone.member.MemberController;
 import net.statemesh.zone.node.CordonEvents;
@@ -136,6 +138,8 @@ final class Controllers implements AutoCloseable {
                 config.identity(),
                 clock));
         parts.keep(new ServiceController(guarded, cache));
+        parts.keep(new IngressController(guarded, cache, view.settings(), events, view.applications()::add));
+        parts.keep(new AutoscaleController(guarded, cache, events, clock));
         parts.keep(new RunController(guarded, cache, view.settings(), nodes::life, events, clock));
         PublicAuthority authority = new PublicAuthority(guarded);
         parts.keep(Daemon.start("public-ca", Set.of(KubernetesClientException.class), () -> {

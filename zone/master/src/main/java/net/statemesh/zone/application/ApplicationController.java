@@ -31,6 +31,7 @@ import net.statemesh.zone.cache.PodView;
 import net.statemesh.zone.cache.ReplicaOwners;
 import net.statemesh.zone.cache.ZoneCache;
 import net.statemesh.zone.event.EventRecorder;
+import net.statemesh.zone.ingress.IngressHosts;
 import net.statemesh.zone.plan.application.Action;
 import net.statemesh.zone.plan.application.Allowance;
 import net.statemesh.zone.plan.application.ApplicationPlanner;
@@ -248,7 +249,10 @@ public final class ApplicationController implements AutoCloseable {
         Claims claims = new Claims(
                 application, written.over(cache.applications().getIndexer().list()));
         List<Violation> violations = new ArrayList<>(ApplicationValidation.check(
-                application.getMetadata().getName(), application.getSpec(), zone.get(), claims));
+                application.getMetadata().getName(),
+                application.getSpec(),
+                zone.get(),
+                IngressHosts.before(claims, application, cache, zone.get())));
         claims.outsideQuota(project == null ? null : project.quota()).ifPresent(violations::add);
         ApplicationValidation.abovePriority(application.getSpec(), project).ifPresent(violations::add);
         return List.copyOf(violations);
