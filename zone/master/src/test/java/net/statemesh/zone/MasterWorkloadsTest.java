@@ -12,6 +12,7 @@ import io.fabric8.kubernetes.api.model.apps.DaemonSet;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.DeploymentCondition;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.authorization.v1.SubjectAccessReviewBuilder;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscaler;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
@@ -83,6 +84,33 @@ class MasterWorkloadsTest extends MasterFixture {
                 .contains("ScalingReplicaSet", "SuccessfulCreate", Reason.SCHEDULED));
         zone.admin().resource(zone.project(project)).delete();
         await().until(() -> zone.project(project) == null);
+    }
+
+    @Test
+    void ownerMayHaveWorkloadsInHisProjectAloneAndNoPods() {
+        assertThat(mayCreate(project, "apps", "deployments")).isTrue();
+        assertThat(mayCreate("default", "apps", "deployments")).isFalse();
+        assertThat(mayCreate(project, "", "pods")).isFalse();
+    }
+
+    private boolean mayCreate(String namespace, String group, String resource) {
+        return zone.admin()
+                .authorization()
+                .v1()
+                .subjectAccessReview()
+                .create(new SubjectAccessReviewBuilder()
+                        .withNewSpec()
+                        .withUser("alice")
+                        .withNewResourceAttributes()
+                        .withNamespace(namespace)
+                        .withGroup(group)
+                        .withResource(resource)
+                        .withVerb("create")
+                        .endResourceAttributes()
+                        .endSpec()
+                        .build())
+                .getStatus()
+                .getAllowed();
     }
 
     @Test

@@ -2,7 +2,6 @@
 package net.statemesh.zone.workload;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.RequestConfigBuilder;
@@ -129,11 +128,6 @@ public final class WorkloadController implements AutoCloseable {
             queue.addAfter(key, REFUSAL_PAUSES.first());
         } else if (writes.stream().anyMatch(write -> !(write instanceof Write.Tell))) {
             refusals.forget(owner);
-            if (writes.stream()
-                    .anyMatch(write ->
-                            write instanceof Write.Update update && update.seen() instanceof PersistentVolumeClaim)) {
-                queue.addAfter(key, WATCH_LOOKS);
-            }
         }
     }
 

@@ -33,8 +33,11 @@ public final class Metadata {
 
     /** An annotation that is a count; -1 when it is absent or none. */
     public static long number(HasMetadata object, String annotation) {
-        String text = annotations(object).getOrDefault(annotation, "");
-        return text.matches("[0-9]{1,18}") ? Long.parseLong(text) : -1;
+        try {
+            return Math.max(-1, Long.parseLong(annotations(object).getOrDefault(annotation, "-1")));
+        } catch (NumberFormatException e) {
+            return -1;
+        }
     }
 
     public static boolean isDeleting(HasMetadata object) {

@@ -9,6 +9,7 @@ import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.DeploymentSpec;
 import io.fabric8.kubernetes.api.model.apps.ReplicaSet;
+import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -136,6 +137,32 @@ class DeploymentPlannerTest {
 
         assertThat(revisions()).isEqualTo(Map.of("v1", "3", "v2", "2"));
         assertThat(progressing()).isEqualTo("NewReplicaSetAvailable");
+    }
+
+    @Test
+    void adoptedSetIsRolledOverAndItsNumberContinued() {
+        ReplicaSet old = World.parse(ReplicaSet.class, "old", "replicas: 1, " + World.podsOf("v1"));
+        old.getMetadata().setLabels(Map.of("app", "a"));
+        old.getMetadata().setAnnotations(Map.of("deployment.kubernetes.io/revision", "4000000000000000000"));
+        world.api.create(old);
+        deploy(rolling(1, 1, 0, "v2"));
+
+        assertThat(revisions()).containsEntry("v2", "4000000000000000001");
+        assertThat(world.livePods()).extracting(World::image).containsExactly("v2");
+    }
+
+    /** kubernetes/kubernetes#93476: a single replica under a budget held up every drain. */
+    @Test
+    void budgetOfASingleReplicaHoldsUpNoDrain() {
+        deploy(rolling(1, 1, 0, "v1"));
+        world.add(PodDisruptionBudget.class, "web", "minAvailable: 1, selector: {matchLabels: {app: a}}");
+        String node = world.livePods().getFirst().getSpec().getNodeName();
+        world.drained.add(node);
+        world.settle();
+
+        assertThat(world.all(Pod.class))
+                .singleElement()
+                .matches(pod -> !pod.getSpec().getNodeName().equals(node));
     }
 
     @Test

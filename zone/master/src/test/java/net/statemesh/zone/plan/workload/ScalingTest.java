@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.api.model.apps.ReplicaSet;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscaler;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscalerCondition;
 import io.fabric8.kubernetes.api.model.metrics.v1beta1.PodMetrics;
@@ -86,6 +87,23 @@ class ScalingTest {
         autoscale("metrics: [" + CPU + "]");
 
         assertThat(look(reporting, cpu)).isEqualTo(replicas);
+    }
+
+    /** kubernetes/kubernetes#72775: the pods that a rollout adds were taken for demand, again and again. */
+    @Test
+    void podsOfASurgeAreNoDemand() {
+        world.add(
+                ReplicaSet.class,
+                "surge",
+                "replicas: 2, "
+                        + World.podsOf("v1")
+                                .replace("name: main", "name: main, resources: {requests: {cpu: 100m}}")
+                                .replace("matchLabels: {app: a}", "matchLabels: {surge: s}")
+                                .replace("labels: {app: a}", "labels: {app: a, surge: s}"));
+        autoscale("metrics: [" + CPU + "]");
+
+        assertThat(look(6, "43m")).isEqualTo(4);
+        assertThat(world.livePods()).hasSize(6);
     }
 
     @Test

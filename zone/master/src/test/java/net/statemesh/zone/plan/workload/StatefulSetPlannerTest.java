@@ -132,6 +132,27 @@ class StatefulSetPlannerTest {
     }
 
     @Test
+    void scalingDownHaltsWhileSeveralPodsDoNotServe() {
+        start(spec(3, "v0"));
+        Consumer<String> ready = status -> world.livePods()
+                .forEach(pod -> world.api.edit(
+                        Pod.class,
+                        Metadata.name(pod),
+                        changed ->
+                                changed.getStatus().getConditions().getFirst().setStatus(status)));
+        ready.accept("False");
+        apply(spec -> spec.setReplicas(0));
+        assertThat(images()).hasSize(3);
+
+        ready.accept("True");
+        world.settle();
+        assertThat(world.notes)
+                .filteredOn(note -> note.reason().equals("SuccessfulDelete"))
+                .extracting(note -> note.message().split(" ", -1)[2])
+                .containsExactly("db-2", "db-1", "db-0");
+    }
+
+    @Test
     void podsBelowThePartitionReturnInTheirOldRevision() {
         start(spec(3, "v0"));
         apply(spec -> {

@@ -199,7 +199,8 @@ public final class StatefulSetPlanner {
         }
         if (!surplus.isEmpty() && unavailable() == 0) {
             Replica next = surplus.getFirst();
-            if (!pods.isAvailable(next) || surplus.stream().allMatch(pods::isAvailable)) {
+            // one that does not serve goes only when it is the only such one
+            if (pods.isAvailable(next) || surplus.stream().skip(1).allMatch(pods::isAvailable)) {
                 pods.endByItsNode(next, Reason.SCALED_DOWN);
             }
         }
