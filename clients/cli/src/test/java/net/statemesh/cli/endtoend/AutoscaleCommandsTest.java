@@ -7,9 +7,14 @@ import static org.awaitility.Awaitility.await;
 import org.junit.jupiter.api.Test;
 
 class AutoscaleCommandsTest extends EndToEndFixture {
+    private void serve(String name) {
+        Run run = run("apps", "deploy", name, "--image", "ok:1", "--port", "8080");
+        assertThat(run.code()).as(run.err()).isZero();
+    }
+
     @Test
     void boundsHoldAtOnceOutliveADeployAndEndWithACount() {
-        deploy("elastic", "ok:1");
+        serve("elastic");
 
         Run scaled = run("apps", "scale", "elastic", "--min", "2", "--max", "4", "--requests", "50");
         assertThat(scaled.code()).as(scaled.err()).isZero();
@@ -29,7 +34,7 @@ class AutoscaleCommandsTest extends EndToEndFixture {
 
     @Test
     void mistakesAreNamedAndChangeNothing() {
-        deploy("rigid", "ok:1");
+        serve("rigid");
 
         assertThat(run("apps", "scale", "rigid", "--requests", "5").err()).contains("--max is missing");
         assertThat(run("apps", "scale", "rigid", "2", "--max", "3").err()).contains("not both");
