@@ -95,11 +95,11 @@ final class Exchange {
         BackPool chosen = tries.next(target);
         if (chosen == null) {
             Failure failure = hold == null ? tries.lastFailure(target) : hold.park(target, tries);
+            unconnectedSinceTick = loop.tick();
             if (failure != null) {
                 fail(failure);
-            } else {
-                unconnectedSinceTick = loop.tick();
-                front.readRequest(requestComplete);
+            } else if (!requestComplete) {
+                front.readRequest(false);
             }
             return;
         }
