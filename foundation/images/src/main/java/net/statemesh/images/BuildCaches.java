@@ -31,7 +31,7 @@ record BuildCaches(Path root) {
                     .toList();
         }
         for (Path folder : unused) {
-            new Buildah().attempt("unshare", "rm", "-rf", folder.toString()); // its files are that other user's
+            new Buildah().unshared("rm", "-rf", folder.toString()); // its files are that other user's
         }
         return cache;
     }

@@ -58,6 +58,19 @@ final class Buildah {
     Run attempt(List<String> arguments, Map<String, String> environment) throws IOException {
         List<String> command = new ArrayList<>(List.of(PROGRAM));
         command.addAll(arguments);
+        return start(command, environment);
+    }
+
+    /** Runs another program where buildah's mounts can be seen and the files of its containers' users changed. */
+    Run unshared(String... command) throws IOException {
+        // root needs no namespace for that, and has no ids for one: `unshare` would start itself over and over
+        boolean root = Files.getAttribute(Path.of("/proc/self"), "unix:uid").equals(0);
+        List<String> all = new ArrayList<>(root ? List.of() : List.of(PROGRAM, "unshare"));
+        all.addAll(List.of(command));
+        return start(all, Map.of());
+    }
+
+    private static Run start(List<String> command, Map<String, String> environment) throws IOException {
         ProcessBuilder process = new ProcessBuilder(command).redirectErrorStream(true);
         process.environment().putAll(environment);
         try {

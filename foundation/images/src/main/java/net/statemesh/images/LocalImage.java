@@ -81,19 +81,19 @@ record LocalImage(String id, String repository, JsonNode config, List<String> wa
                 warnings);
     }
 
-    /** Without root, buildah's mounts can be seen only under {@code unshare}. */
     void export(Path target) throws IOException {
         Buildah buildah = new Buildah();
         String container = buildah.run("from", "--quiet", "--pull-never", id).getLast();
         try {
-            buildah.run(
-                    "unshare",
-                    "--mount",
-                    "IMAGE=" + container,
+            Buildah.Run copy = buildah.unshared(
                     "sh",
                     "-c",
-                    "cp -R \"${IMAGE:?}/.\" \"$0\"",
+                    "files=$(buildah mount \"$0\") && cp -R \"$files/.\" \"$1\"",
+                    container,
                     target.toAbsolutePath().toString());
+            if (!copy.problem().isEmpty()) {
+                throw Buildah.failed("mount", copy, List.of("check that there is room in " + target));
+            }
         } finally {
             buildah.attempt("rm", container);
         }
