@@ -41,7 +41,7 @@ final class Ruby implements Language {
         recipe.caches.put("BUNDLE_USER_CACHE", Recipe.CACHE + "/bundler");
         recipe.caches.put("BUNDLE_GLOBAL_GEM_CACHE", "true");
         boolean vendored = files.hasFolder("vendor/cache");
-        recipe.install = "bundle install" + (vendored ? " --local" : "");
+        recipe.install = "bundle install" + (vendored ? " --local --no-cache" : "");
         if (!vendored && !files.says(MANIFEST, "^[^#\\n]*\\b(gemspec|path|eval_gemfile|require_relative|File)\\b")) {
             recipe.manifests = files.present(MANIFEST, LOCK, VERSION_FILE, ".tool-versions");
             // the sources bring the lock file again, without the platform that Bundler may have added to it

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import net.statemesh.cli.source.git.Repository;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -81,6 +82,25 @@ class SourcePlansTest extends SourcesFixture {
         assertThat(run.out()).isEmpty();
     }
 
+    @Test
+    void aRemoteKeepsZoneProjectAndFlagsButNoneThatHideAFailure() throws Exception {
+        Repository repository = Repository.in(home.resolve("till"));
+        String path = repository.folder().toString();
+        for (String flag : List.of("--no-wait", "--dry-run", "--image=a", "--replica=2")) {
+            assertThat(run("apps", "remote", "--path", path, "--", flag).err())
+                    .contains("Accepted after -- are flags of deploy");
+        }
+        assertThat(repository.git("remote")).isEmpty();
+
+        assertThat(run("apps", "remote", "--path", path, "--", "--as", "node", "-e", "A=b c")
+                        .out())
+                .isEqualTo("git push statemesh main\n");
+        assertThat(Path.of(repository.git("remote", "get-url", "statemesh"), "hooks/update"))
+                .content()
+                .contains("statemesh apps deploy --data " + zone.folder()
+                        + " till --project default --as node -e 'A=b c' --git ");
+    }
+
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -88,6 +108,7 @@ class SourcePlansTest extends SourcesFixture {
                 "shop --image shop:1 --start-command run|need sources",
                 ". --image shop:1|does not go with --image",
                 "https://me:hush@127.0.0.1/shop.git|NAME is an address",
+                "shop https://me:hush@127.0.0.1/shop.git|127.0.0.1/shop.git",
                 "PROJECT --target web|do not go with 'package.json'",
                 "PROJECT --as go|no project of --as go",
                 "PROJECT --pages ../up|--pages is '../up'",
