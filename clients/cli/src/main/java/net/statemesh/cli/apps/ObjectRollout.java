@@ -35,6 +35,7 @@ final class ObjectRollout {
     private final Manifest manifest;
     private final Set<String> earlierPods;
     private JsonNode object = MissingNode.getInstance();
+    private String said = "";
 
     /** Made before the object is written: what is wrong with the pods of that time may be what this deploy mends. */
     ObjectRollout(ApiClient api, Console console, ObjectWrites.Write write) {
@@ -48,34 +49,47 @@ final class ObjectRollout {
         this.earlierPods = pods().map(pod -> pod.at("/metadata/uid").asText()).collect(Collectors.toSet());
     }
 
+    /** An API server that is away for a while only makes it wait. */
     void await(Duration timeout) {
         long deadlineNanos = System.nanoTime() + timeout.toNanos();
-        ObjectStates states = new ObjectStates(api, write.collection(), manifest.name());
-        String said = "";
-        while (true) {
-            Optional<Progress> over = states.await(LOOK, this::judge);
-            if (over.isPresent() && over.get().state() == Progress.State.DONE) {
-                console.done(manifest + "  " + over.get().words());
-                return;
-            }
-            if (over.isPresent()) {
-                throw failure(RolloutErrors.FAILED, "does not come up", troubles(pods()));
-            }
-            List<PodTrouble> ofNewPods = troubles(pods().filter(
-                            pod -> !earlierPods.contains(pod.at("/metadata/uid").asText())));
-            if (!ofNewPods.isEmpty() && !ofNewPods.getFirst().reason().isEmpty()) {
-                throw failure(RolloutErrors.forReason(ofNewPods.getFirst().reason()), "does not come up", ofNewPods);
-            }
-            List<PodTrouble> troubles = troubles(pods());
-            if (System.nanoTime() - deadlineNanos > 0) {
-                throw failure(RolloutErrors.TIMEOUT, "is not there after " + timeout.toSeconds() + " s", troubles);
-            }
-            String line = "    " + manifest + "  " + words() + (troubles.isEmpty() ? "" : "; " + troubles.getFirst());
-            if (!line.equals(said)) {
-                console.progress(line);
-                said = line;
+        boolean done = false;
+        while (!done) {
+            boolean late = System.nanoTime() - deadlineNanos > 0;
+            try {
+                done = look(late, timeout);
+            } catch (StateMeshException e) {
+                if (late || !ObjectStates.isPassing(e)) {
+                    throw e;
+                }
             }
         }
+    }
+
+    private boolean look(boolean last, Duration timeout) {
+        Optional<Progress> over = new ObjectStates(api, write.collection(), manifest.name()).await(LOOK, this::judge);
+        if (over.isPresent() && over.get().state() == Progress.State.DONE) {
+            console.done(manifest + "  " + over.get().words());
+            return true;
+        }
+        List<JsonNode> pods = pods().toList();
+        List<PodTrouble> troubles = troubles(pods.stream());
+        List<PodTrouble> ofNewPods = troubles(pods.stream()
+                .filter(pod -> !earlierPods.contains(pod.at("/metadata/uid").asText())));
+        if (over.isPresent()) {
+            throw failure(RolloutErrors.FAILED, "has failed", troubles);
+        }
+        if (!ofNewPods.isEmpty() && !ofNewPods.getFirst().reason().isEmpty()) {
+            throw failure(RolloutErrors.forReason(ofNewPods.getFirst().reason()), "does not come up", ofNewPods);
+        }
+        if (last) {
+            throw failure(RolloutErrors.TIMEOUT, "is not there after " + timeout.toSeconds() + " s", troubles);
+        }
+        String line = "    " + manifest + "  " + words() + (troubles.isEmpty() ? "" : "; " + troubles.getFirst());
+        if (!line.equals(said)) {
+            console.progress(line);
+            said = line;
+        }
+        return false;
     }
 
     private Optional<Progress> judge(Optional<JsonNode> state) {

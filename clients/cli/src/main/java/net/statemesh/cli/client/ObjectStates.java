@@ -46,7 +46,7 @@ public final class ObjectStates {
                 }
                 failure = null;
             } catch (StateMeshException e) {
-                if (!PASSING.contains(e.code())) {
+                if (!isPassing(e)) {
                     throw e;
                 }
                 failure = e;
@@ -55,6 +55,11 @@ public final class ObjectStates {
             pauseNanos = Math.min(LONGEST_PAUSE_NANOS, 2 * pauseNanos);
         }
         return none(failure);
+    }
+
+    /** Whether it may be over when the API server is back. */
+    public static boolean isPassing(StateMeshException failure) {
+        return PASSING.contains(failure.code());
     }
 
     /** From a list to the end of its watch. */
