@@ -29,6 +29,8 @@ final class BuiltinResources {
         builtin.groups();
         builtin.reviews();
         builtin.metrics();
+        builtin.view("horizontalpodautoscalers.autoscaling", "autoscaling", "api.autoscaling.v1.");
+        builtin.view("events", "events.k8s.io", "api.events.v1.");
         return List.copyOf(builtin.found);
     }
 
@@ -186,6 +188,12 @@ final class BuiltinResources {
         answered(authz, "SelfSubjectRulesReview", "api.authorization.v1.", "selfsubjectrulesreviews", false);
         answered(authz, "SubjectAccessReview", "api.authorization.v1.", "subjectaccessreviews", false);
         answered(authz, "LocalSubjectAccessReview", "api.authorization.v1.", "localsubjectaccessreviews", true);
+    }
+
+    private void view(String id, String group, String definitions) {
+        ResourceType kept =
+                found.stream().filter(each -> each.id().equals(id)).findFirst().orElseThrow();
+        found.add(kept.viewedAs(group, "v1", types.schema(definitions + kept.kind())));
     }
 
     private void stored(
