@@ -80,6 +80,18 @@ class WorkloadUpdatesTest {
     }
 
     @Test
+    void amountsInAnotherSpellingAreNoChange() {
+        String amounts = "/spec/template/spec/volumes=[{name: a, emptyDir: {sizeLimit: %s}}]; " + CONTAINER
+                + "/env=[{name: A, valueFrom: {resourceFieldRef: {resource: limits.cpu, divisor: %s}}}]";
+        String path = create("deployments", "spelled", amounts.formatted("1024Mi", "1"));
+        Answer again = zone.put(
+                path,
+                Manifests.of("deployments", "spelled", amounts.formatted("1Gi", "'1'"))
+                        .toString());
+        assertThat(again.at("/metadata/generation")).as(again.message()).isEqualTo("1");
+    }
+
+    @Test
     void podMayBeWrittenBackWithoutItsEmptyValues() {
         String pods = "/api/v1/namespaces/default/pods";
         JsonNode pod = Manifests.yaml(

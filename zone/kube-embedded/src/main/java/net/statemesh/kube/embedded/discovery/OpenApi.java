@@ -15,7 +15,7 @@ import java.util.TreeMap;
 import net.statemesh.kube.embedded.object.Json;
 import net.statemesh.kube.embedded.resource.ResourceRegistry;
 import net.statemesh.kube.embedded.resource.ResourceType;
-import net.statemesh.kube.embedded.schema.EmptyValues;
+import net.statemesh.kube.embedded.schema.BuiltinTypes;
 import net.statemesh.kube.embedded.status.ApiException;
 
 /** OpenAPI documents: version 3 per group version, version 2 for everything at once. Made when asked for, which is seldom. */
@@ -118,7 +118,7 @@ public final class OpenApi {
             Map<String, JsonNode> schemas, String name, JsonNode schema, String prefix, List<String> wanted) {
         schemas.put(name, schema);
         if (schema instanceof ObjectNode definition) {
-            definition.remove(EmptyValues.FACTS);
+            definition.remove(List.of(BuiltinTypes.OMITTED_IF_EMPTY, BuiltinTypes.ALWAYS_WRITTEN));
         }
         rewrite(schema, prefix, wanted);
     }

@@ -25,7 +25,6 @@ final class LimitRangeRules extends SpecRules {
     @Override
     public void fillIn(ObjectNode range) {
         for (JsonNode each : range.at("/spec/limits")) {
-            Quantity.canonicalize(each, "min", "defaultRequest", "default", "max", RATIO);
             if (each instanceof ObjectNode limit && limit.path("type").asText().equals("Container")) {
                 inherit(limit, "default", "max");
                 inherit(limit, "defaultRequest", "default");

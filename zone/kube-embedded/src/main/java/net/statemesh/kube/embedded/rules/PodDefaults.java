@@ -50,7 +50,6 @@ final class PodDefaults {
         if (!container.has("imagePullPolicy") && !image.isEmpty()) {
             container.put("imagePullPolicy", isLatest(image) ? "Always" : "IfNotPresent");
         }
-        Quantity.canonicalize(container.path("resources"), "requests", "limits");
         for (String probe : List.of("livenessProbe", "readinessProbe", "startupProbe")) {
             JsonNode header = container.path(probe).path("httpGet").path("httpHeaders");
             if (header.isArray() && header.isEmpty()) {

@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import net.statemesh.kube.embedded.object.Json;
-import net.statemesh.kube.embedded.schema.EmptyValues;
 import net.statemesh.kube.embedded.schema.Schema;
 import net.statemesh.kube.embedded.status.Cause;
 
@@ -21,7 +20,7 @@ final class PodRules implements KindRules {
 
     @Override
     public void normalize(ObjectNode pod, Schema schema) {
-        EmptyValues.normalize(pod.path("spec"), Objects.requireNonNull(schema.field("spec")));
+        CanonicalForm.apply(pod.path("spec"), Objects.requireNonNull(schema.field("spec")));
     }
 
     @Override

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.kube.embedded.rules;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.RoundingMode;
@@ -75,16 +73,6 @@ public final class Quantity {
             }
         }
         return text;
-    }
-
-    /** Gives the amounts in the named maps of an object their {@link #canonical} form. */
-    static void canonicalize(JsonNode object, String... maps) {
-        for (String map : maps) {
-            object.path(map)
-                    .properties()
-                    .forEach(each -> each.setValue(
-                            TextNode.valueOf(canonical(each.getValue().asText()))));
-        }
     }
 
     /** A number of thousandths in Kubernetes' canonical decimal form. */

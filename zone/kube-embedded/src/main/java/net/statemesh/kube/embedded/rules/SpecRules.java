@@ -3,7 +3,6 @@ package net.statemesh.kube.embedded.rules;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
-import net.statemesh.kube.embedded.schema.EmptyValues;
 import net.statemesh.kube.embedded.schema.Schema;
 import net.statemesh.kube.embedded.status.Cause;
 
@@ -11,7 +10,7 @@ import net.statemesh.kube.embedded.status.Cause;
 abstract class SpecRules implements KindRules {
     @Override
     public final void normalize(ObjectNode object, Schema schema) {
-        EmptyValues.normalize(object, schema);
+        CanonicalForm.apply(object, schema);
     }
 
     @Override

@@ -34,7 +34,6 @@ final class StatefulSetRules extends WorkloadRules {
             if (each instanceof ObjectNode claim) {
                 claims.fillIn(claim.put("apiVersion", "v1").put("kind", "PersistentVolumeClaim"));
                 claims.prepareCreate(claim);
-                Quantity.canonicalize(claim.at("/spec/resources"), "requests", "limits");
             }
         }
     }

@@ -13,6 +13,12 @@ import net.statemesh.kube.embedded.object.Json;
 
 /** Schemas of the kinds of Kubernetes, from {@code builtin-types.json} (derived by {@code src/schema/derive.py}). */
 public final class BuiltinTypes {
+    /** A keyword of these schemas that OpenAPI does not have: the fields that Go leaves out when they are empty. */
+    public static final String OMITTED_IF_EMPTY = "x-omitted-if-empty";
+
+    /** Likewise, the fields that Go writes even then. */
+    public static final String ALWAYS_WRITTEN = "x-always-written";
+
     private static final String META = "apimachinery.pkg.apis.meta.v1.";
 
     private final JsonNode definitions;
