@@ -96,6 +96,13 @@ abstract class ApiContract {
     }
 
     @Nested
+    class Workloads extends WorkloadContract {
+        Workloads() {
+            super(ApiContract.this::engine);
+        }
+    }
+
+    @Nested
     class CustomResources extends CustomResourceContract {
         CustomResources() {
             super(ApiContract.this::engine);
