@@ -243,7 +243,8 @@ class SourceBuildsTest extends SourcesFixture {
                 import ("net/http"; "os")
                 func main() { http.ListenAndServe(":" + os.Getenv("PORT"), http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) { http.ServeFile(w, r, "page.txt") })) }
                 """);
-        assertThat(answer(project, "go")).isEqualTo("200 go");
+        // the stand-in has no compiler of C
+        assertThat(answer(project, "go", "--build-arg", "CGO_ENABLED=0")).isEqualTo("200 go");
     }
 
     @Test
@@ -318,6 +319,10 @@ class SourceBuildsTest extends SourcesFixture {
         }
         if (!Files.exists(project.resolve("index.html"))) {
             arguments.addAll(List.of("--port", String.valueOf(port)));
+        }
+        if (language.equals("python")) {
+            // the frameworks are Debian's, which need other versions of each other than they say
+            arguments.addAll(List.of("--build-arg", "PIP_NO_INDEX=1", "--build-arg", "PIP_NO_DEPS=1"));
         }
         arguments.addAll(List.of(more));
         return arguments.toArray(String[]::new);
