@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
 import net.statemesh.api.SystemNames;
+import net.statemesh.api.application.Application;
 import net.statemesh.api.application.ApplicationSpec;
 import net.statemesh.api.application.Autoscaling;
 import net.statemesh.api.application.ComputeResources;
@@ -72,6 +73,12 @@ final class PlayedTraffic {
                 .get()
                 .getData()
                 .isEmpty());
+
+        zone.admin()
+                .resources(Application.class)
+                .inNamespace(project)
+                .withName(NAME)
+                .delete();
     }
 
     private void awaitCall(String user, String verb, String group, String resource) {
