@@ -71,7 +71,7 @@ final class Menu {
             leaf("logs", "Print the logs of all replicas, merged by time.", LogsCommand::new),
             leaf("explain", "Say why: why it serves or not, why here, why it restarted or ended.", Explain::new),
             leaf("history", "Say what happened in the last 30 days, why, and who did it.", HistoryCommand::new),
-            leaf("scale", "Set how many replicas run.", Scale::new),
+            leaf("scale", "Set how many replicas run, or let the load decide.", Scale::new),
             leaf(
                     "releases",
                     "List what was deployed, what became of it, who did it and what changed.",

@@ -36,6 +36,23 @@ class EmbeddedZoneTest extends ZonePromises<EmbeddedZone> {
 
     @Nested
     @Execution(CONCURRENT)
+    class BringingPods extends PlainPods {
+        BringingPods() {
+            super(zone());
+        }
+    }
+
+    @Nested
+    @Execution(CONCURRENT)
+    @Alone
+    class BringingWorkloads extends Workloads {
+        BringingWorkloads() {
+            super(zone());
+        }
+    }
+
+    @Nested
+    @Execution(CONCURRENT)
     class SendingTooMuch extends HugeObject {
         SendingTooMuch() {
             super(zone());

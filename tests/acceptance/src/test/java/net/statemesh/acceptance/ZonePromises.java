@@ -40,6 +40,22 @@ abstract class ZonePromises<Z extends Zone> extends ZoneSubjects<Z> {
 
     @Nested
     @Execution(CONCURRENT)
+    class Composing extends ComposeFiles {
+        Composing() {
+            super(zone());
+        }
+    }
+
+    @Nested
+    @Execution(CONCURRENT)
+    class Routing extends Traffic {
+        Routing() {
+            super(zone());
+        }
+    }
+
+    @Nested
+    @Execution(CONCURRENT)
     class Placing extends Placement {
         Placing() {
             super(zone());
