@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import net.statemesh.api.Annotations;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.client.ApiPaths;
@@ -23,10 +24,17 @@ record EventView(String time, String about, String reason, String message, Strin
     /** Events about any of these objects and replicas that are gone, oldest first. */
     static List<EventView> of(ApiClient api, String project, Set<String> names, ApplicationView application) {
         String replicas = application.name() + "-" + application.id() + "-";
+        return of(
+                api,
+                project,
+                name -> names.contains(name) || (!application.id().isEmpty() && name.startsWith(replicas)));
+    }
+
+    /** Events about objects of certain names, oldest first. */
+    static List<EventView> of(ApiClient api, String project, Predicate<String> isWanted) {
         return api.list(ApiPaths.events(project)).stream()
                 .map(EventView::of)
-                .filter(event -> names.contains(event.about())
-                        || (!application.id().isEmpty() && event.about().startsWith(replicas)))
+                .filter(event -> isWanted.test(event.about()))
                 .sorted(Comparator.comparing(EventView::time))
                 .toList();
     }

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import net.statemesh.api.Condition;
@@ -16,6 +17,7 @@ import net.statemesh.cli.ProjectOption;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.client.ApiPaths;
+import net.statemesh.cli.manifest.Progress;
 import net.statemesh.cli.output.Ages;
 import net.statemesh.cli.output.Console;
 import net.statemesh.cli.output.Documents;
@@ -25,7 +27,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** {@code apps explain}: why it is so, why each replica is where it is and not elsewhere, what happened. */
-@Command(mixinStandardHelpOptions = true)
+@Command(mixinStandardHelpOptions = true, description = "NAME may also be a workload of Kubernetes: deployment/web.")
 public final class Explain implements Callable<Integer> {
     private static final int MAX_EVENTS = 30;
 
@@ -48,6 +50,11 @@ public final class Explain implements Callable<Integer> {
     public Integer call() {
         try (ApiClient api = session.api()) {
             Applications applications = new Applications(api, project.name(session));
+            Optional<WorkloadName> workload = WorkloadName.of(name.value());
+            if (workload.isPresent()) {
+                explain(workload.get(), api, applications.project());
+                return 0;
+            }
             ApplicationView view = applications.find(name.value());
             ApplicationStatus status = Statuses.status(view.object());
             List<ReplicaReasons> replicas = api.list(ApiPaths.replicas(applications.project(), view.name())).stream()
@@ -63,6 +70,40 @@ public final class Explain implements Callable<Integer> {
             }
         }
         return 0;
+    }
+
+    private void explain(WorkloadName workload, ApiClient api, String inProject) {
+        JsonNode object = api.get(workload.path(inProject));
+        List<ReplicaReasons> pods = WorkloadName.pods(api, inProject, object).stream()
+                .map(ReplicaReasons::of)
+                .toList();
+        Set<String> names = new HashSet<>(Set.of(workload.name()));
+        for (ReplicaReasons pod : pods) {
+            names.add(pod.name());
+            names.addAll(pod.pod().at("/metadata/ownerReferences").findValuesAsText("name"));
+        }
+        List<EventView> events = EventView.of(api, inProject, names::contains);
+        JsonNode conditions = object.withArray("/status/conditions");
+        if (output.format().isDocument()) {
+            ObjectNode document = new ObjectMapper()
+                    .createObjectNode()
+                    .put("kind", workload.kind().word)
+                    .put("name", workload.name());
+            session.console()
+                    .result(Documents.text(
+                            with(document.set("conditions", conditions), pods, events), output.format()));
+            return;
+        }
+        Console console = session.console();
+        String progress = Progress.of(workload.kind().word, object).words();
+        console.result(workload + (progress.isEmpty() ? "" : ": " + progress));
+        for (JsonNode condition : conditions) {
+            console.result("  " + (condition.path("status").asText().equals(Condition.TRUE) ? "is " : "is not ")
+                    + condition.path("type").asText() + " ("
+                    + condition.path("reason").asText() + "): "
+                    + condition.path("message").asText());
+        }
+        print(pods, events, console, Instant.now());
     }
 
     static void print(
@@ -84,6 +125,10 @@ public final class Explain implements Callable<Integer> {
         if (status.conditions().isEmpty()) {
             console.result("  the master has not looked at it yet; check with: statemesh status");
         }
+        print(replicas, events, console, now);
+    }
+
+    private static void print(List<ReplicaReasons> replicas, List<EventView> events, Console console, Instant now) {
         for (ReplicaReasons replica : replicas) {
             console.result("");
             replica.lines(now).forEach(console::result);
@@ -109,6 +154,10 @@ public final class Explain implements Callable<Integer> {
             ApplicationView view, ApplicationStatus status, List<ReplicaReasons> replicas, List<EventView> events) {
         ObjectNode document = view.document();
         document.set("conditions", new ObjectMapper().valueToTree(status.conditions()));
+        return with(document, replicas, events);
+    }
+
+    private static ObjectNode with(ObjectNode document, List<ReplicaReasons> replicas, List<EventView> events) {
         ArrayNode all = document.putArray("replicas");
         for (ReplicaReasons replica : replicas) {
             JsonNode decision = replica.decision();

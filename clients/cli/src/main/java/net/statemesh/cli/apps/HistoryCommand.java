@@ -13,7 +13,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** {@code apps history}: every stop, move, refusal and restart, also of an application that is gone. */
-@Command(mixinStandardHelpOptions = true)
+@Command(mixinStandardHelpOptions = true, description = "NAME may also be a workload of Kubernetes: deployment/web.")
 public final class HistoryCommand implements Callable<Integer> {
     private static final String KIND = "Application";
 
@@ -43,6 +43,18 @@ public final class HistoryCommand implements Callable<Integer> {
 
     /** An application that was deleted is found by its whole name only. */
     private HistoryView history(ApiClient api, String namespace) {
+        Optional<WorkloadName> workload = WorkloadName.of(name.value());
+        if (workload.isPresent()) {
+            return HistoryView.find(
+                            api,
+                            namespace,
+                            workload.get().kind().word,
+                            workload.get().name())
+                    .orElseGet(() -> {
+                        api.get(workload.get().path(namespace)); // an error for one that never was
+                        return HistoryView.empty(workload.get().name());
+                    });
+        }
         Optional<HistoryView> exact = Hostnames.isDnsLabel(name.value())
                 ? HistoryView.find(api, namespace, KIND, name.value())
                 : Optional.empty();

@@ -14,7 +14,6 @@ import java.util.stream.Stream;
 import net.statemesh.api.error.ErrorCode;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.client.ApiClient;
-import net.statemesh.cli.client.ApiPaths;
 import net.statemesh.cli.client.ObjectStates;
 import net.statemesh.cli.manifest.Manifest;
 import net.statemesh.cli.manifest.PodTrouble;
@@ -107,15 +106,7 @@ final class ObjectRollout {
         if (manifest.kind().equals("Pod")) {
             return Stream.of(object);
         }
-        JsonNode selected = object.at("/spec/selector/matchLabels");
-        String selector = (selected.isEmpty() ? object.at("/spec/template/metadata/labels") : selected)
-                .propertyStream()
-                .map(label -> label.getKey() + "=" + label.getValue().asText())
-                .collect(Collectors.joining(","));
-        return selector.isEmpty()
-                ? Stream.empty()
-                : api.list(ApiPaths.pods(write.namespace(), selector)).stream()
-                        .filter(pod -> !pod.path("metadata").has("deletionTimestamp"));
+        return WorkloadName.pods(api, write.namespace(), object).stream();
     }
 
     /** The hopeless ones first. */

@@ -2,11 +2,13 @@
 package net.statemesh.cli.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -67,6 +69,30 @@ class ManifestDeployTest extends EndToEndFixture {
                         "is also at")
                 .doesNotContain("hush");
         assertThat(apply(good).err()).contains("configmap/good  project default  created");
+    }
+
+    @Test
+    void aDeploymentIsWaitedForAndExplained() throws IOException {
+        Run deployed = apply("""
+                apiVersion: apps/v1
+                kind: Deployment
+                metadata: {name: told}
+                spec:
+                  selector: {matchLabels: {app: told}}
+                  template: {metadata: {labels: {app: told}}, spec: {containers: [{name: c, image: "ok:1"}]}}
+                """);
+        assertThat(deployed.code()).as(deployed.err()).isZero();
+        assertThat(run("explain", "deploy/told").out())
+                .contains("deployment/told: 1/1 ready", "is Available", " is on node-", "would fit");
+        assertThat(new ObjectMapper()
+                        .readTree(run("explain", "deployment.apps/told", "-o", "json")
+                                .out())
+                        .path("replicas"))
+                .hasSize(1);
+        await().atMost(Duration.ofMinutes(1))
+                .until(() -> run("history", "deployment/told").out().contains("ScalingReplicaSet"));
+        assertThat(run("explain", "service/told").err()).contains("KIND/NAME of one of deployment, statefulset");
+        assertThat(run("history", "job/told").code()).isEqualTo(1);
     }
 
     /** helm/helm#7449, kabanero-io/kabanero-pipelines#391 */

@@ -76,7 +76,7 @@ final class RunningZone implements AutoCloseable {
                 null, Files.readString(folder.resolve("router.crt")), Files.readString(folder.resolve("router.key"))));
         Path kubeconfig = kubeconfig("kubeconfig", new Subject("admin", "system:masters"));
         administrator = client(kubeconfig);
-        new ZoneInstaller(administrator).install(new ZoneSettings(ZONE, DOMAIN, router.port(), 8080, ""));
+        new ZoneInstaller(administrator).onOwnEngine().install(new ZoneSettings(ZONE, DOMAIN, router.port(), 8080, ""));
         masterClient = client(kubeconfig);
         nodes = new PlayedNodes(client(kubeconfig));
         master = Master.start(masterClient, MasterConfig.oneOfSeveral("statemesh:master"));

@@ -23,7 +23,6 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
-import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import java.io.File;
 import java.io.IOException;
@@ -392,23 +391,5 @@ public final class KubernetesApi implements NodeApi {
     public void close() {
         informers.forEach(SharedIndexInformer::close);
         client.close();
-    }
-
-    /** An informer's three callbacks as two. */
-    private record Handler<T>(Consumer<T> changed, Consumer<T> deleted) implements ResourceEventHandler<T> {
-        @Override
-        public void onAdd(T object) {
-            changed.accept(object);
-        }
-
-        @Override
-        public void onUpdate(T before, T object) {
-            changed.accept(object);
-        }
-
-        @Override
-        public void onDelete(T object, boolean lastStateUnknown) {
-            deleted.accept(object);
-        }
     }
 }
