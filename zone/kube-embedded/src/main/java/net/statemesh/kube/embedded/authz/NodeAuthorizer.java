@@ -10,7 +10,6 @@ import net.statemesh.kube.embedded.rules.PodReferences;
 import net.statemesh.kube.embedded.store.ObjectKey;
 import net.statemesh.kube.embedded.store.ObjectStore;
 import net.statemesh.kube.embedded.store.StoredObject;
-import net.statemesh.zone.scheduler.Decision;
 
 /**
  * What a node may do: read the pods bound to it, services and nodes; write its own Node, its Lease, the status of pods; and read a Secret
