@@ -40,6 +40,8 @@ public final class Follower<T> implements AutoCloseable {
     }
 
     /**
+     * Says what it follows.
+     *
      * @param resource empty for all
      * @param affected what a change is about; called while the store waits
      */

@@ -22,7 +22,7 @@ public final class OwnObjects {
         this.clock = clock;
     }
 
-    /** @param object without kind, name and uid; handed over */
+    /** The object comes without kind, name and uid, and is handed over. */
     public void createUnlessThere(ResourceType type, ObjectKey key, ObjectNode object) {
         if (writer.store().get(key) != null) {
             return;

@@ -39,6 +39,8 @@ public sealed interface RunPod {
     record Impossible(String why) implements RunPod {}
 
     /**
+     * As the run and its application are now.
+     *
      * @param application of the name that the run gives, where there is one
      * @param releases of that application
      */

@@ -35,7 +35,7 @@ public final class RunRetention {
         List<Run> surplus = new ArrayList<>();
         runs.stream()
                 .filter(run -> run.state().phase().isOver())
-                .sorted(Comparator.comparing(RunRetention::rank).reversed())
+                .sorted(Comparator.comparingLong(RunRetention::rank).reversed())
                 .collect(Collectors.groupingBy(run -> new Kind(
                         run.getMetadata().getNamespace(),
                         run.getSpec().application(),
