@@ -49,6 +49,7 @@ final class PodWorker {
     private volatile PodView view = PodView.NOTHING;
     private boolean gone;
     private boolean finished;
+    private boolean abandoned;
     private boolean stale = true;
     private int troublesInARow;
     private PodMemory memory = PodMemory.EMPTY;
@@ -111,9 +112,12 @@ final class PodWorker {
         tell(() -> stale = true);
     }
 
-    /** Ends the thread and leaves everything as it is. */
+    /** Ends the thread once the actions under way have ended, and leaves everything as it is then. */
     void abandon() {
-        tell(() -> finished = true);
+        tell(() -> {
+            finished = true;
+            abandoned = true;
+        });
     }
 
     Pod pod() {
@@ -133,6 +137,11 @@ final class PodWorker {
         try {
             while (!finished) {
                 waitUntil(attempt());
+            }
+            if (abandoned) {
+                for (Thread action : running.values()) {
+                    action.join();
+                }
             }
             ended.accept(pod.getMetadata().getUid());
         } catch (InterruptedException e) {
