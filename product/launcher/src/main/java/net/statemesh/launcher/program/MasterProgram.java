@@ -171,7 +171,9 @@ public final class MasterProgram implements Program {
 
     static void install(String server, Path pki, MasterFile file) {
         try (KubernetesClient administrator = RoleClient.ofAdministrator(server, pki, INSTALLER)) {
-            new ZoneInstaller(administrator, VolumeManifests.all()).onOwnEngine().install(file.zone());
+            new ZoneInstaller(administrator, VolumeManifests.all())
+                    .onOwnEngine()
+                    .install(file.zone());
             // no other controller is here: an Ingress without a class is the zone's
             IngressClass onlyClass = IngressClasses.own(true);
             administrator.resource(onlyClass).patch(ServerSideApply.as("statemesh-engine"), onlyClass);
