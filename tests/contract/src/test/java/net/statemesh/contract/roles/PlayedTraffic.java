@@ -64,7 +64,7 @@ final class PlayedTraffic {
                         .build())
                 .create();
 
-        awaitCall(PlayedCloud.ROUTER, "watch", "", "services");
+        awaitCall(PlayedCloud.ROUTER, "list", "", "services"); // Kubernetes writes a watch down when it has ended
         awaitCall(PlayedCloud.MASTER, "list", "metrics.k8s.io", "pods");
         await().until(() -> !zone.admin()
                 .configMaps()
