@@ -81,7 +81,7 @@ final class CustomerLife {
     }
 
     private void runs() {
-        type("run", "mine:1", "--", "true");
+        type("run", "mine:1");
         StateMeshCommand.Result started = statemesh.run("run", "deaf:1", "--no-wait", "--project", MasterLife.PROJECT);
         type("runs", "cancel", started.out().strip());
         kubectl("get", "runs", "--watch", "--request-timeout=1s");
