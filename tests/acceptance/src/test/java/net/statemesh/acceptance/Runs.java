@@ -68,7 +68,7 @@ abstract class Runs extends ZoneSubject<Zone> {
         Shell.Result read = zone.statemesh("runs", "logs", run);
         assertThat(read.out()).isEqualTo("here\n");
         assertThat(read.err()).contains("it was cancelled");
-        ok("apps", "delete", "tasks", "--yes");
+        delete("tasks");
     }
 
     @Test

@@ -2,7 +2,6 @@
 package net.statemesh.cli.apps;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Duration;
 import java.util.List;
@@ -34,14 +33,8 @@ record OneOffRun(Runs runs, RunView run, boolean isNew) {
         if (earlier.isPresent()) {
             return new OneOffRun(runs, earlier.get(), false);
         }
-        ObjectNode run = JsonNodeFactory.instance
-                .objectNode()
-                .put("apiVersion", ApiGroup.API_VERSION)
-                .put("kind", "Run");
-        run.putObject("metadata")
-                .put("generateName", application.name() + "-run-")
-                .putObject("labels")
-                .put(LABEL, version);
+        ObjectNode run = Runs.manifest(application);
+        run.withObject("/metadata/labels").put(LABEL, version);
         run.putObject("spec")
                 .put("application", application.name())
                 .set("release", object.at("/status/release/number"));

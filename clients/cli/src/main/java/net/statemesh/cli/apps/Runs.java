@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.apps;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -10,6 +12,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import net.statemesh.api.ApiGroup;
 import net.statemesh.api.Reason;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.api.run.RunPhase;
@@ -19,6 +22,7 @@ import net.statemesh.cli.client.ClientErrors;
 import net.statemesh.cli.client.ObjectStates;
 import net.statemesh.cli.output.Console;
 import net.statemesh.cli.text.Nearest;
+import org.jspecify.annotations.Nullable;
 
 /** The runs of one project. */
 record Runs(ApiClient api, String project) {
@@ -26,6 +30,25 @@ record Runs(ApiClient api, String project) {
     private static final Duration GRACE = Duration.ofMinutes(5);
 
     private static final Duration BETWEEN_READS = Duration.ofSeconds(2);
+
+    /** Without its spec. One of an application ends and goes with that, since it has its secrets and stands behind its walls. */
+    static ObjectNode manifest(@Nullable ApplicationView application) {
+        ObjectNode run = JsonNodeFactory.instance
+                .objectNode()
+                .put("apiVersion", ApiGroup.API_VERSION)
+                .put("kind", "Run");
+        ObjectNode metadata = run.putObject("metadata")
+                .put("generateName", application == null ? "run-" : application.name() + "-run-");
+        if (application != null) {
+            metadata.putArray("ownerReferences")
+                    .addObject()
+                    .put("apiVersion", ApiGroup.API_VERSION)
+                    .put("kind", "Application")
+                    .put("name", application.name())
+                    .put("uid", application.object().at("/metadata/uid").asText());
+        }
+        return run;
+    }
 
     /** Newest first. */
     List<RunView> all() {

@@ -10,7 +10,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
-import net.statemesh.api.ApiGroup;
 import net.statemesh.api.Quantities;
 import net.statemesh.api.application.ComputeResources;
 import net.statemesh.api.application.EnvVariable;
@@ -99,10 +98,7 @@ public final class StartRun implements Callable<Integer> {
             Applications applications = new Applications(api, project.name(session));
             RunView run = RunView.of(api.create(
                     ApiPaths.runs(applications.project()),
-                    manifest(
-                            application == null
-                                    ? null
-                                    : applications.find(application).name())));
+                    manifest(application == null ? null : applications.find(application))));
             if (noWait) {
                 session.console().result(run.name());
                 return 0;
@@ -112,9 +108,9 @@ public final class StartRun implements Callable<Integer> {
         }
     }
 
-    private ObjectNode manifest(@Nullable String of) {
+    private ObjectNode manifest(@Nullable ApplicationView of) {
         RunSpec spec = new RunSpec(
-                of,
+                of == null ? null : of.name(),
                 null,
                 of == null ? words.getFirst() : null,
                 words.stream().skip(of == null ? 1 : 0).map(SpecChange::asTyped).toList(),
@@ -129,11 +125,7 @@ public final class StartRun implements Callable<Integer> {
                 false,
                 null,
                 null);
-        ObjectMapper json = new ObjectMapper();
-        ObjectNode manifest =
-                json.createObjectNode().put("apiVersion", ApiGroup.API_VERSION).put("kind", "Run");
-        manifest.putObject("metadata").put("generateName", of == null ? "run-" : of + "-run-");
-        return manifest.set("spec", json.valueToTree(spec));
+        return Runs.manifest(of).set("spec", new ObjectMapper().valueToTree(spec));
     }
 
     private static @Nullable Quantity amount(String flag, @Nullable String text) {

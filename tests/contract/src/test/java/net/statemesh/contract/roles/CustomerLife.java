@@ -82,7 +82,9 @@ final class CustomerLife {
 
     private void runs() {
         type("run", "mine:1");
-        StateMeshCommand.Result started = statemesh.run("run", "deaf:1", "--no-wait", "--project", MasterLife.PROJECT);
+        type("deploy", "played-tasks", "--image", "deaf:1", "--replicas", "0");
+        StateMeshCommand.Result started =
+                statemesh.run("run", "--app", "played-tasks", "--no-wait", "--project", MasterLife.PROJECT);
         type("runs", "cancel", started.out().strip());
         kubectl("get", "runs", "--watch", "--request-timeout=1s");
     }
