@@ -120,6 +120,17 @@ abstract class PatchContract extends Contract {
     }
 
     @Test
+    void strategicPatchPutsNewItemsFirst() {
+        String accounts = in(namespace, "serviceaccounts");
+        admin.create(accounts, "{metadata: {name: ordered}, secrets: [{name: a}, {name: b}]}")
+                .succeeded();
+        Answer patched = admin.patch(accounts + "/ordered", ApiClient.STRATEGIC_PATCH, "{secrets: [{name: c}]}")
+                .succeeded();
+        // older Kubernetes adds a token of its own
+        assertThat(patched.body().at("/secrets").findValuesAsText("name")).containsSubsequence("c", "a", "b");
+    }
+
+    @Test
     void strategicPatchDirectives() {
         admin.create(maps, "{metadata: {name: a, finalizers: [a.example/x, a.example/y]}, data: {one: x, two: x}}")
                 .succeeded();

@@ -18,7 +18,8 @@ final class MergeList {
         String key = property.patchMergeKey();
         ArrayNode before = have.deepCopy();
         ArrayNode result = key.isEmpty() ? scalars(have, patch) : objects(have, patch, property);
-        return order.isArray() ? ordered(result, before, order, key) : result;
+        // where a client asks for no order, Kubernetes takes that of the patch: what is new comes first
+        return ordered(result, before, order.isArray() ? order : patch, key);
     }
 
     private static ArrayNode scalars(ArrayNode have, ArrayNode patch) {

@@ -24,9 +24,9 @@ class StrategicMergeTest {
     }
 
     @Test
-    void newItemsAreAppended() {
+    void newItemsComeFirstAsInKubernetes() {
         ObjectNode result = patched(TWO, "{\"spec\":{\"containers\":[{\"name\":\"log\",\"image\":\"l:1\"}]}}");
-        assertThat(result.at("/spec/containers").findValuesAsText("name")).containsExactly("web", "side", "log");
+        assertThat(result.at("/spec/containers").findValuesAsText("name")).containsExactly("log", "web", "side");
     }
 
     @Test
