@@ -305,7 +305,7 @@ public final class ApiServer implements AutoCloseable {
                 limits, new ServiceAccountAdmission(store), new PodPriority(store), new DefaultIngressClass(store)));
         config.podAccess().ifPresent(_ -> mutations.add(new TokenVolume(store)));
         List<Admission.Step> allocations = config.serviceAddresses()
-                .map(range -> List.of(new ServiceAddresses(store, range), new NodePorts(store)))
+                .map(range -> List.<Admission.Step>of(new ServiceAddresses(store, range), new NodePorts(store)))
                 .orElse(List.of());
         return new Admission(
                 store, mutations, allocations, webhooks, List.of(limits, new QuotaAdmission(store, quotas)));

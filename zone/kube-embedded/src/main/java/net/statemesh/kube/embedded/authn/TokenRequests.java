@@ -28,6 +28,11 @@ public final class TokenRequests {
         this.clock = clock;
     }
 
+    /** Completes a TokenRequest of somebody who is no node. */
+    public ObjectNode answer(ObjectKey account, ObjectNode request) {
+        return answer(account, request, "");
+    }
+
     /**
      * Completes a TokenRequest with a token of an account.
      *

@@ -33,11 +33,27 @@ public final class Admission {
         void mutate(ResourceCall call, ObjectNode tree);
     }
 
-    /** May complete or refuse the tree. It runs the rest of the write itself, so that it can hold something over it. */
+    /** May complete or refuse what is created. It runs the rest of the write itself, so that it can hold something over it. */
     @FunctionalInterface
     public interface Step {
+        ObjectNode admit(ResourceCall call, ObjectNode tree, Supplier<ObjectNode> rest);
+
         /** {@code before} is null on creation. */
+        default ObjectNode admit(
+                ResourceCall call, @Nullable ObjectNode before, ObjectNode tree, Supplier<ObjectNode> rest) {
+            return before == null ? admit(call, tree, rest) : rest.get();
+        }
+    }
+
+    /** A step that has a say in changes, too. */
+    public interface WriteStep extends Step {
+        @Override
         ObjectNode admit(ResourceCall call, @Nullable ObjectNode before, ObjectNode tree, Supplier<ObjectNode> rest);
+
+        @Override
+        default ObjectNode admit(ResourceCall call, ObjectNode tree, Supplier<ObjectNode> rest) {
+            return admit(call, null, tree, rest);
+        }
     }
 
     /** Others who have a say. Both methods block, and refuse by throwing. */
@@ -52,6 +68,22 @@ public final class Admission {
         Optional<ObjectNode> mutate(Proposal proposal, Consumer<ObjectNode> decode, Consumer<ObjectNode> complete);
 
         void validate(Proposal proposal);
+    }
+
+    private static final class NoWebhooks implements Webhooks {
+        @Override
+        public Optional<ObjectNode> mutate(
+                Proposal proposal, Consumer<ObjectNode> decode, Consumer<ObjectNode> complete) {
+            return Optional.empty();
+        }
+
+        @Override
+        public void validate(Proposal proposal) {}
+    }
+
+    /** One that asks no webhooks, and takes its steps after the validation. */
+    public Admission(ObjectStore store, List<Step> steps) {
+        this(store, List.of(), List.of(), new NoWebhooks(), steps);
     }
 
     public Admission(

@@ -36,6 +36,11 @@ public final class DeleteOptions {
         this.grace = grace;
     }
 
+    /** As a client has sent them. */
+    public static DeleteOptions of(ApiRequest request) {
+        return of(request.body().length == 0 ? Json.object() : Body.object(request), request);
+    }
+
     /** Of a client. As in Kubernetes, the pods of a Job or a ReplicationController stay unless it says otherwise. */
     static DeleteOptions of(ResourceCall call) {
         ApiRequest request = call.http();

@@ -53,6 +53,11 @@ public final class HttpServer implements AutoCloseable {
     private final RequestService service;
     private final SslContext tls;
 
+    /** One whose clients are no pods. */
+    public HttpServer(SslContext tls, RequestService service) {
+        this(tls, service, _ -> false);
+    }
+
     /** @param isPod whether a client is one, by its address */
     public HttpServer(SslContext tls, RequestService service, Predicate<InetAddress> isPod) {
         this.addresses = new ConnectionsByAddress(isPod);

@@ -3,6 +3,7 @@ package net.statemesh.kube.embedded.pod;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.function.Supplier;
 import net.statemesh.kube.embedded.crud.Admission;
 import net.statemesh.kube.embedded.object.Json;
 import net.statemesh.kube.embedded.object.Meta;
@@ -13,11 +14,17 @@ import net.statemesh.kube.embedded.store.ObjectStore;
 import net.statemesh.kube.embedded.store.StoredObject;
 
 /** Every pod runs as a service account that exists, {@code default} unless it names another, and pulls images with its secrets. */
-public final class ServiceAccountAdmission implements Admission.Mutation {
+public final class ServiceAccountAdmission implements Admission.Mutation, Admission.Step {
     private final ObjectStore store;
 
     public ServiceAccountAdmission(ObjectStore store) {
         this.store = store;
+    }
+
+    @Override
+    public ObjectNode admit(ResourceCall call, ObjectNode tree, Supplier<ObjectNode> rest) {
+        mutate(call, tree);
+        return rest.get();
     }
 
     @Override

@@ -19,7 +19,7 @@ import net.statemesh.kube.embedded.store.ObjectStore;
 import org.jspecify.annotations.Nullable;
 
 /** Gives containers the defaults of their namespace's LimitRanges, and holds pods and claims within the bounds. */
-public final class LimitRanges implements Admission.Mutation, Admission.Step {
+public final class LimitRanges implements Admission.Mutation, Admission.WriteStep {
 
     private static final String CONTAINER = "Container";
     private static final String REQUESTS = "requests";

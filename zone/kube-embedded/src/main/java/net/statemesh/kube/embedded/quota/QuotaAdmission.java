@@ -5,12 +5,14 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import net.statemesh.kube.embedded.crud.Admission;
+import net.statemesh.kube.embedded.crud.ObjectWriter;
 import net.statemesh.kube.embedded.object.Meta;
 import net.statemesh.kube.embedded.request.ResourceCall;
 import net.statemesh.kube.embedded.resource.ResourceType;
@@ -21,18 +23,38 @@ import net.statemesh.kube.embedded.store.StoredObject;
 import org.jspecify.annotations.Nullable;
 
 /** Holds a namespace within its ResourceQuotas. It counts the objects themselves: a status may be late, or written by anybody. */
-public final class QuotaAdmission implements Admission.Step {
+public final class QuotaAdmission implements Admission.WriteStep {
+
+    /**
+     * The names that the first versions held.
+     *
+     * @deprecated every name that Kubernetes knows is held
+     */
+    @Deprecated(forRemoval = false)
+    public static final Set<String> ENFORCED = Set.of(
+            "pods", "count/pods", "cpu", "memory", "requests.cpu", "requests.memory", "limits.cpu", "limits.memory");
 
     /** Namespaces share that many locks. */
     private static final int LOCKS = 64;
 
     private final ObjectStore store;
-    private final QuotaStatus status;
+    private final QuotaCount count;
     private final List<Object> locks = Stream.generate(Object::new).limit(LOCKS).toList();
 
     public QuotaAdmission(ObjectStore store, QuotaStatus status) {
         this.store = store;
-        this.status = status;
+        this.count = status.count();
+    }
+
+    /** One without a {@link QuotaStatus}: after a deletion somebody has to call {@link #recount}. */
+    public QuotaAdmission(ObjectWriter writer, ResourceType quotas) {
+        this.store = writer.store();
+        this.count = new QuotaCount(writer);
+    }
+
+    /** Writes what is used into the status of a namespace's quotas. */
+    public void recount(String namespace) {
+        count.recount(namespace);
     }
 
     @Override
@@ -43,7 +65,7 @@ public final class QuotaAdmission implements Admission.Step {
         if (call.namespace().isEmpty() || call.path().subresource().equals("status")) {
             return rest.get();
         }
-        List<StoredObject> quotas = store.list(QuotaStatus.QUOTAS, call.namespace()).objects().stream()
+        List<StoredObject> quotas = store.list(QuotaCount.QUOTAS, call.namespace()).objects().stream()
                 .filter(quota -> !hard(quota, resource).isEmpty() && Scopes.include(quota.tree(), tree))
                 .toList();
         if (quotas.isEmpty()) {
@@ -53,15 +75,15 @@ public final class QuotaAdmission implements Admission.Step {
         synchronized (locks.get(Math.floorMod(call.namespace().hashCode(), LOCKS))) {
             quotas.forEach(quota -> check(call.type(), quota, before, tree));
             ObjectNode written = rest.get();
-            status.recount(call.namespace());
+            count.recount(call.namespace());
             return written;
         }
     }
 
     private void check(ResourceType type, StoredObject quota, @Nullable ObjectNode before, ObjectNode tree) {
-        Map<String, BigInteger> more = status.usage(type.id(), tree);
+        Map<String, BigInteger> more = count.usage(type.id(), tree);
         if (before != null && Scopes.include(quota.tree(), before)) {
-            status.usage(type.id(), before)
+            count.usage(type.id(), before)
                     .forEach((name, amount) -> more.merge(name, amount.negate(), BigInteger::add));
         }
         Map<String, String> hard = hard(quota, type.id());
@@ -72,7 +94,7 @@ public final class QuotaAdmission implements Admission.Step {
             throw refused(
                     type, tree, "failed quota: " + quota.key().name() + ": must specify " + String.join(",", missing));
         }
-        Map<String, BigInteger> used = status.used(quota, type.id());
+        Map<String, BigInteger> used = count.used(quota, type.id());
         hard.entrySet()
                 .removeIf(limit -> of(more, limit.getKey()).signum() <= 0
                         || of(more, limit.getKey())

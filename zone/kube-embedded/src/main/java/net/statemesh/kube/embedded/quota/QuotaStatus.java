@@ -1,90 +1,41 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.kube.embedded.quota;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.math.BigInteger;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import net.statemesh.kube.embedded.crud.DefaultClass;
 import net.statemesh.kube.embedded.crud.Follower;
 import net.statemesh.kube.embedded.crud.ObjectWriter;
-import net.statemesh.kube.embedded.object.Json;
 import net.statemesh.kube.embedded.store.ObjectKey;
-import net.statemesh.kube.embedded.store.StoredObject;
 
-/** Counts what the objects of a namespace use, and keeps that in the status of its ResourceQuotas. */
+/** Keeps what the objects of a namespace use in the status of its ResourceQuotas. */
 public final class QuotaStatus implements AutoCloseable {
 
-    static final String QUOTAS = "resourcequotas";
-
-    private static final String CLASS = "storageClassName";
-
-    /** Of all others, a change is none for a quota. */
-    private static final Set<String> CHANGING = Set.of(QUOTAS, QuotaNames.PODS, QuotaNames.CLAIMS, "services");
-
-    private final ObjectWriter writer;
+    private final QuotaCount count;
     private final Follower<String> follower;
 
     public QuotaStatus(ObjectWriter writer) {
-        this.writer = writer;
+        count = new QuotaCount(writer);
         follower = new Follower<>("quota-status", writer.store(), this::recount);
         follower.follow(
                 "",
                 change -> Optional.of(change.object().key())
                         .filter(key -> !key.namespace().isEmpty())
-                        .filter(key ->
-                                change.previous() == null || change.removed() || CHANGING.contains(key.resource()))
+                        .filter(key -> change.previous() == null
+                                || change.removed()
+                                || QuotaCount.CHANGING.contains(key.resource()))
                         .map(ObjectKey::namespace));
         writer.store()
-                .list(QUOTAS, "")
+                .list(QuotaCount.QUOTAS, "")
                 .objects()
                 .forEach(quota -> follower.lookAt(quota.key().namespace()));
     }
 
     /** Writes the status of a namespace's quotas now. */
     public void recount(String namespace) {
-        for (StoredObject quota : writer.store().list(QUOTAS, namespace).objects()) {
-            ObjectNode next = quota.copy();
-            JsonNode hard = next.at("/spec/hard");
-            ObjectNode status = Json.child(next, "status");
-            status.set("hard", hard.isObject() ? hard.deepCopy() : Json.object());
-            ObjectNode amounts = status.putObject("used");
-            Map<String, Map<String, BigInteger>> byResource = new HashMap<>();
-            hard.fieldNames().forEachRemaining(name -> {
-                Map<String, BigInteger> used =
-                        byResource.computeIfAbsent(QuotaNames.resource(name), resource -> used(quota, resource));
-                amounts.put(name, QuotaNames.text(name, used.getOrDefault(QuotaNames.plain(name), BigInteger.ZERO)));
-            });
-            // who has changed the quota meanwhile has brought it back here
-            writer.replace(quota, next);
-        }
+        count.recount(namespace);
     }
 
-    /** What those objects of one resource use together that a quota counts. */
-    Map<String, BigInteger> used(StoredObject quota, String resource) {
-        Map<String, BigInteger> sum = new HashMap<>();
-        for (StoredObject each :
-                writer.store().list(resource, quota.key().namespace()).objects()) {
-            ObjectNode object = CHANGING.contains(resource) ? each.tree() : Json.object();
-            if (Scopes.include(quota.tree(), object)) {
-                usage(resource, object).forEach((name, amount) -> sum.merge(name, amount, BigInteger::add));
-            }
-        }
-        return sum;
-    }
-
-    /** A claim that names no class counts for the one that it is going to get. */
-    Map<String, BigInteger> usage(String resource, ObjectNode object) {
-        if (!resource.equals(QuotaNames.CLAIMS) || object.path("spec").has(CLASS)) {
-            return Usage.of(resource, object);
-        }
-        ObjectNode claim = object.deepCopy();
-        DefaultClass.of(writer.store(), "storageclasses.storage.k8s.io", "storageclass.kubernetes.io/is-default-class")
-                .ifPresent(name -> Json.child(claim, "spec").put(CLASS, name));
-        return Usage.of(resource, claim);
+    QuotaCount count() {
+        return count;
     }
 
     @Override

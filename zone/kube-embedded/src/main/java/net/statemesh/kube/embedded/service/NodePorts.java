@@ -19,7 +19,7 @@ import net.statemesh.kube.embedded.store.ObjectStore;
 import org.jspecify.annotations.Nullable;
 
 /** Each port of a Service of type NodePort or LoadBalancer gets a port of the nodes that no other Service has. */
-public final class NodePorts implements Admission.Step {
+public final class NodePorts implements Admission.WriteStep {
 
     private static final int FIRST = 30_000;
     private static final int LAST = 32_767;

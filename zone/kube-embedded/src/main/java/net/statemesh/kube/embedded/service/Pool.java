@@ -15,6 +15,7 @@ import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import net.statemesh.kube.embedded.request.ResourceCall;
+import net.statemesh.kube.embedded.store.Change;
 import net.statemesh.kube.embedded.store.ObjectStore;
 import net.statemesh.kube.embedded.store.StoredObject;
 
@@ -22,28 +23,32 @@ import net.statemesh.kube.embedded.store.StoredObject;
 final class Pool<T> {
 
     private final Set<T> taken = ConcurrentHashMap.newKeySet();
+    private final Function<JsonNode, Set<T>> ofService;
 
     /** @param ofService what the specification of a Service holds */
     Pool(ObjectStore store, Function<JsonNode, Set<T>> ofService) {
-        Function<StoredObject, Set<T>> held =
-                service -> ofService.apply(service.tree().path("spec"));
+        this.ofService = ofService;
         store.listAndSubscribe(
                 "services",
                 "",
                 present -> {
-                    present.objects().forEach(each -> taken.addAll(held.apply(each)));
+                    present.objects().forEach(each -> taken.addAll(held(each)));
                     return true;
                 },
-                change -> {
-                    StoredObject previous = change.previous();
-                    Set<T> now = change.removed() ? Set.of() : held.apply(change.object());
-                    if (previous != null) {
-                        held.apply(previous).stream()
-                                .filter(each -> !now.contains(each))
-                                .forEach(taken::remove);
-                    }
-                    taken.addAll(now);
-                });
+                this::changed);
+    }
+
+    void changed(Change change) {
+        StoredObject previous = change.previous();
+        Set<T> now = change.removed() ? Set.of() : held(change.object());
+        if (previous != null) {
+            held(previous).stream().filter(each -> !now.contains(each)).forEach(taken::remove);
+        }
+        taken.addAll(now);
+    }
+
+    private Set<T> held(StoredObject service) {
+        return ofService.apply(service.tree().path("spec"));
     }
 
     /**

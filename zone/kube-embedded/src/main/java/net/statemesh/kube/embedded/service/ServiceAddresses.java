@@ -12,12 +12,14 @@ import net.statemesh.kube.embedded.object.Meta;
 import net.statemesh.kube.embedded.request.ResourceCall;
 import net.statemesh.kube.embedded.status.ApiException;
 import net.statemesh.kube.embedded.status.Cause;
+import net.statemesh.kube.embedded.store.Change;
+import net.statemesh.kube.embedded.store.ChangeListener;
 import net.statemesh.kube.embedded.store.ObjectStore;
 import net.statemesh.machine.Ipv4Range;
 import org.jspecify.annotations.Nullable;
 
 /** Every Service that wants an address gets one that no other has. It keeps it as long as it lives, or until it becomes an ExternalName. */
-public final class ServiceAddresses implements Admission.Step {
+public final class ServiceAddresses implements Admission.WriteStep, ChangeListener {
 
     private static final String ADDRESS = "clusterIP";
 
@@ -28,6 +30,11 @@ public final class ServiceAddresses implements Admission.Step {
     public ServiceAddresses(ObjectStore store, Ipv4Range range) {
         this.range = range;
         this.pool = new Pool<>(store, spec -> Set.of(spec.path(ADDRESS).asText("")));
+    }
+
+    @Override
+    public void changed(Change change) {
+        pool.changed(change);
     }
 
     @Override

@@ -23,6 +23,13 @@ public final class Table {
         this.include = include;
     }
 
+    /** A table of one object. */
+    public ObjectNode of(ObjectNode object, ObjectNode metadata, Instant now) {
+        ObjectNode table = head(metadata);
+        table.putArray("rows").add(row(object, now));
+        return table;
+    }
+
     /** A table without its {@code rows}. */
     public ObjectNode head(ObjectNode metadata) {
         ObjectNode table = Json.object().put("kind", "Table").put("apiVersion", "meta.k8s.io/v1");
@@ -45,6 +52,11 @@ public final class Table {
         ObjectNode partial = Json.object().put("kind", "PartialObjectMetadata").put("apiVersion", "meta.k8s.io/v1");
         partial.set("metadata", object.path("metadata"));
         return partial;
+    }
+
+    /** One object as a row. */
+    public ObjectNode row(ObjectNode object, Instant now) {
+        return row(object, object, now);
     }
 
     /** A row with the cells of {@code object}, which carries {@code shown} or its metadata. */
