@@ -48,6 +48,12 @@ public final class StatusConditions {
                 || (!gated && has(of(pod, CONTAINERS_READY).map(PodCondition::getStatus), Condition.TRUE));
     }
 
+    /** Whether the pod has succeeded or failed: none of its containers runs again. */
+    public static boolean isFinished(Pod pod) {
+        String phase = pod.getStatus() == null ? null : pod.getStatus().getPhase();
+        return "Failed".equals(phase) || "Succeeded".equals(phase);
+    }
+
     private static boolean has(Optional<String> status, String wanted) {
         return status.filter(wanted::equals).isPresent();
     }

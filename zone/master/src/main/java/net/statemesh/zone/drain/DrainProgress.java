@@ -7,7 +7,6 @@ import io.fabric8.kubernetes.api.model.Pod;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 import net.statemesh.api.ConditionTypes;
 import net.statemesh.api.Reason;
@@ -21,7 +20,6 @@ import net.statemesh.zone.cache.ReplicaOwners;
  */
 record DrainProgress(String status, String reason, String message) {
     private static final int MAX_NAMED = 10;
-    private static final Set<String> ENDED = Set.of("Succeeded", "Failed");
 
     /** What the condition should say; empty when there is nothing to say about this node. */
     static Optional<DrainProgress> of(Node node, Collection<Pod> pods, ReplicaOwners owners) {
@@ -33,8 +31,7 @@ record DrainProgress(String status, String reason, String message) {
         List<String> left = pods.stream()
                 .filter(pod -> node.getMetadata().getName().equals(pod.getSpec().getNodeName()))
                 .filter(pod -> owners.of(pod).isPresent())
-                .filter(pod -> pod.getStatus() == null
-                        || !ENDED.contains(pod.getStatus().getPhase()))
+                .filter(pod -> !StatusConditions.isFinished(pod))
                 .map(pod -> pod.getMetadata().getName())
                 .sorted()
                 .toList();

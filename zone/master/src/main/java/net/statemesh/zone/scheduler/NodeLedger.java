@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import net.statemesh.api.Labels;
+import net.statemesh.api.StatusConditions;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -81,7 +82,7 @@ public final class NodeLedger {
     /** Takes over what the API server says of a pod. Gives the node on which this made room. */
     public Optional<String> putPod(Pod pod) {
         String uid = pod.getMetadata().getUid();
-        if (isFinished(pod)) {
+        if (StatusConditions.isFinished(pod)) {
             return removePod(uid);
         }
         return pod.getSpec().getNodeName() == null ? Optional.empty() : put(PlacedPod.of(pod));
@@ -304,10 +305,5 @@ public final class NodeLedger {
             bySlot.set(node.slot(), null);
             freeSlots.add(node.slot());
         }
-    }
-
-    static boolean isFinished(Pod pod) {
-        String phase = pod.getStatus() == null ? null : pod.getStatus().getPhase();
-        return "Failed".equals(phase) || "Succeeded".equals(phase);
     }
 }

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Predicate;
 import net.statemesh.api.Reason;
+import net.statemesh.api.StatusConditions;
 import net.statemesh.api.node.Seat;
 import org.jspecify.annotations.Nullable;
 
@@ -46,7 +47,7 @@ public final class SchedulingCore {
 
     /** A pod that has a node, or has ended. */
     public void putPod(Pod pod, long nowMillis) {
-        if (NodeLedger.isFinished(pod)) {
+        if (StatusConditions.isFinished(pod)) {
             removePod(
                     pod.getMetadata().getUid(),
                     pod.getMetadata().getNamespace() + "/" + pod.getMetadata().getName(),

@@ -13,6 +13,7 @@ import java.util.Objects;
 import java.util.function.ToLongFunction;
 import net.statemesh.api.Quantities;
 import net.statemesh.api.Sidecars;
+import net.statemesh.api.StatusConditions;
 import net.statemesh.api.project.ProjectQuota;
 import org.jspecify.annotations.Nullable;
 
@@ -40,7 +41,8 @@ public record Allowance(long cpuMillis, long memoryBytes, long pods) {
 
     /** What these pods reserve together. */
     public static Allowance used(Collection<Pod> pods) {
-        List<Pod> counted = pods.stream().filter(Allowance::reserves).toList();
+        List<Pod> counted =
+                pods.stream().filter(pod -> !StatusConditions.isFinished(pod)).toList();
         return new Allowance(
                 counted.stream().mapToLong(Allowance::cpuMillis).sum(),
                 counted.stream().mapToLong(Allowance::memoryBytes).sum(),
@@ -76,11 +78,6 @@ public record Allowance(long cpuMillis, long memoryBytes, long pods) {
     /** Bytes that a pod reserves. */
     public static long memoryBytes(Pod pod) {
         return reserved(pod, "memory", Quantities::bytes);
-    }
-
-    private static boolean reserves(Pod pod) {
-        String phase = pod.getStatus() == null ? null : pod.getStatus().getPhase();
-        return !"Failed".equals(phase) && !"Succeeded".equals(phase);
     }
 
     private static long perPod(long left, long each) {

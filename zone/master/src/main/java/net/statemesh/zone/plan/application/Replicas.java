@@ -77,7 +77,7 @@ final class Replicas {
         if (pod.getMetadata().getDeletionTimestamp() != null) {
             return ReplicaState.STOPPING;
         }
-        if (isFinished(pod)) {
+        if (StatusConditions.isFinished(pod)) {
             return ReplicaState.FAILED;
         }
         if (isDraining(pod)) {
@@ -118,11 +118,6 @@ final class Replicas {
         return annotations == null ? null : annotations.get(key);
     }
 
-    private static boolean isFinished(Pod pod) {
-        String phase = pod.getStatus() == null ? null : pod.getStatus().getPhase();
-        return "Failed".equals(phase) || "Succeeded".equals(phase);
-    }
-
     private static boolean allRunning(Pod pod) {
         List<ContainerStatus> statuses =
                 pod.getStatus() == null ? List.of() : pod.getStatus().getContainerStatuses();
@@ -134,7 +129,7 @@ final class Replicas {
 
     /** Latest end of a container, else when the Ready condition last changed, else now. */
     private static @Nullable Instant finishedAt(Pod pod, Instant now) {
-        if (!isFinished(pod)) {
+        if (!StatusConditions.isFinished(pod)) {
             return null;
         }
         Optional<Instant> containerEnd = pod.getStatus().getContainerStatuses().stream()

@@ -74,7 +74,7 @@ public final class MemberPlan {
             unsettled |= isThere(node);
         } else if (pod.getMetadata().getDeletionTimestamp() != null) {
             unsettled |= isThere(node);
-        } else if (isFinished(pod)) {
+        } else if (StatusConditions.isFinished(pod)) {
             if (!now.isBefore(
                     Instant.parse(pod.getMetadata().getCreationTimestamp()).plus(PAUSE))) {
                 steps.add(new Step.Replace(pod));
@@ -87,11 +87,6 @@ public final class MemberPlan {
             // it has nothing to lose
             steps.add(new Step.Replace(pod));
         }
-    }
-
-    private static boolean isFinished(Pod pod) {
-        String phase = pod.getStatus() == null ? null : pod.getStatus().getPhase();
-        return "Failed".equals(phase) || "Succeeded".equals(phase);
     }
 
     /** What else a version of StateMesh changes about the pod comes with another image. */

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import net.statemesh.api.Reason;
+import net.statemesh.api.StatusConditions;
 import net.statemesh.api.node.NodeLife;
 import net.statemesh.api.run.Run;
 import net.statemesh.api.run.RunPhase;
@@ -84,7 +85,7 @@ public final class RunPlanner {
     private RunStatus judge(Pod seen, NodeLife node) {
         String where = "node '" + seen.getSpec().getNodeName() + "'";
         String unknown = "; nobody knows how far the command came";
-        if (hasEnded(seen)) {
+        if (StatusConditions.isFinished(seen)) {
             return ended(seen);
         }
         return switch (node) {
@@ -105,7 +106,7 @@ public final class RunPlanner {
     }
 
     private Step step(Pod seen, NodeLife node, RunStatus status) {
-        if (hasEnded(seen)) {
+        if (StatusConditions.isFinished(seen)) {
             return Step.NOTHING;
         }
         if (!status.phase().isOver()) {
@@ -187,12 +188,6 @@ public final class RunPlanner {
                 end == null || end.getMessage() == null || phase != RunPhase.FAILED
                         ? List.of()
                         : LastWords.lines(end.getMessage()));
-    }
-
-    private static boolean hasEnded(Pod seen) {
-        return seen.getStatus() != null
-                && List.of("Succeeded", "Failed")
-                        .contains(String.valueOf(seen.getStatus().getPhase()));
     }
 
     private static Optional<ContainerState> state(Pod seen) {

@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.Objects;
 import java.util.stream.Stream;
+import net.statemesh.api.StatusConditions;
 
 /** How far a pod has come. */
 public final class Pods {
@@ -21,7 +22,7 @@ public final class Pods {
     }
 
     public static boolean isFinished(Pod pod) {
-        return phase(pod).equals(SUCCEEDED) || phase(pod).equals(FAILED);
+        return StatusConditions.isFinished(pod);
     }
 
     /** Whether its end is confirmed or was forced. */
