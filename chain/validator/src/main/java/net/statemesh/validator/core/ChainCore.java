@@ -24,6 +24,7 @@ import net.statemesh.ledger.store.Table;
 import net.statemesh.validator.event.EventCodec;
 import net.statemesh.validator.event.SignedEvent;
 import net.statemesh.validator.event.Signer;
+import net.statemesh.validator.pool.PoolLimits;
 import net.statemesh.validator.pool.RefusedTransactionException;
 import net.statemesh.validator.pool.TransactionPool;
 import org.jspecify.annotations.Nullable;
@@ -55,6 +56,7 @@ public final class ChainCore {
     private final TransactionPool pool;
     private final Outbox outbox;
     private final Housekeeping housekeeping;
+    private final ChainRules rules;
     private final Ledger ledger;
     private final Consensus consensus;
     private final @Nullable Emission emission;
@@ -81,6 +83,7 @@ public final class ChainCore {
         pool = around.pool;
         outbox = around.outbox;
         housekeeping = around.housekeeping;
+        rules = network.rules();
         Rollback.finish(store, around.engine, network);
         ledger = Ledger.open(store, around.engine, network.genesis());
         EpochRecord epoch = FirstEpoch.of(store, ledger);
@@ -146,7 +149,7 @@ public final class ChainCore {
                         .ifPresent(next -> outbox.send(next.getKey(), next.getValue()));
             }
             case Message.Transactions transactions ->
-                transactions.transactions().forEach(each -> {
+                transactions.transactions().stream().filter(this::couldRun).forEach(each -> {
                     try {
                         pool.add(each, nowMillis, false);
                     } catch (RefusedTransactionException e) {
@@ -154,6 +157,13 @@ public final class ChainCore {
                     }
                 });
         }
+    }
+
+    /** What the RPC refuses is not taken from a peer either. */
+    private boolean couldRun(SignedTransaction signed) {
+        return signed.encoded().size() <= PoolLimits.MAX_TRANSACTION_BYTES
+                && Long.compareUnsigned(signed.transaction().gasLimit(), rules.blockGasLimit()) <= 0
+                && signed.transaction().maxFeePerGas().compareTo(rules.minBaseFee()) >= 0;
     }
 
     private void accept(long peer, List<SignedEvent> events, long nowMillis) {
@@ -276,6 +286,7 @@ public final class ChainCore {
         if (nowMillis - toldMillis >= STANDING_MILLIS || nowMillis < toldMillis) {
             toldMillis = nowMillis;
             connected.forEach(peer -> outbox.send(peer, standing()));
+            pool.tidy(nowMillis, BaseFee.of(rules, consensus.progress().excessGas()));
             tell();
             housekeeping.run(store, ledger, consensus.epoch().number());
         }

@@ -3,10 +3,14 @@ package net.statemesh.validator.pool;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import net.statemesh.evm.type.Address;
+import net.statemesh.evm.type.Word;
 import org.jspecify.annotations.Nullable;
 
 /** One account's transactions by nonce. Where they end, and where the taken ones end, is kept and not searched for. */
@@ -56,6 +60,25 @@ final class SenderQueue {
     @Nullable
     Waiting firstUntaken() {
         return byNonce.get(untakenNonce);
+    }
+
+    /** What could run and no event has, by nonce. */
+    Stream<Waiting> runnable() {
+        return LongStream.range(untakenNonce, freeNonce).mapToObj(byNonce::get).filter(each -> !each.isTaken);
+    }
+
+    /** What no event can take at this price, because it pays less or waits for one that is missing or does; the highest nonce first. */
+    List<Waiting> stuck(Word baseFee) {
+        long firstStuck = runnable()
+                .filter(each -> !each.pays(baseFee))
+                .mapToLong(each -> each.transaction.nonce())
+                .findFirst()
+                .orElse(freeNonce);
+        return byNonce.values().stream()
+                .filter(each -> !each.isTaken && each.transaction.nonce() >= firstStuck)
+                .sorted(Comparator.comparingLong((Waiting each) -> each.transaction.nonce())
+                        .reversed())
+                .toList();
     }
 
     void put(Waiting waiting) {

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import net.statemesh.evm.transaction.Rejection;
@@ -30,12 +31,24 @@ public final class TransactionPool {
             .thenComparingLong(queue -> ready(queue).arrivedMillis)
             .thenComparing(queue -> queue.sender);
 
+    /** How long a transaction stays that cannot run. */
+    static final long STUCK_MILLIS = TimeUnit.HOURS.toMillis(3);
+
+    /** Most transactions that others are told of at once, and their bytes: well below what a message may have. */
+    static final int MAX_TOLD = 5_000;
+
+    private static final int MAX_TOLD_BYTES = 4 << 20;
+
+    /** Between two looks at all that waits. */
+    private static final long TIDY_MILLIS = 10_000;
+
     private final PoolLimits limits;
     private final Accounts accounts;
     private final Map<Address, SenderQueue> queues = new HashMap<>();
     private final Map<Word, Waiting> byHash = new HashMap<>();
     private final TreeSet<SenderQueue> ready = new TreeSet<>(ORDER);
     private long bytes;
+    private long tidiedMillis;
     private Consumer<SignedTransaction> listener = transaction -> {};
 
     public TransactionPool(PoolLimits limits, Accounts accounts) {
@@ -178,11 +191,15 @@ public final class TransactionPool {
             Waiting next = ready(queue);
             Transaction transaction = next.transaction.transaction();
             int bytes = Integer.BYTES + next.transaction.encoded().size();
-            if (transaction.gasLimit() > gasLeft || bytes > bytesLeft) {
-                break;
+            if (Long.compareUnsigned(transaction.gasLimit(), gasLeft) > 0 || bytes > bytesLeft) {
+                if (!taken.isEmpty()) {
+                    break;
+                }
+                drop(queue, next); // it fits no event, and would keep all others waiting
+                continue;
             }
-            boolean isPayable = next.maxFee().compareTo(room.baseFee()) >= 0;
-            if (!isPayable || !(next.isOwn || mayTake.test(new Turn(queue.sender, next.arrivedMillis)))) {
+            if (!next.pays(room.baseFee())
+                    || !(next.isOwn || mayTake.test(new Turn(queue.sender, next.arrivedMillis)))) {
                 ready.remove(queue);
                 aside.add(queue);
                 continue;
@@ -246,11 +263,53 @@ public final class TransactionPool {
         }
         if (why == Rejection.NONCE_TOO_HIGH || why == Rejection.MAX_FEE_BELOW_BASE_FEE) {
             queue.release(waiting);
+            reorder(queue);
         } else {
-            forget(waiting);
-            queue.remove(waiting);
+            drop(queue, waiting);
         }
+    }
+
+    private void drop(SenderQueue queue, Waiting waiting) {
+        forget(waiting);
+        queue.remove(waiting);
         reorder(queue);
+    }
+
+    /**
+     * To be called often. What cannot run costs its sender nothing, so it must not keep others out: it goes when it is old, and when the pool is
+     * three quarters full.
+     */
+    public synchronized void tidy(long nowMillis, Word baseFee) {
+        boolean isDue = nowMillis - tidiedMillis >= TIDY_MILLIS || nowMillis < tidiedMillis;
+        if (isFullerThan(3, 4)) {
+            makeRoom(baseFee);
+        }
+        if (!isDue) {
+            return;
+        }
+        tidiedMillis = nowMillis;
+        for (SenderQueue queue : List.copyOf(queues.values())) {
+            queue.stuck(baseFee).stream()
+                    .takeWhile(each -> nowMillis - each.arrivedMillis >= STUCK_MILLIS)
+                    .forEach(each -> drop(queue, each));
+            // a message can be lost with its connection
+            queue.runnable().forEach(each -> each.isTold = false);
+        }
+    }
+
+    /** From those with the most that is stuck, and from their ends: one that is missing in the middle would hold up more. */
+    private void makeRoom(Word baseFee) {
+        queues.values().stream()
+                .map(queue -> Map.entry(queue, queue.stuck(baseFee)))
+                .sorted(Comparator.comparingInt(stuck -> -stuck.getValue().size()))
+                .toList()
+                .forEach(stuck -> stuck.getValue().stream()
+                        .takeWhile(_ -> isFullerThan(1, 2))
+                        .forEach(each -> drop(stuck.getKey(), each)));
+    }
+
+    private boolean isFullerThan(long parts, long of) {
+        return byHash.size() * of > limits.transactions() * parts || bytes * of > limits.bytes() * parts;
     }
 
     /** The events that had taken transactions are void: an epoch is over. */
@@ -261,13 +320,22 @@ public final class TransactionPool {
         }
     }
 
-    /** Transactions of clients of this node that nobody else was told of, and no event has. */
+    /**
+     * The next transactions of clients of this node that could run, that no event has, and that nobody was told of lately. Those of a sender
+     * come by nonce, as others refuse what is far ahead.
+     */
     public synchronized List<SignedTransaction> untold() {
         List<SignedTransaction> untold = new ArrayList<>();
-        for (Waiting waiting : byHash.values()) {
-            if (waiting.isOwn && !waiting.isTaken && !waiting.isTold) {
+        long untoldBytes = 0;
+        for (SenderQueue queue : ready) {
+            for (Waiting waiting :
+                    queue.runnable().filter(each -> each.isOwn && !each.isTold).toList()) {
+                if (untold.size() >= MAX_TOLD || untoldBytes >= MAX_TOLD_BYTES) {
+                    return untold;
+                }
                 waiting.isTold = true;
                 untold.add(waiting.transaction);
+                untoldBytes += bytes(waiting);
             }
         }
         return untold;

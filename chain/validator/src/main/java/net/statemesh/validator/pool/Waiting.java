@@ -33,6 +33,10 @@ final class Waiting {
         return transaction.transaction().maxFeePerGas();
     }
 
+    boolean pays(Word baseFee) {
+        return maxFee().compareTo(baseFee) >= 0;
+    }
+
     /** Whether the other one pays a tenth more, both as a tip and at most. */
     boolean yieldsTo(SignedTransaction other) {
         return !isTaken
