@@ -35,11 +35,11 @@ final class MessageCodec {
     private static final byte STREAM_PART = 6;
     private static final byte TRANSACTIONS = 7;
 
-    private final EventCodec events;
+    private final RecentEvents events;
     private final TransactionReading transactions;
 
     MessageCodec(EventCodec events, TransactionReading transactions) {
-        this.events = events;
+        this.events = new RecentEvents(events);
         this.transactions = transactions;
     }
 

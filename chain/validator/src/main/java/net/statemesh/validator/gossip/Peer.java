@@ -2,6 +2,7 @@
 package net.statemesh.validator.gossip;
 
 import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.EOFException;
@@ -50,7 +51,7 @@ final class Peer implements AutoCloseable {
         socket.startHandshake();
         id = NodeKey.id(socket.getSession().getPeerCertificates()[0]);
         in = new DataInputStream(new BufferedInputStream(socket.getInputStream(), BUFFER_BYTES));
-        out = new DataOutputStream(socket.getOutputStream());
+        out = new DataOutputStream(new BufferedOutputStream(socket.getOutputStream(), BUFFER_BYTES));
     }
 
     /** Both say which chain they mean, where they listen, and which other nodes they know; answers what the other one says of that. */

@@ -57,6 +57,11 @@ public final class NodeBackend implements Backend {
     }
 
     @Override
+    public long blockGasLimit() {
+        return node.settings().network().rules().blockGasLimit();
+    }
+
+    @Override
     public Word leastBaseFee() {
         return node.settings().network().rules().minBaseFee();
     }

@@ -5,6 +5,7 @@ import net.statemesh.evm.transaction.InvalidTransactionException;
 import net.statemesh.evm.transaction.Transaction;
 import net.statemesh.evm.type.Bytes;
 import net.statemesh.evm.type.Word;
+import net.statemesh.ledger.Ledger;
 import net.statemesh.ledger.execution.Engine;
 import net.statemesh.ledger.store.KeyValueStore;
 import net.statemesh.validator.core.BlockListener;
@@ -28,6 +29,11 @@ public interface Backend {
 
     /** What it never falls below. */
     Word leastBaseFee();
+
+    /** The most gas of a block. */
+    default long blockGasLimit() {
+        return Ledger.headOf(store()).gasLimit();
+    }
 
     boolean isBehind();
 

@@ -24,7 +24,9 @@ final class BlockMethods {
     }
 
     void addTo(Map<String, Method> methods) {
-        methods.put("eth_blockNumber", (chain, arguments) -> JSON.textNode(Hex.number(chain.head.number())));
+        methods.put(
+                "eth_blockNumber",
+                (chain, arguments) -> JSON.textNode(Hex.number(chain.head().number())));
         methods.put("eth_getBlockByNumber", this::block);
         methods.put("eth_getBlockByHash", this::block);
         methods.put("eth_getHeaderByNumber", BlockMethods::header);
@@ -50,8 +52,8 @@ final class BlockMethods {
                 ? JSON.nullNode()
                 : Rendering.block(
                         header,
-                        BlockStore.transactions(chain.reading, header.number()),
-                        BlockStore.withdrawals(chain.reading, header.number()),
+                        BlockStore.transactions(chain.reading(), header.number()),
+                        BlockStore.withdrawals(chain.reading(), header.number()),
                         arguments.flag(1));
     }
 
@@ -64,7 +66,7 @@ final class BlockMethods {
         Header header = chain.header(arguments, 0);
         return header == null
                 ? JSON.nullNode()
-                : JSON.textNode(Hex.number(BlockStore.transactionCount(chain.reading, header.number())));
+                : JSON.textNode(Hex.number(BlockStore.transactionCount(chain.reading(), header.number())));
     }
 
     private static JsonNode uncleCount(ChainView chain, Arguments arguments) throws RpcException {
@@ -76,8 +78,8 @@ final class BlockMethods {
         if (header == null) {
             return JSON.nullNode();
         }
-        List<SignedTransaction> transactions = BlockStore.transactions(chain.reading, header.number());
-        List<Receipt> receipts = BlockStore.receipts(chain.reading, header.number());
+        List<SignedTransaction> transactions = BlockStore.transactions(chain.reading(), header.number());
+        List<Receipt> receipts = BlockStore.receipts(chain.reading(), header.number());
         Word hash = header.hash();
         ArrayNode list = JSON.arrayNode();
         for (int i = 0; i < receipts.size(); i++) {
@@ -88,7 +90,7 @@ final class BlockMethods {
 
     private JsonNode transaction(ChainView chain, Arguments arguments) throws RpcException {
         Word hash = arguments.hash(0);
-        BlockStore.Position position = BlockStore.find(chain.reading, hash);
+        BlockStore.Position position = BlockStore.find(chain.reading(), hash);
         if (position != null) {
             return transactionAt(chain, chain.byNumber(position.block()), position.index());
         }
@@ -103,24 +105,24 @@ final class BlockMethods {
     }
 
     private static JsonNode transactionAt(ChainView chain, @Nullable Header header, long index) {
-        if (header == null || index >= BlockStore.transactionCount(chain.reading, header.number())) {
+        if (header == null || index >= BlockStore.transactionCount(chain.reading(), header.number())) {
             return JSON.nullNode();
         }
         int place = (int) index;
         SignedTransaction transaction =
-                BlockStore.transaction(chain.reading, new BlockStore.Position(header.number(), place));
+                BlockStore.transaction(chain.reading(), new BlockStore.Position(header.number(), place));
         return Rendering.transaction(transaction, header, header.hash(), place);
     }
 
     private static JsonNode receipt(ChainView chain, Arguments arguments) throws RpcException {
-        BlockStore.Position position = BlockStore.find(chain.reading, arguments.hash(0));
+        BlockStore.Position position = BlockStore.find(chain.reading(), arguments.hash(0));
         Header header = position == null ? null : chain.byNumber(position.block());
         if (position == null || header == null) {
             return JSON.nullNode();
         }
         return Rendering.receipt(
-                BlockStore.transaction(chain.reading, position),
-                BlockStore.receipt(chain.reading, position),
+                BlockStore.transaction(chain.reading(), position),
+                BlockStore.receipt(chain.reading(), position),
                 header,
                 header.hash(),
                 position.index());
@@ -142,12 +144,12 @@ final class BlockMethods {
                     RpcException.INVALID_ARGUMENT,
                     "invalid block range params: fromBlock is " + first + ", toBlock is " + last);
         }
-        if (last > chain.head.number()) {
+        if (last > chain.head().number()) {
             // a part of the answer would look like all of it, where several nodes answer in turn (execution-apis#875)
             throw new RpcException(
                     RpcException.INVALID_ARGUMENT,
                     "block range extends beyond current head block: toBlock is " + last + ", the head is "
-                            + chain.head.number());
+                            + chain.head().number());
         }
         return query.search(chain, first, last);
     }

@@ -64,8 +64,8 @@ final class BlockReplay {
         Journal journal = new Journal(chain.state(parent));
         BlockContext context = BlockExecution.context(engine, header, chain::hash);
         new BlockExecution(engine, journal, context, null)
-                .begin(header.parentBeaconRoot(), BlockStore.systemCalls(chain.reading, header.number()));
-        List<SignedTransaction> transactions = BlockStore.transactions(chain.reading, header.number());
+                .begin(header.parentBeaconRoot(), BlockStore.systemCalls(chain.reading(), header.number()));
+        List<SignedTransaction> transactions = BlockStore.transactions(chain.reading(), header.number());
         for (int i = 0; i < transactions.size() && (only == null || i <= only); i++) {
             Execution execution = new Execution(journal, context, transactions.get(i));
             if (only == null || i == only) {

@@ -12,21 +12,35 @@ import net.statemesh.ledger.store.KeyValueStore;
 import net.statemesh.ledger.store.Pinned;
 import org.jspecify.annotations.Nullable;
 
-/** The chain as it was when a request came: whatever the request asks for belongs together. One thread at a time. */
+/** The chain as it was when a request first looked at it: whatever the request asks for belongs together. One thread at a time. */
 final class ChainView implements AutoCloseable {
-    final Pinned reading;
-    final Header head;
+    private final KeyValueStore store;
+    private @Nullable Pinned pinned;
+    private @Nullable Header newest;
 
     ChainView(KeyValueStore store) {
-        reading = store.pin();
-        head = Ledger.headOf(reading);
+        this.store = store;
+    }
+
+    Pinned reading() {
+        if (pinned == null) {
+            pinned = store.pin();
+        }
+        return pinned;
+    }
+
+    Header head() {
+        if (newest == null) {
+            newest = Ledger.headOf(reading());
+        }
+        return newest;
     }
 
     /** The header that an argument names; the newest one without any argument, and null for one that does not exist. */
     @Nullable
     Header header(Arguments arguments, int index) throws RpcException {
         if (!arguments.has(index)) {
-            return head;
+            return head();
         }
         JsonNode choice = arguments.node(index);
         try {
@@ -66,7 +80,7 @@ final class ChainView implements AutoCloseable {
     private @Nullable Header byTag(String tag) {
         return switch (tag) {
             // what is executed is final
-            case "latest", "safe", "finalized", "pending" -> head;
+            case "latest", "safe", "finalized", "pending" -> head();
             case "earliest" -> byNumber(0);
             default -> tag.length() == 2 + 2 * Word.BYTES ? byHash(Hex.toHash(tag)) : byNumber(Hex.toLong(tag));
         };
@@ -74,37 +88,41 @@ final class ChainView implements AutoCloseable {
 
     @Nullable
     Header byNumber(long number) {
-        return number == head.number() ? head : number > head.number() ? null : BlockStore.header(reading, number);
+        return number == head().number()
+                ? head()
+                : number > head().number() ? null : BlockStore.header(reading(), number);
     }
 
     @Nullable
     Header byHash(Word hash) {
-        OptionalLong number = BlockStore.numberOf(reading, hash);
+        OptionalLong number = BlockStore.numberOf(reading(), hash);
         return number.isPresent() ? byNumber(number.getAsLong()) : null;
     }
 
     /** The state after a block, if it is still kept. */
     StoredWorld state(Header block) throws RpcException {
-        if (block.number() == head.number()) {
-            return new StoredWorld(reading, StoredWorld.HEAD);
+        if (block.number() == head().number()) {
+            return new StoredWorld(reading(), StoredWorld.HEAD);
         }
-        long oldest = Ledger.oldestState(reading);
+        long oldest = Ledger.oldestState(reading());
         if (block.number() < oldest) {
             throw new RpcException(
                     RpcException.REFUSED,
                     "the state of block " + block.number() + " is not kept any more; the oldest one is that of block "
                             + oldest);
         }
-        return new StoredWorld(reading, block.number());
+        return new StoredWorld(reading(), block.number());
     }
 
     /** The hash of a block that exists, as contracts ask for it. */
     Word hash(long number) {
-        return Ledger.hash(reading, number);
+        return Ledger.hash(reading(), number);
     }
 
     @Override
     public void close() {
-        reading.close();
+        if (pinned != null) {
+            pinned.close();
+        }
     }
 }

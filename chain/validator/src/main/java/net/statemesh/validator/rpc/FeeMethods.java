@@ -35,7 +35,8 @@ final class FeeMethods {
         methods.put("eth_baseFee", (chain, arguments) -> JSON.textNode(Hex.number(backend.nextBaseFee())));
         methods.put(
                 "eth_blobBaseFee",
-                (chain, arguments) -> JSON.textNode(Hex.number(BlobBaseFee.of(chain.head.excessBlobGas()))));
+                (chain, arguments) ->
+                        JSON.textNode(Hex.number(BlobBaseFee.of(chain.head().excessBlobGas()))));
         methods.put("eth_feeHistory", this::history);
     }
 
@@ -100,8 +101,8 @@ final class FeeMethods {
 
     /** The tips of a block's transactions, weighed by the gas that they used. */
     private static ArrayNode rewards(ChainView chain, Header header, List<Double> percentiles) {
-        List<SignedTransaction> transactions = BlockStore.transactions(chain.reading, header.number());
-        List<Receipt> receipts = BlockStore.receipts(chain.reading, header.number());
+        List<SignedTransaction> transactions = BlockStore.transactions(chain.reading(), header.number());
+        List<Receipt> receipts = BlockStore.receipts(chain.reading(), header.number());
         List<Paid> paid = new ArrayList<>();
         for (int i = 0; i < receipts.size(); i++) {
             Word price = Rendering.price(transactions.get(i).transaction(), header);

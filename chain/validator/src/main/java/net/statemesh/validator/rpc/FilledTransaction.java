@@ -36,7 +36,7 @@ final class FilledTransaction {
         Word next = backend.nextBaseFee();
         Word most =
                 request.price().orElseGet(() -> isOld ? next : next.plus(next).plus(tip));
-        Header block = chain.head;
+        Header block = chain.head();
         long gas = request.gas().isPresent()
                 ? request.gas().getAsLong()
                 : new Simulation(backend.engine(), block, chain.state(block), chain::hash).estimate(request);

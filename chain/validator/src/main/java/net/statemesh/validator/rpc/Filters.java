@@ -59,7 +59,8 @@ final class Filters {
         methods.put("eth_newFilter", this::logs);
         methods.put(
                 "eth_newBlockFilter",
-                (chain, arguments) -> add(new Filter(Kind.BLOCKS, null, 0, 0, chain.head.number() + 1)));
+                (chain, arguments) ->
+                        add(new Filter(Kind.BLOCKS, null, 0, 0, chain.head().number() + 1)));
         methods.put(
                 "eth_newPendingTransactionFilter",
                 (chain, arguments) -> add(new Filter(Kind.PENDING, null, 0, 0, transactions.count())));
@@ -76,7 +77,8 @@ final class Filters {
             if (filter.query == null) {
                 throw new RpcException(RpcException.REFUSED, "filter not found: it is none for logs");
             }
-            return filter.query.search(chain, filter.first, Math.min(filter.last, chain.head.number()));
+            return filter.query.search(
+                    chain, filter.first, Math.min(filter.last, chain.head().number()));
         });
     }
 
@@ -85,13 +87,14 @@ final class Filters {
         LogQuery query = LogQuery.of(object, 0);
         if (object.hasNonNull("blockHash")) {
             long number = BlockMethods.blockOf(chain, object);
-            return add(new Filter(Kind.LOGS, query, number, number, chain.head.number() + 1));
+            return add(new Filter(Kind.LOGS, query, number, number, chain.head().number() + 1));
         }
         Arguments range =
                 new Arguments(JSON.arrayNode().add(object.get("fromBlock")).add(object.get("toBlock")));
         long first = number(chain, range, 0);
         long last = range.has(1) && !isNewest(range.text(1)) ? number(chain, range, 1) : Long.MAX_VALUE;
-        return add(new Filter(Kind.LOGS, query, first, last, Math.max(first, chain.head.number() + 1)));
+        return add(new Filter(
+                Kind.LOGS, query, first, last, Math.max(first, chain.head().number() + 1)));
     }
 
     private static boolean isNewest(String tag) {
@@ -149,7 +152,7 @@ final class Filters {
             }
             long first = filter.next;
             if (filter.query != null) {
-                long last = Math.min(chain.head.number(), filter.last);
+                long last = Math.min(chain.head().number(), filter.last);
                 if (first > last) {
                     return JSON.arrayNode();
                 }
@@ -158,7 +161,7 @@ final class Filters {
                 filter.next = found.last() + 1;
                 return found.logs();
             }
-            long last = Math.min(chain.head.number(), first + MAX_HASHES - 1);
+            long last = Math.min(chain.head().number(), first + MAX_HASHES - 1);
             filter.next = Math.max(first, last + 1);
             ArrayNode hashes = JSON.arrayNode();
             for (long number = first; number <= last; number++) {

@@ -157,8 +157,8 @@ record LogQuery(Set<Address> addresses, List<Set<Word>> topics) {
                 List<ObjectNode> logs = new ArrayList<>();
                 visit(
                         header,
-                        BlockStore.transactions(chain.reading, number),
-                        BlockStore.receipts(chain.reading, number),
+                        BlockStore.transactions(chain.reading(), number),
+                        BlockStore.receipts(chain.reading(), number),
                         log -> {
                             logs.add(log);
                             dataBytes[0] += log.get("data").textValue().length() / 2;
@@ -178,7 +178,7 @@ record LogQuery(Set<Address> addresses, List<Set<Word>> topics) {
         }
         Set<Long> candidates = new TreeSet<>();
         for (Address address : addresses) {
-            candidates.addAll(BlockStore.blocksWithLogsOf(chain.reading, address, first, last));
+            candidates.addAll(BlockStore.blocksWithLogsOf(chain.reading(), address, first, last));
         }
         return candidates;
     }

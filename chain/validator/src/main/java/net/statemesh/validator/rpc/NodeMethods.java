@@ -17,13 +17,13 @@ import net.statemesh.evm.type.Address;
 import net.statemesh.evm.type.Bytes;
 import net.statemesh.ledger.Ledger;
 import net.statemesh.ledger.block.SignedTransaction;
+import net.statemesh.validator.pool.PoolLimits;
 import net.statemesh.validator.pool.RefusedTransactionException;
 import net.statemesh.validator.pool.TransactionPool;
 
 /** The node itself, and transactions on their way. */
 final class NodeMethods {
     /** As geth has it; a larger transaction would slow down everybody. */
-    static final int MAX_TRANSACTION_BYTES = 128 << 10;
 
     /** Most transactions of the pool in one answer. */
     private static final int MAX_CONTENT = 10_000;
@@ -55,7 +55,7 @@ final class NodeMethods {
         methods.put("eth_accounts", (chain, arguments) -> JSON.arrayNode());
         methods.put(
                 "eth_coinbase",
-                (chain, arguments) -> JSON.textNode(chain.head.coinbase().toString()));
+                (chain, arguments) -> JSON.textNode(chain.head().coinbase().toString()));
         methods.put("eth_capabilities", NodeMethods::capabilities);
         methods.put("eth_sendRawTransaction", this::send);
         methods.put("txpool_status", (chain, arguments) -> {
@@ -92,16 +92,16 @@ final class NodeMethods {
         }
         return JSON.objectNode()
                 .put("startingBlock", Hex.number(0))
-                .put("currentBlock", Hex.number(chain.head.number()))
-                .put("highestBlock", Hex.number(Math.max(chain.head.number(), backend.highestBlock())));
+                .put("currentBlock", Hex.number(chain.head().number()))
+                .put("highestBlock", Hex.number(Math.max(chain.head().number(), backend.highestBlock())));
     }
 
     private static JsonNode capabilities(ChainView chain, Arguments arguments) {
         ObjectNode out = JSON.objectNode();
         out.putObject("head")
-                .put("number", Hex.number(chain.head.number()))
-                .put("hash", chain.head.hash().toString());
-        String oldestState = Hex.number(Ledger.oldestState(chain.reading));
+                .put("number", Hex.number(chain.head().number()))
+                .put("hash", chain.head().hash().toString());
+        String oldestState = Hex.number(Ledger.oldestState(chain.reading()));
         for (String kept : List.of("state", "tx", "logs", "receipts", "blocks", "stateproofs")) {
             out.putObject(kept)
                     .put("disabled", false)
@@ -116,10 +116,11 @@ final class NodeMethods {
 
     private JsonNode send(ChainView chain, Arguments arguments) throws RpcException {
         Bytes encoded = arguments.bytes(0);
-        if (encoded.size() > MAX_TRANSACTION_BYTES) {
+        if (encoded.size() > PoolLimits.MAX_TRANSACTION_BYTES) {
             throw new RpcException(
                     RpcException.REFUSED,
-                    "oversized data: transaction size " + encoded.size() + ", limit " + MAX_TRANSACTION_BYTES);
+                    "oversized data: transaction size " + encoded.size() + ", limit "
+                            + PoolLimits.MAX_TRANSACTION_BYTES);
         }
         try {
             Transaction transaction = TransactionReader.read(encoded);
@@ -127,11 +128,11 @@ final class NodeMethods {
                 throw new RpcException(
                         RpcException.REFUSED, "only replay-protected (EIP-155) transactions allowed over RPC");
             }
-            if (Long.compareUnsigned(transaction.gasLimit(), chain.head.gasLimit()) > 0) {
+            if (Long.compareUnsigned(transaction.gasLimit(), backend.blockGasLimit()) > 0) {
                 throw new RpcException(
                         RpcException.REFUSED,
                         "exceeds block gas limit: the transaction may use " + transaction.gasLimitNumber()
-                                + ", a block has " + chain.head.gasLimit());
+                                + ", a block has " + backend.blockGasLimit());
             }
             if (transaction.maxFeePerGas().compareTo(backend.leastBaseFee()) < 0) {
                 throw new RpcException(

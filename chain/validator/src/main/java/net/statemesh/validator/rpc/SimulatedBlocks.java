@@ -115,7 +115,7 @@ final class SimulatedBlocks {
                     Word.ZERO,
                     Word.ONE,
                     engine.chainId(),
-                    number -> number <= chain.head.number() ? chain.hash(number) : Word.ZERO);
+                    number -> number <= chain.head().number() ? chain.hash(number) : Word.ZERO);
             BlockContext context = BlockOverrides.apply(overrides, 0, next);
             if (context.number() <= parent.number()) {
                 throw new RpcException(

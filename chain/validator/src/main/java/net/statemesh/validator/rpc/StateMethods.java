@@ -137,13 +137,13 @@ final class StateMethods {
         }
         Header block = chain.existing(arguments, 2);
         chain.state(block);
-        if (chain.head.number() - block.number() > MAX_PROOF_DEPTH) {
+        if (chain.head().number() - block.number() > MAX_PROOF_DEPTH) {
             throw new RpcException(
                     RpcException.REFUSED,
                     "proofs are made for the latest " + MAX_PROOF_DEPTH + " blocks; block " + block.number() + " is "
-                            + (chain.head.number() - block.number()) + " old");
+                            + (chain.head().number() - block.number()) + " old");
         }
-        StateProof proof = StateProof.of(chain.reading, chain.head.number(), block.number(), address, slots);
+        StateProof proof = StateProof.of(chain.reading(), chain.head().number(), block.number(), address, slots);
         ObjectNode out = JSON.objectNode();
         out.put("address", address.toString());
         out.set("accountProof", nodes(proof.accountProof()));

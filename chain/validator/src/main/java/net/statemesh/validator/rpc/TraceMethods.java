@@ -31,16 +31,16 @@ final class TraceMethods {
             Header header = chain.existing(arguments, 0);
             return JSON.textNode(hex(RawBlock.encode(
                     header,
-                    BlockStore.transactions(chain.reading, header.number()),
-                    BlockStore.withdrawals(chain.reading, header.number()))));
+                    BlockStore.transactions(chain.reading(), header.number()),
+                    BlockStore.withdrawals(chain.reading(), header.number()))));
         });
         methods.put("debug_getRawReceipts", this::rawReceipts);
         methods.put("debug_getRawTransaction", (chain, arguments) -> {
-            BlockStore.Position position = BlockStore.find(chain.reading, arguments.hash(0));
+            BlockStore.Position position = BlockStore.find(chain.reading(), arguments.hash(0));
             return JSON.textNode(
                     position == null
                             ? "0x"
-                            : BlockStore.transaction(chain.reading, position)
+                            : BlockStore.transaction(chain.reading(), position)
                                     .encoded()
                                     .toString());
         });
@@ -69,15 +69,15 @@ final class TraceMethods {
         Header header = chain.existing(arguments, 0);
         ArrayNode list = JSON.arrayNode();
         BlockRoots.consensusReceipts(
-                        BlockStore.transactions(chain.reading, header.number()),
-                        BlockStore.receipts(chain.reading, header.number()))
+                        BlockStore.transactions(chain.reading(), header.number()),
+                        BlockStore.receipts(chain.reading(), header.number()))
                 .forEach(receipt -> list.add(hex(receipt)));
         return list;
     }
 
     private JsonNode traceTransaction(ChainView chain, Arguments arguments) throws RpcException {
         JsonNode config = arguments.optional(1).orElseGet(JSON::objectNode);
-        BlockStore.Position position = BlockStore.find(chain.reading, arguments.hash(0));
+        BlockStore.Position position = BlockStore.find(chain.reading(), arguments.hash(0));
         if (position == null) {
             throw new RpcException(RpcException.REFUSED, "transaction not found");
         }

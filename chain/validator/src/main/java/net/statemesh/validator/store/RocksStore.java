@@ -13,6 +13,7 @@ import java.util.Locale;
 import java.util.Map;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.ledger.store.KeyValueStore;
+import net.statemesh.ledger.store.KeyValueStore.Durability;
 import net.statemesh.ledger.store.Keys;
 import net.statemesh.ledger.store.Pinned;
 import net.statemesh.ledger.store.Table;
@@ -44,6 +45,7 @@ public final class RocksStore implements KeyValueStore {
     private static final long CACHE_BYTES = 64L << 20;
     private static final long WRITE_BUFFERS_BYTES = 96L << 20;
     private static final long WRITE_BUFFER_BYTES = 16L << 20;
+    private static final long RECENT_WRITES_BYTES = 16L << 20;
     private static final int BLOOM_BITS = 10;
     private static final int MAX_OPEN_FILES = 512;
     private static final int KEPT_LOGS = 2;
@@ -62,6 +64,7 @@ public final class RocksStore implements KeyValueStore {
     private final WriteOptions forProcess = new WriteOptions();
     private final WriteOptions forPower = new WriteOptions().setSync(true);
     private final ReadOptions now = new ReadOptions();
+    private final RecentWrites recent = new RecentWrites(RECENT_WRITES_BYTES);
 
     private RocksStore(RocksDB database, List<ColumnFamilyHandle> handles, List<AutoCloseable> natives) {
         this.database = database;
@@ -159,7 +162,8 @@ public final class RocksStore implements KeyValueStore {
 
     @Override
     public byte @Nullable [] get(Table table, byte[] key) {
-        return get(now, table, key);
+        Writes.Write last = recent.last(table, key);
+        return last == null ? get(now, table, key) : last.value();
     }
 
     private byte @Nullable [] get(ReadOptions options, Table table, byte[] key) {
@@ -197,6 +201,10 @@ public final class RocksStore implements KeyValueStore {
 
     @Override
     public void write(Writes writes, Durability durability) {
+        recent.during(writes, () -> writeBatch(writes, durability));
+    }
+
+    private void writeBatch(Writes writes, Durability durability) {
         try (WriteBatch batch = new WriteBatch()) {
             for (Writes.Write write : writes.all()) {
                 byte[] value = write.value();

@@ -11,10 +11,16 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import net.statemesh.bench.Benchmark;
 import net.statemesh.bench.Figures;
 import net.statemesh.evm.crypto.Keccak256;
+import net.statemesh.evm.crypto.SignatureRecovery;
+import net.statemesh.evm.transaction.InvalidTransactionException;
+import net.statemesh.evm.transaction.SenderChecks;
 import net.statemesh.evm.type.Bytes;
+import net.statemesh.ledger.block.SignedTransaction;
 import net.statemesh.validator.genesis.DevNetwork;
 
 /**
@@ -28,6 +34,7 @@ public final class ChainBenchmark implements Benchmark {
     private static final int SECONDS = Integer.getInteger("statemesh.bench.chain.seconds", 60);
     private static final int WARM_UP_SECONDS = Integer.getInteger("statemesh.bench.chain.warmup", 150);
     private static final int SENDS_PER_SECOND = 50;
+    private static final int SIGNATURES = 50_000;
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
     @Override
@@ -54,6 +61,33 @@ public final class ChainBenchmark implements Benchmark {
             measure(out, "full", network, nodes, load, RATE, SECONDS);
             measure(out, "half", network, nodes, load, RATE / 2, SECONDS / 2);
         }
+        double micros = signatureMicros(load);
+        out.figure("chain-signature", micros, "us");
+        out.figure(
+                "chain-signatures-allow",
+                Runtime.getRuntime().availableProcessors() * 1e6 / (VALIDATORS * micros),
+                "payments/s");
+    }
+
+    /** What finding one sender costs on this machine while all its processors do so. Each validator has to, for each payment. */
+    private static double signatureMicros(TokenLoad load) {
+        List<Bytes> payments = IntStream.range(0, SIGNATURES)
+                .mapToObj(i -> load.payment(i % HOLDERS))
+                .toList();
+        SenderChecks checks = new SenderChecks(DevNetwork.CHAIN_ID, false, SignatureRecovery.fastest());
+        long nanos = 0;
+        for (int round = 0; round < 2; round++) { // the first one is for the compiler
+            long start = System.nanoTime();
+            payments.parallelStream().forEach(each -> {
+                try {
+                    SignedTransaction.read(each, checks);
+                } catch (InvalidTransactionException e) {
+                    throw new IllegalStateException("a payment of the load is invalid", e);
+                }
+            });
+            nanos = System.nanoTime() - start;
+        }
+        return nanos / 1e3 * Runtime.getRuntime().availableProcessors() / SIGNATURES;
     }
 
     private static void awaitReceipt(RpcClient node, Bytes transaction) throws IOException, InterruptedException {
@@ -70,7 +104,7 @@ public final class ChainBenchmark implements Benchmark {
     private static void measure(
             Figures out, String phase, ChainNodes network, List<RpcClient> nodes, TokenLoad load, int rate, int seconds)
             throws Exception {
-        List<List<List<Bytes>>> sends = signed(nodes.size(), load, rate, seconds);
+        List<List<Send>> sends = signed(nodes.size(), load, rate, seconds);
         Watch watch = new Watch(nodes.getFirst());
         Duration cpuBefore = network.cpu();
         AtomicInteger refused = new AtomicInteger();
@@ -78,7 +112,7 @@ public final class ChainBenchmark implements Benchmark {
         long start = System.nanoTime();
         for (int node = 0; node < nodes.size(); node++) {
             RpcClient client = nodes.get(node);
-            List<List<Bytes>> own = sends.get(node);
+            List<Send> own = sends.get(node);
             clients.add(Thread.ofVirtual().start(() -> send(client, own, start, watch, refused)));
         }
         for (Thread client : clients) {
@@ -108,36 +142,48 @@ public final class ChainBenchmark implements Benchmark {
         return sorted.length == 0 ? 0 : sorted[(int) Math.min(sorted.length - 1L, Math.round(sorted.length * share))];
     }
 
-    /** By node, by send: the payments of one holder all go to one node. */
-    private static List<List<List<Bytes>>> signed(int nodes, TokenLoad load, int rate, int seconds) {
-        List<List<List<Bytes>>> sends = new ArrayList<>();
-        for (int node = 0; node < nodes; node++) {
-            sends.add(new ArrayList<>());
+    /** One request, ready to go. */
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    private record Send(byte[] request, List<String> hashes) {
+        static Send of(List<Bytes> payments) {
+            return new Send(
+                    RpcClient.request(payments),
+                    payments.stream()
+                            .map(each -> Keccak256.hash(each.shared()).toString())
+                            .toList());
         }
-        int perSend = rate / SENDS_PER_SECOND;
+    }
+
+    /** By node: the payments of one holder all go to one node. */
+    private static List<List<Send>> signed(int nodes, TokenLoad load, int rate, int seconds) {
+        List<List<Send>> sends = lists(nodes);
         int holder = 0;
         for (int i = 0; i < seconds * SENDS_PER_SECOND; i++) {
-            sends.forEach(own -> own.add(new ArrayList<>()));
-            for (int k = 0; k < perSend; k++) {
+            List<List<Bytes>> payments = lists(nodes);
+            for (int k = 0; k < rate / SENDS_PER_SECOND; k++) {
                 holder = (holder + 1) % load.holderCount();
-                sends.get(holder % nodes).getLast().add(load.payment(holder));
+                payments.get(holder % nodes).add(load.payment(holder));
+            }
+            for (int node = 0; node < nodes; node++) {
+                sends.get(node).add(Send.of(payments.get(node)));
             }
         }
         return sends;
     }
 
-    private static void send(
-            RpcClient client, List<List<Bytes>> sends, long start, Watch watch, AtomicInteger refused) {
+    private static <T> List<List<T>> lists(int count) {
+        return Stream.<List<T>>generate(ArrayList::new).limit(count).toList();
+    }
+
+    private static void send(RpcClient client, List<Send> sends, long start, Watch watch, AtomicInteger refused) {
         try {
             for (int i = 0; i < sends.size(); i++) {
                 long due = start + TimeUnit.SECONDS.toNanos(1) / SENDS_PER_SECOND * i;
                 TimeUnit.NANOSECONDS.sleep(due - System.nanoTime());
-                List<Bytes> batch = sends.get(i);
-                long now = System.nanoTime();
-                batch.forEach(
-                        each -> watch.sent.put(Keccak256.hash(each.shared()).toString(), now));
-                refused.addAndGet(batch.size() - client.send(batch));
-                batch.clear();
+                Send send = sends.get(i);
+                Long now = System.nanoTime();
+                send.hashes.forEach(hash -> watch.sent.put(hash, now));
+                refused.addAndGet(send.hashes.size() - client.send(send.request));
             }
         } catch (IOException | InterruptedException e) {
             throw new IllegalStateException("a node does not take payments any more", e);

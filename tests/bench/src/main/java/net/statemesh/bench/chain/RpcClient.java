@@ -4,20 +4,23 @@ package net.statemesh.bench.chain;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.Proxy;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
+import java.net.URLConnection;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Collectors;
 import net.statemesh.evm.type.Bytes;
 
-/** As much of a client as a load needs. Any thread may call. */
+/**
+ * As much of a client as a load needs. Any thread may call. It shares the processors with what is measured, so it blocks on the JDK's old
+ * connections: the new client hands each request from thread to thread.
+ */
 final class RpcClient {
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    private final HttpClient http =
-            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final URI uri;
 
     RpcClient(URI uri) {
@@ -25,8 +28,8 @@ final class RpcClient {
     }
 
     JsonNode call(String method, String params) throws IOException, InterruptedException {
-        JsonNode answer =
-                post("{\"jsonrpc\":\"2.0\",\"id\":1,\"method\":\"" + method + "\",\"params\":" + params + "}");
+        String request = "{\"jsonrpc\":\"2.0\",\"id\":1,\"method\":\"" + method + "\",\"params\":" + params + "}";
+        JsonNode answer = post(request.getBytes(StandardCharsets.UTF_8));
         if (answer.has("error")) {
             throw new IOException(method + ": " + answer.get("error"));
         }
@@ -35,10 +38,20 @@ final class RpcClient {
 
     /** Sends transactions in one request; answers how many were taken. */
     int send(List<Bytes> transactions) throws IOException, InterruptedException {
-        JsonNode answers = post(transactions.stream()
+        return send(request(transactions));
+    }
+
+    static byte[] request(List<Bytes> transactions) {
+        return transactions.stream()
                 .map(each -> "{\"jsonrpc\":\"2.0\",\"id\":1,\"method\":\"eth_sendRawTransaction\",\"params\":[\"" + each
                         + "\"]}")
-                .collect(Collectors.joining(",", "[", "]")));
+                .collect(Collectors.joining(",", "[", "]"))
+                .getBytes(StandardCharsets.UTF_8);
+    }
+
+    /** The same for a {@link #request} that was made before. */
+    int send(byte[] request) throws IOException {
+        JsonNode answers = post(request);
         int taken = 0;
         for (JsonNode answer : answers) {
             taken += answer.has("result") ? 1 : 0;
@@ -46,13 +59,15 @@ final class RpcClient {
         return taken;
     }
 
-    private JsonNode post(String body) throws IOException, InterruptedException {
-        return JSON.readTree(http.send(
-                        HttpRequest.newBuilder(uri)
-                                .header("content-type", "application/json")
-                                .POST(HttpRequest.BodyPublishers.ofString(body))
-                                .build(),
-                        HttpResponse.BodyHandlers.ofByteArray())
-                .body());
+    private JsonNode post(byte[] body) throws IOException {
+        URLConnection connection = uri.toURL().openConnection(Proxy.NO_PROXY);
+        connection.setRequestProperty("content-type", "application/json");
+        connection.setDoOutput(true);
+        try (OutputStream out = connection.getOutputStream()) {
+            out.write(body);
+        }
+        try (InputStream in = connection.getInputStream()) {
+            return JSON.readTree(in.readAllBytes());
+        }
     }
 }
