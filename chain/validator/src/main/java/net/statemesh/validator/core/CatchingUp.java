@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.validator.core;
 
-import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeSet;
 import net.statemesh.lachesis.EventId;
 import org.jspecify.annotations.Nullable;
 
@@ -18,18 +20,25 @@ final class CatchingUp {
 
     private static final long PATIENCE_MILLIS = 2_000;
     /** The most that counts as waiting between two looks: in a longer time this node was busy, and the answer may be among what it has not read yet. */
-    private static final long LOOK_MILLIS = 50;
+    static final long LOOK_MILLIS = 50;
+
+    /** How long the first peer may keep this node waiting for the rest of an epoch, however it answers; each next one twice as long. */
+    private static final long FIRST_TURN_MILLIS = 10_000;
 
     private static final EventId BEGINNING = new EventId(0, 0, 0, 0);
 
     private record Stream(long peer, Message.StreamRequest request) {}
 
     private @Nullable Stream stream;
-    /** The peer that did not help last; it is the turn of those behind it. */
+    /** Who is asked first. Who has not helped goes to the end, and so does who is new: connecting again gains nothing. */
+    private final Set<Long> line = new LinkedHashSet<>();
+    /** The peer that did not help last. */
     private long unhelpful = -1;
 
     private long lookedMillis;
     private long waitedMillis;
+    private long turnMillis = FIRST_TURN_MILLIS;
+    private long turnWaitedMillis;
     /**
      * The epoch that goes on here although a peer that is through with it has sent what was missing by number. Whoever signs twice has two events of
      * a number, and this node has the other one: it needs them all.
@@ -51,27 +60,42 @@ final class CatchingUp {
             Map<Long, Integer> known,
             OptionalLong holder,
             long nowMillis) {
-        waitedMillis += Math.clamp(nowMillis - lookedMillis, 0, LOOK_MILLIS);
+        long passedMillis = Math.clamp(nowMillis - lookedMillis, 0, LOOK_MILLIS);
+        waitedMillis += passedMillis;
+        turnWaitedMillis += passedMillis;
         lookedMillis = nowMillis;
         Stream running = stream;
         if (running != null) {
-            if (waitedMillis < PATIENCE_MILLIS) {
+            if (turnWaitedMillis >= turnMillis) {
+                turnMillis *= 2;
+            } else if (waitedMillis < PATIENCE_MILLIS) {
                 return Optional.empty();
             }
             unhelpful = running.peer;
+            toEndOfLine(running.peer);
         }
         stream = null;
-        Optional<Long> ahead = standings.entrySet().stream()
-                .filter(peer -> isAhead(peer.getValue(), epoch, lamport))
-                .map(Map.Entry::getKey)
-                .min(Comparator.comparing((Long peer) -> peer <= unhelpful).thenComparing(Comparator.naturalOrder()));
+        turnWaitedMillis = 0;
+        if (!line.containsAll(standings.keySet())) {
+            line.addAll(new TreeSet<>(standings.keySet()));
+        }
+        Optional<Long> ahead = line.stream()
+                .filter(peer -> standings.get(peer) instanceof Message.Standing its && isAhead(its, epoch, lamport))
+                .findFirst();
         if (ahead.isEmpty()) {
             if (holder.isPresent() && holder.getAsLong() != unhelpful) {
                 ahead = Optional.of(holder.getAsLong());
             }
             unhelpful = -1;
+            turnMillis = FIRST_TURN_MILLIS;
         }
         return ahead.map(peer -> ask(peer, request(epoch, BEGINNING, known)));
+    }
+
+    private void toEndOfLine(long peer) {
+        if (line.remove(peer)) {
+            line.add(peer);
+        }
     }
 
     private Message.StreamRequest request(EpochRecord epoch, EventId after, Map<Long, Integer> known) {
@@ -101,6 +125,8 @@ final class CatchingUp {
             return Optional.empty();
         }
         if (epoch.number() > part.epoch()) {
+            turnMillis = FIRST_TURN_MILLIS;
+            turnWaitedMillis = 0;
             return Optional.of(ask(peer, request(epoch, BEGINNING, known)));
         }
         if (part.isEnd() || part.events().isEmpty()) {
@@ -109,6 +135,7 @@ final class CatchingUp {
                 incomplete = epoch.number();
                 unhelpful = peer;
             }
+            toEndOfLine(peer);
             stream = null;
             return Optional.empty();
         }
@@ -126,6 +153,7 @@ final class CatchingUp {
     }
 
     void left(long peer) {
+        line.remove(peer);
         if (stream != null && stream.peer == peer) {
             stream = null;
         }

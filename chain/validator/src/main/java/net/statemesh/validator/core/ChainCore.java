@@ -62,6 +62,7 @@ public final class ChainCore {
     private final @Nullable Emission emission;
     private final Exchange exchange = new Exchange();
     private final CatchingUp catchingUp = new CatchingUp();
+    private final Belief belief;
     private final Set<Long> connected = new HashSet<>();
     /** How far they are, as far as they have said so. */
     private final Map<Long, Message.Standing> peers = new HashMap<>();
@@ -108,6 +109,7 @@ public final class ChainCore {
                 both);
         consensus = Consensus.open(store, codec, execution, epoch);
         consensus.unconfirmed().forEach(event -> pool.taken(event.transactions(), nowMillis));
+        belief = new Belief(consensus.progress().blockMillis(), nowMillis);
         emission = signer == null ? null : new Emission(signer, consensus, pool, network.rules(), pace, nowMillis);
     }
 
@@ -280,8 +282,9 @@ public final class ChainCore {
                 request.epoch(), events, readBytes[0] < MAX_READ_BYTES && bytes[0] < MAX_STREAM_BYTES);
     }
 
-    /** To be called often; answers after how long at the latest it wants to be called again. */
+    /** To be called every few milliseconds. */
     public void tick(long nowMillis) {
+        belief.look(isAnyPeerAhead(), consensus.progress().blockMillis(), nowMillis);
         speak(nowMillis);
         if (nowMillis - toldMillis >= STANDING_MILLIS || nowMillis < toldMillis) {
             toldMillis = nowMillis;
@@ -305,7 +308,7 @@ public final class ChainCore {
     }
 
     private void speak(long nowMillis) {
-        if (emission == null || isBehind()) {
+        if (emission == null || (belief.holds() && isAnyPeerAhead())) {
             return;
         }
         int epoch = consensus.epoch().number();
@@ -342,6 +345,10 @@ public final class ChainCore {
 
     /** Whether a peer has gone further. */
     public boolean isBehind() {
+        return isAnyPeerAhead() && !belief.isRefuted(rules.emptyBlockMillis());
+    }
+
+    private boolean isAnyPeerAhead() {
         return peers.values().stream()
                 .anyMatch(peer -> CatchingUp.isAhead(peer, consensus.epoch(), consensus.highestLamport()));
     }
@@ -356,7 +363,7 @@ public final class ChainCore {
             return restraint;
         }
         String split = consensus.split();
-        return split == null ? catchingUp.trouble(consensus.epoch()) : split;
+        return split == null && isBehind() ? catchingUp.trouble(consensus.epoch()) : split;
     }
 
     /** The latest event that was refused, and why; null if there was none. */

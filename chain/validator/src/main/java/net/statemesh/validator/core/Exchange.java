@@ -20,6 +20,9 @@ final class Exchange {
     /** Most events that wait for parents; the oldest go first, and are asked for again when somebody names them. */
     private static final int MAX_WAITING = 20_000;
 
+    /** The same in bytes, as they were sent. */
+    static final long MAX_WAITING_BYTES = 64L << 20;
+
     private static final int MAX_WANTED = 20_000;
     private static final int MANY = 8;
     private static final long ASK_AGAIN_MILLIS = 700;
@@ -38,10 +41,13 @@ final class Exchange {
     private final Map<EventId, SignedEvent> waiting = new LinkedHashMap<>();
     private final Map<EventId, Set<EventId>> childrenOf = new HashMap<>();
     private final Map<EventId, Want> wanted = new LinkedHashMap<>();
+    private long waitingBytes;
 
     /** Keeps an event until its parents are there. */
     void await(SignedEvent event, List<EventId> missing, long holder, long nowMillis) {
-        if (waiting.size() >= MAX_WAITING) {
+        forget(event.id());
+        waitingBytes += event.encoded().size();
+        while (waiting.size() >= MAX_WAITING || waitingBytes > MAX_WAITING_BYTES) {
             forget(waiting.keySet().iterator().next());
         }
         waiting.put(event.id(), event);
@@ -57,6 +63,7 @@ final class Exchange {
     private void forget(EventId id) {
         SignedEvent gone = waiting.remove(id);
         if (gone != null) {
+            waitingBytes -= gone.encoded().size();
             gone.event().parents().forEach(parent -> {
                 Set<EventId> children = childrenOf.get(parent);
                 if (children != null && children.remove(id) && children.isEmpty()) {
@@ -85,6 +92,7 @@ final class Exchange {
             for (EventId child : children) {
                 SignedEvent event = waiting.remove(child);
                 if (event != null) {
+                    waitingBytes -= event.encoded().size();
                     released.add(event);
                 }
             }
@@ -115,6 +123,7 @@ final class Exchange {
     /** Nothing of an epoch counts in the next one. */
     void clear() {
         waiting.clear();
+        waitingBytes = 0;
         childrenOf.clear();
         wanted.clear();
     }

@@ -3,6 +3,7 @@ package net.statemesh.validator.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -48,6 +49,36 @@ class CatchingUpTest {
             assertThat(askedAt(0)).contains(peer);
             catchingUp.goOn(peer, new Message.StreamPart(1, List.of(), true), AHEAD, EPOCH, Map.of());
         }
+    }
+
+    @Test
+    void peerThatAnswersForEverWithoutEndingTheEpochLosesItsTurn() {
+        Message.StreamPart drop = new Message.StreamPart(1, List.of(ExchangeTest.event(1, 100)), false);
+        assertThat(askedAt(0)).contains(1L);
+        long now = 0;
+        Optional<Long> asked = Optional.empty();
+        while (asked.isEmpty() && now < 60_000) {
+            assertThat(catchingUp.goOn(1, drop, AHEAD, EPOCH, Map.of())).isPresent();
+            now += 50;
+            asked = askedAt(now);
+        }
+        assertThat(asked).contains(2L);
+        assertThat(now).isEqualTo(10_000);
+    }
+
+    @Test
+    void whoConnectsAgainAndAgainDoesNotGetAheadOfOthers() {
+        List<Long> asked = new ArrayList<>();
+        for (long newcomer = 2; newcomer < 8; newcomer++) {
+            long peer = catchingUp
+                    .next(Map.of(1L, AHEAD, newcomer, AHEAD), EPOCH, 0, Map.of(), OptionalLong.empty(), 0)
+                    .orElseThrow()
+                    .getKey();
+            asked.add(peer);
+            catchingUp.goOn(peer, new Message.StreamPart(1, List.of(), true), AHEAD, EPOCH, Map.of());
+            catchingUp.left(newcomer);
+        }
+        assertThat(asked).containsOnly(1L);
     }
 
     private Map<Long, Integer> asked(Map<Long, Integer> known, long nowMillis) {
