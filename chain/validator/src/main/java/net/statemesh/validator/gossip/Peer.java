@@ -9,6 +9,7 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
@@ -26,6 +27,9 @@ final class Peer implements AutoCloseable {
     /** What may wait for a peer before it counts as too slow. */
     static final long MAX_WAITING_BYTES = 64L << 20;
 
+    /** From which a peer's bytes are worth counting together with those of others. */
+    static final int LARGE_BYTES = 128 << 10;
+
     private static final Logger LOG = LoggerFactory.getLogger(Peer.class);
     private static final int PROTOCOL = 1;
     private static final int MAX_GREETING_BYTES = 1 << 14;
@@ -41,6 +45,7 @@ final class Peer implements AutoCloseable {
     private final LinkedBlockingQueue<byte[]> waiting = new LinkedBlockingQueue<>();
     private final AtomicLong waitingBytes = new AtomicLong();
     private final AtomicBoolean isDropped = new AtomicBoolean();
+    private volatile int readingBytes;
 
     Peer(long number, SSLSocket socket, boolean isIncoming) throws IOException {
         this.number = number;
@@ -88,11 +93,16 @@ final class Peer implements AutoCloseable {
 
     /** Hears of messages, on the reading thread; may take its time. */
     interface Hearer {
-        void heard(Peer peer, Message message) throws InterruptedException;
+        void heard(Message message, int bytes) throws InterruptedException;
+    }
+
+    /** What the message that is being read and those that wait take of this node's memory. */
+    long heldBytes() {
+        return isDropped.get() ? 0 : readingBytes + waitingBytes.get();
     }
 
     /** Reads until the connection ends, and says why it does. */
-    void read(MessageCodec codec, Hearer hearer) throws InterruptedException {
+    void read(MessageCodec codec, Runnable beforeLarge, Hearer hearer) throws InterruptedException {
         try {
             while (true) {
                 int length = in.readInt();
@@ -100,16 +110,22 @@ final class Peer implements AutoCloseable {
                     throw new MalformedEventException(
                             "a message has " + length + " bytes; 1 to " + MessageCodec.MAX_BYTES + " are read");
                 }
+                readingBytes = length;
+                if (length > LARGE_BYTES) {
+                    beforeLarge.run();
+                }
                 byte[] message = in.readNBytes(length);
                 if (message.length < length) {
                     throw new EOFException("it ended in the middle of a message");
                 }
-                hearer.heard(this, codec.decode(message));
+                hearer.heard(codec.decode(message), length);
+                readingBytes = 0;
             }
         } catch (MalformedEventException | InvalidTransactionException e) {
             LOG.warn("event=peer-dropped peer={} reason=\"{}\"", remote(), e.getMessage());
         } catch (IOException e) {
-            LOG.info("event=peer-left peer={} reason=\"{}\"", remote(), e.getMessage());
+            String reason = Objects.requireNonNullElse(e.getMessage(), "it has closed the connection");
+            LOG.info("event=peer-left peer={} reason=\"{}\"", remote(), reason);
         } finally {
             drop();
         }
@@ -150,6 +166,7 @@ final class Peer implements AutoCloseable {
     /** Closes without waiting. TLS says goodbye first, and would wait for ever behind a write to somebody who does not read. */
     void drop() {
         if (isDropped.compareAndSet(false, true)) {
+            waiting.clear();
             Thread.ofVirtual().name("chain-dropper").start(() -> {
                 try {
                     socket.setSoLinger(true, 0);

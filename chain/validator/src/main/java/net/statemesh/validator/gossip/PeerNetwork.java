@@ -3,20 +3,21 @@ package net.statemesh.validator.gossip;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLServerSocket;
 import javax.net.ssl.SSLSocket;
 import net.statemesh.daemon.Daemon;
 import net.statemesh.evm.type.Word;
@@ -30,12 +31,13 @@ import org.slf4j.LoggerFactory;
 
 /** Keeps connections to other nodes: those it was told of, and those that they know. */
 public final class PeerNetwork implements Outbox, AutoCloseable {
-    /** Most connections at a time; further ones are closed at once. */
+    /** Most connections at a time. Beyond them, only nodes that the configuration names are let in. */
     public static final int MAX_PEERS = 64;
 
+    /** Most bytes on their way from and to nodes that the configuration does not name. Beyond them, who has the most is dropped. */
+    static final long MAX_STRANGERS_BYTES = 128L << 20;
+
     private static final Logger LOG = LoggerFactory.getLogger(PeerNetwork.class);
-    private static final int MAX_HANDSHAKES = 32;
-    private static final int MAX_KNOWN = 256;
     private static final int MAX_TOLD = 48;
     private static final int BACKLOG = 64;
     private static final int CONNECT_MILLIS = 5_000;
@@ -49,6 +51,11 @@ public final class PeerNetwork implements Outbox, AutoCloseable {
 
         void received(long peer, Message message) throws InterruptedException;
 
+        /** The same for whoever cares how many bytes it had. */
+        default void received(long peer, Message message, int bytes) throws InterruptedException {
+            received(peer, message);
+        }
+
         void left(long peer);
     }
 
@@ -58,13 +65,13 @@ public final class PeerNetwork implements Outbox, AutoCloseable {
     private final Word genesis;
     private final Hearer hearer;
     private final @Nullable PeerAddress own;
-    private final Map<String, PeerAddress> known = new ConcurrentHashMap<>();
+    private final AddressBook addresses;
     private final Map<String, Peer> byId = new ConcurrentHashMap<>();
     private final Map<Long, Peer> byNumber = new ConcurrentHashMap<>();
     private final Set<String> dialling = Collections.newSetFromMap(new ConcurrentHashMap<>());
     private final AtomicLong numbers = new AtomicLong();
-    private final Semaphore handshakes = new Semaphore(MAX_HANDSHAKES);
-    private final SSLServerSocket server;
+    private final Handshakes<Socket> handshakes = new Handshakes<>();
+    private final ServerSocket server;
     private final Daemon dialler;
     private volatile boolean isClosed;
 
@@ -89,9 +96,8 @@ public final class PeerNetwork implements Outbox, AutoCloseable {
         this.hearer = hearer;
         tls = key.tls();
         codec = new MessageCodec(events, transactions);
-        peers.forEach(peer -> known.put(peer.id(), peer));
-        server = (SSLServerSocket) tls.getServerSocketFactory().createServerSocket();
-        server.setNeedClientAuth(true);
+        addresses = new AddressBook(peers);
+        server = new ServerSocket();
         server.bind(listen, BACKLOG);
         own = advertised == null ? null : new PeerAddress(key.id(), advertised, server.getLocalPort());
         Thread.ofVirtual().name("chain-listener").start(this::acceptAll);
@@ -101,14 +107,11 @@ public final class PeerNetwork implements Outbox, AutoCloseable {
     private void acceptAll() {
         while (!isClosed) {
             try {
-                SSLSocket socket = (SSLSocket) server.accept();
-                if (byNumber.size() >= MAX_PEERS || !handshakes.tryAcquire()) {
-                    socket.close();
-                    continue;
-                }
+                Socket caller = server.accept();
+                handshakes.begin(caller).ifPresent(PeerNetwork::close);
                 Thread.ofVirtual()
                         .name("chain-peer")
-                        .start(() -> welcome(socket).ifPresent(this::live));
+                        .start(() -> welcome(caller).ifPresent(this::live));
             } catch (IOException e) {
                 if (!isClosed) {
                     LOG.warn("event=accept-failed", e);
@@ -117,34 +120,48 @@ public final class PeerNetwork implements Outbox, AutoCloseable {
         }
     }
 
-    private Optional<Peer> welcome(SSLSocket socket) {
+    private Optional<Peer> welcome(Socket caller) {
         try {
+            SSLSocket socket = (SSLSocket) tls.getSocketFactory().createSocket(caller, null, true);
+            socket.setNeedClientAuth(true);
             return greet(socket, true, null);
-        } catch (OtherChainException e) {
-            LOG.trace("event=other-chain", e);
+        } catch (IOException e) {
+            LOG.trace("event=caller-refused", e);
+            close(caller);
             return Optional.empty();
         } finally {
-            handshakes.release();
+            handshakes.end(caller);
         }
     }
 
+    private boolean hasPlaceFor(String id) {
+        return byNumber.size() < MAX_PEERS || addresses.isConfigured(id) || byId.containsKey(id);
+    }
+
     private Duration dialMissing() {
-        for (PeerAddress address : known.values()) {
+        for (PeerAddress address : addresses.due(millis())) {
             boolean isMissing = !byId.containsKey(address.id()) && !address.id().equals(key.id());
-            if (isMissing && byNumber.size() < MAX_PEERS && dialling.add(address.id())) {
+            if (isMissing && hasPlaceFor(address.id()) && dialling.add(address.id())) {
                 Thread.ofVirtual().name("chain-peer").start(() -> dial(address));
             }
         }
         return DIALLING;
     }
 
+    private static long millis() {
+        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+    }
+
     private void dial(PeerAddress address) {
-        try {
-            Socket plain = new Socket();
+        try (Socket plain = new Socket()) {
+            addresses.failed(address, millis()); // until it has answered
             plain.connect(address.socket(), CONNECT_MILLIS);
             SSLSocket socket =
                     (SSLSocket) tls.getSocketFactory().createSocket(plain, address.host(), address.port(), true);
-            greet(socket, false, address).ifPresent(this::live);
+            greet(socket, false, address).ifPresent(peer -> {
+                addresses.answered(address);
+                live(peer);
+            });
         } catch (OtherChainException e) {
             LockSupport.parkNanos(OTHER_CHAIN.toNanos());
         } catch (IOException e) {
@@ -162,7 +179,12 @@ public final class PeerNetwork implements Outbox, AutoCloseable {
             if (expected != null && !peer.id.equals(expected.id())) {
                 throw new IOException(expected + " answers with the key " + peer.id);
             }
-            learn(peer.greet(genesis, told()));
+            if (!hasPlaceFor(peer.id)) {
+                throw new IOException("this node has " + MAX_PEERS + " peers, which is the most");
+            }
+            peer.greet(genesis, told()).stream()
+                    .filter(other -> !other.id().equals(key.id()))
+                    .forEach(addresses::learn);
             return Optional.of(peer);
         } catch (OtherChainException e) {
             LOG.warn("event=peer-refused peer={} reason=\"{}\"", socket.getRemoteSocketAddress(), e.getMessage());
@@ -191,7 +213,7 @@ public final class PeerNetwork implements Outbox, AutoCloseable {
         LOG.info("event=peer-joined peer={} id={}", peer.remote(), peer.id);
         hearer.joined(peer.number);
         try {
-            peer.read(codec, (from, message) -> hearer.received(from.number, message));
+            peer.read(codec, this::limitStrangers, (message, bytes) -> hearer.received(peer.number, message, bytes));
         } catch (InterruptedException e) {
             LOG.trace("event=reader-ended", e);
         } finally {
@@ -202,7 +224,7 @@ public final class PeerNetwork implements Outbox, AutoCloseable {
         }
     }
 
-    private static void close(SSLSocket socket) {
+    private static void close(Socket socket) {
         try (socket) {
             socket.setSoTimeout(0); // as in Peer.close
         } catch (IOException e) {
@@ -213,7 +235,7 @@ public final class PeerNetwork implements Outbox, AutoCloseable {
     /** Of two connections between the same nodes, both keep the one that the node with the lower id has made. */
     private synchronized boolean register(Peer peer) {
         Peer before = byId.get(peer.id);
-        if (peer.id.equals(key.id()) || isClosed || (before == null && byNumber.size() >= MAX_PEERS)) {
+        if (peer.id.equals(key.id()) || isClosed || !hasPlaceFor(peer.id)) {
             return false;
         }
         if (before != null) {
@@ -233,15 +255,21 @@ public final class PeerNetwork implements Outbox, AutoCloseable {
         if (own != null) {
             told.add(own);
         }
-        known.values().stream().limit(MAX_TOLD).forEach(told::add);
+        told.addAll(addresses.answering(MAX_TOLD));
         return told;
     }
 
-    private void learn(List<PeerAddress> others) {
-        for (PeerAddress other : others) {
-            if (known.size() < MAX_KNOWN && !other.id().equals(key.id())) {
-                known.putIfAbsent(other.id(), other);
-            }
+    private void limitStrangers() {
+        List<Peer> strangers = byNumber.values().stream()
+                .filter(peer -> !addresses.isConfigured(peer.id))
+                .toList();
+        if (strangers.stream().mapToLong(Peer::heldBytes).sum() > MAX_STRANGERS_BYTES) {
+            Peer greediest = Collections.max(strangers, Comparator.comparingLong(Peer::heldBytes));
+            LOG.warn(
+                    "event=peer-dropped peer={} reason=\"it has the most of {} bytes that may be on their way\"",
+                    greediest.remote(),
+                    MAX_STRANGERS_BYTES);
+            greediest.drop();
         }
     }
 
@@ -249,7 +277,11 @@ public final class PeerNetwork implements Outbox, AutoCloseable {
     public void send(long peer, Message message) {
         Peer connected = byNumber.get(peer);
         if (connected != null) {
-            connected.send(MessageCodec.encode(message));
+            byte[] encoded = MessageCodec.encode(message);
+            connected.send(encoded);
+            if (connected.heldBytes() > Peer.LARGE_BYTES) {
+                limitStrangers();
+            }
         }
     }
 

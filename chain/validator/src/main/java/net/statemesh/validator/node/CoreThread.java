@@ -4,6 +4,7 @@ package net.statemesh.validator.node;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import net.statemesh.validator.core.ChainCore;
@@ -13,7 +14,7 @@ import org.slf4j.LoggerFactory;
 /** The one thread that runs the core. Whoever brings work faster than it is done has to wait. */
 final class CoreThread implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(CoreThread.class);
-    private static final int MAX_WAITING = 1_024;
+    private static final int MAX_WAITING = 256;
     private static final long TICK_MILLIS = 5;
     private static final long WATCH_MILLIS = 100;
     private static final long CLOSING_MILLIS = 5_000;
@@ -74,6 +75,20 @@ final class CoreThread implements AutoCloseable {
 
     void put(Work work) throws InterruptedException {
         waiting.put(work);
+    }
+
+    /** Returns when the work is done, or the core has ended. */
+    void putAndWait(Work work) throws InterruptedException {
+        CountDownLatch done = new CountDownLatch(1);
+        put((chain, now) -> {
+            work.run(chain, now);
+            done.countDown();
+        });
+        while (!done.await(WATCH_MILLIS, TimeUnit.MILLISECONDS)) {
+            if (thread.getState() == Thread.State.TERMINATED) {
+                return;
+            }
+        }
     }
 
     /** Ends with what the core has failed with. */

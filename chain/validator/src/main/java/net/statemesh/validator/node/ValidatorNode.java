@@ -48,6 +48,7 @@ public final class ValidatorNode implements AutoCloseable {
     public static final String STORE = "store";
 
     private static final long CODE_CACHE_BYTES = 64L << 20;
+    private static final int LARGE_MESSAGE_BYTES = 256 << 10;
 
     private final Parts parts = new Parts();
     private final NodeSettings settings;
@@ -211,6 +212,18 @@ public final class ValidatorNode implements AutoCloseable {
         @Override
         public void received(long peer, Message message) throws InterruptedException {
             core.put((chain, now) -> chain.receive(peer, message, now));
+        }
+
+        /** Of what takes much memory or much of the core's time, a peer has one at a time in the queue that all share. */
+        @Override
+        public void received(long peer, Message message, int bytes) throws InterruptedException {
+            if (bytes > LARGE_MESSAGE_BYTES
+                    || message instanceof Message.StreamRequest
+                    || message instanceof Message.Wanted) {
+                core.putAndWait((chain, now) -> chain.receive(peer, message, now));
+            } else {
+                received(peer, message);
+            }
         }
 
         @Override
