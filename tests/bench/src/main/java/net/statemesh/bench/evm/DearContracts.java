@@ -14,6 +14,8 @@ import net.statemesh.bench.ThreadCost;
 import net.statemesh.evm.Training;
 import net.statemesh.evm.TransactionExecutor;
 import net.statemesh.evm.crypto.Keccak256;
+import net.statemesh.evm.crypto.SignatureRecovery;
+import net.statemesh.evm.crypto.SigningKey;
 import net.statemesh.evm.interpreter.BlockContext;
 import net.statemesh.evm.interpreter.CodeCache;
 import net.statemesh.evm.interpreter.Opcode;
@@ -38,6 +40,8 @@ public final class DearContracts implements Benchmark {
     private static final int FIRST_ITEMS = 40;
     private static final int LONGEST_PATTERN = 12;
     private static final long GAS = 3_000_000;
+    private static final int RECOVERIES = 10_000;
+    private static final int ECRECOVER_GAS = 3_000;
     private static final long CACHE_BYTES = 1 << 26;
     private static final Address CONTRACT = Address.ofHex("0x3000000000000000000000000000000000000003");
     /** All that neither end the frame nor leave it. */
@@ -82,6 +86,25 @@ public final class DearContracts implements Benchmark {
         out.figure("evm-dear-translation", worst[0], "ns/gas");
         out.figure("evm-dear-run", worst[1], "ns/gas");
         out.figure("evm-dear-metaspace", worst[2], "bytes/byte");
+        double yardstick = ecrecoverNanosPerGas();
+        out.figure("evm-dear-ecrecover", yardstick, "ns/gas");
+        out.figure("evm-dear-run-to-ecrecover-ratio", worst[1] / yardstick, "x");
+    }
+
+    /** What Ethereum's own prices let a gas cost on this machine. */
+    private static double ecrecoverNanosPerGas() {
+        SignatureRecovery recovery = SignatureRecovery.fastest();
+        SigningKey key = SigningKey.of(Word.ONE);
+        long nanos = 0;
+        for (int i = 1; i <= RECOVERIES; i++) {
+            Word hash = Keccak256.hash(Word.of(i).toBytes());
+            SigningKey.Signature signature = key.sign(hash);
+            long start = ThreadCost.cpuNanos();
+            recovery.recover(hash, signature.yParity(), signature.r(), signature.s())
+                    .orElseThrow();
+            nanos += ThreadCost.cpuNanos() - start;
+        }
+        return (double) nanos / RECOVERIES / ECRECOVER_GAS;
     }
 
     /** The pattern again and again, over some items, in a loop. */
