@@ -63,7 +63,19 @@ public final class DearContracts implements Benchmark {
     @Override
     public void run(Figures out) throws Exception {
         Training.run();
-        Random random = new Random(SEED);
+        search(SEED + 1); // what this process compiles of the machine itself is not the first contract's doing
+        double[] worst = search(SEED);
+        out.figure("evm-dear-translation", worst[0], "ns/gas");
+        out.figure("evm-dear-run", worst[1], "ns/gas");
+        out.figure("evm-dear-metaspace", worst[2], "bytes/byte");
+        double yardstick = ecrecoverNanosPerGas();
+        out.figure("evm-dear-ecrecover", yardstick, "ns/gas");
+        out.figure("evm-dear-run-to-ecrecover-ratio", worst[1] / yardstick, "x");
+    }
+
+    /** The highest of each of a {@link Cost}'s figures. */
+    private double[] search(long seed) throws Exception {
+        Random random = new Random(seed);
         double[] worst = new double[3];
         for (int climb = 0; climb < CLIMBS; climb++) {
             int[] pattern = random.ints(1 + random.nextInt(LONGEST_PATTERN), 0, INSTRUCTIONS.length)
@@ -83,12 +95,7 @@ public final class DearContracts implements Benchmark {
                 worst[2] = Math.max(worst[2], cost.metaspacePerByte);
             }
         }
-        out.figure("evm-dear-translation", worst[0], "ns/gas");
-        out.figure("evm-dear-run", worst[1], "ns/gas");
-        out.figure("evm-dear-metaspace", worst[2], "bytes/byte");
-        double yardstick = ecrecoverNanosPerGas();
-        out.figure("evm-dear-ecrecover", yardstick, "ns/gas");
-        out.figure("evm-dear-run-to-ecrecover-ratio", worst[1] / yardstick, "x");
+        return worst;
     }
 
     /** What Ethereum's own prices let a gas cost on this machine. */
