@@ -80,7 +80,7 @@ final class CatchingUp {
             line.addAll(new TreeSet<>(standings.keySet()));
         }
         Optional<Long> ahead = line.stream()
-                .filter(peer -> standings.get(peer) instanceof Message.Standing its && isAhead(its, epoch, lamport))
+                .filter(peer -> standings.containsKey(peer) && isAhead(standings.get(peer), epoch, lamport))
                 .findFirst();
         if (ahead.isEmpty()) {
             if (holder.isPresent() && holder.getAsLong() != unhelpful) {

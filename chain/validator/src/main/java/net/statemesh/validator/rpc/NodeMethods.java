@@ -23,7 +23,6 @@ import net.statemesh.validator.pool.TransactionPool;
 
 /** The node itself, and transactions on their way. */
 final class NodeMethods {
-    /** As geth has it; a larger transaction would slow down everybody. */
 
     /** Most transactions of the pool in one answer. */
     private static final int MAX_CONTENT = 10_000;

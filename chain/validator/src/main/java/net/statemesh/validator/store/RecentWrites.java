@@ -36,7 +36,7 @@ final class RecentWrites {
 
         @Override
         public int hashCode() {
-            return 31 * Arrays.hashCode(bytes) + table.ordinal();
+            return 31 * Arrays.hashCode(bytes) + table.hashCode();
         }
     }
 
