@@ -107,8 +107,10 @@ public final class DearContracts implements Benchmark {
             Word hash = Keccak256.hash(Word.of(i).toBytes());
             SigningKey.Signature signature = key.sign(hash);
             long start = ThreadCost.cpuNanos();
-            recovery.recover(hash, signature.yParity(), signature.r(), signature.s())
-                    .orElseThrow();
+            if (recovery.recover(hash, signature.yParity(), signature.r(), signature.s())
+                    .isEmpty()) {
+                throw new IllegalStateException("no key made a signature of " + key.address());
+            }
             nanos += ThreadCost.cpuNanos() - start;
         }
         return (double) nanos / RECOVERIES / ECRECOVER_GAS;
