@@ -319,7 +319,7 @@ public final class ChainCore {
         }
     }
 
-    /** Tells peers what they may have missed, and validators what clients want, if this node is none. */
+    /** Tells peers what they may have missed, and hands transactions on towards validators, if this node is none. */
     private void tell() {
         if (!fresh.isEmpty()) {
             Message.Known known =

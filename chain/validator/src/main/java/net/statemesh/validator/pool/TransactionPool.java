@@ -321,15 +321,14 @@ public final class TransactionPool {
     }
 
     /**
-     * The next transactions of clients of this node that could run, that no event has, and that nobody was told of lately. Those of a sender
+     * The next transactions that could run, that no event has, and that nobody was told of lately. Those of a sender
      * come by nonce, as others refuse what is far ahead.
      */
     public synchronized List<SignedTransaction> untold() {
         List<SignedTransaction> untold = new ArrayList<>();
         long untoldBytes = 0;
         for (SenderQueue queue : ready) {
-            for (Waiting waiting :
-                    queue.runnable().filter(each -> each.isOwn && !each.isTold).toList()) {
+            for (Waiting waiting : queue.runnable().filter(each -> !each.isTold).toList()) {
                 if (untold.size() >= MAX_TOLD || untoldBytes >= MAX_TOLD_BYTES) {
                     return untold;
                 }

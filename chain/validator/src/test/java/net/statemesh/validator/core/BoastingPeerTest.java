@@ -10,7 +10,7 @@ import net.statemesh.evm.type.Word;
 import net.statemesh.ledger.store.InMemoryStore;
 import org.junit.jupiter.api.Test;
 
-/** Anybody can connect to a validator and say that the chain is further. */
+/** Anybody can connect to a validator and say that the chain is further, as in ProvableHQ/snarkOS#3240. */
 class BoastingPeerTest {
     private static final long START = TestChain.START_MILLIS;
     private static final long STEP_MILLIS = 10;

@@ -51,6 +51,7 @@ class CatchingUpTest {
         }
     }
 
+    /** As FuelLabs/fuel-core#1969. */
     @Test
     void peerThatAnswersForEverWithoutEndingTheEpochLosesItsTurn() {
         Message.StreamPart drop = new Message.StreamPart(1, List.of(ExchangeTest.event(1, 100)), false);

@@ -9,12 +9,17 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import net.statemesh.evm.transaction.TransactionDraft;
 import net.statemesh.evm.type.Address;
+import net.statemesh.evm.type.Bytes;
 import net.statemesh.evm.type.Word;
 import net.statemesh.lachesis.EventId;
+import net.statemesh.ledger.block.SignedTransaction;
 import net.statemesh.ledger.state.StoredWorld;
 import net.statemesh.ledger.store.InMemoryStore;
 import net.statemesh.validator.event.SignedEvent;
+import net.statemesh.validator.genesis.DevNetwork;
 import org.junit.jupiter.api.Test;
 
 class ChainCoreTest {
@@ -37,6 +42,29 @@ class ChainCoreTest {
         assertThat(chain.blocks.getFirst().transactions()).hasSize(10);
         StoredWorld world = new StoredWorld(store, StoredWorld.HEAD);
         assertThat(world.account(new Address(0, 0, 0xbeef)).balance()).isEqualTo(Word.of(1_000));
+    }
+
+    @Test
+    void peersTransactionThatNoBlockCouldHaveIsNotKept() throws Exception {
+        TestChain chain = new TestChain(1);
+        ChainCore core = chain.core(new InMemoryStore(), 0, (peer, message) -> {}, START);
+        Word fee = Word.of(2_000_000_000L);
+        long gas = chain.network.rules().blockGasLimit() + 1;
+        Bytes tooMuchGas = new TransactionDraft(
+                        DevNetwork.CHAIN_ID, 0, fee, fee, gas, Optional.of(Address.ZERO), Word.ZERO, Bytes.EMPTY)
+                .sign(TestChain.CLIENT);
+        core.receive(
+                1,
+                new Message.Transactions(List.of(
+                        SignedTransaction.read(tooMuchGas, chain.engine().checks()))),
+                START);
+        // it offers less, and could not replace the other one
+        SignedTransaction payment = TestChain.payment(0, 100);
+        core.submit(payment, START);
+        for (long now = START; now < START + 200; now += 5) {
+            core.tick(now);
+        }
+        assertThat(chain.blocks.getFirst().transactions()).containsExactly(payment);
     }
 
     @Test

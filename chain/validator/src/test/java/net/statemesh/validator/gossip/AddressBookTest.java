@@ -13,6 +13,7 @@ class AddressBookTest {
 
     private final AddressBook book = new AddressBook(List.of(CONFIGURED));
 
+    /** As stellar/stellar-core#447. */
     @Test
     void hearsayIsCalledEverMoreSeldomAndTheConfiguredAlways() {
         book.learn(LEARNED);
@@ -32,6 +33,7 @@ class AddressBookTest {
         assertThat(book.due(0)).containsExactly(CONFIGURED, LEARNED);
     }
 
+    /** As bitcoin/bitcoin#10262 and iotaledger/hornet#474. */
     @Test
     void nodeThatHasMovedIsFoundButNobodyMovesOneThatAnswersOrIsConfigured() {
         PeerAddress moved = new PeerAddress(LEARNED.id(), "three.example", 3);

@@ -74,6 +74,7 @@ class StuckTransactionsTest {
                 .containsExactly(ONE.address());
     }
 
+    /** As ethereum/go-ethereum#15820. */
     @Test
     void poolThatIsFullOfGapsMakesRoomFromTheirEnd() throws Exception {
         add(OTHER, 0, 2, FEE);
@@ -96,6 +97,15 @@ class StuckTransactionsTest {
         assertThat(nonces(pool.content().pending())).isEqualTo(range(0, 12));
     }
 
+    /** As ethereum/go-ethereum#15973, where the missing one goes through another validator. */
+    @Test
+    void oneBehindAGapRunsWhenAnEventFillsIt() throws Exception {
+        add(ONE, 1, 1, FEE);
+        assertThat(pool.hasReady()).isFalse();
+        pool.taken(List.of(transaction(ONE, 0, FEE, GAS)), 0);
+        assertThat(nonces(pool.take(ROOM, _ -> false))).containsExactly(1L);
+    }
+
     @Test
     void whatCanRunStaysHoweverFullAndOld() throws Exception {
         add(ONE, 0, 20, FEE);
@@ -103,6 +113,7 @@ class StuckTransactionsTest {
         assertThat(pool.size()).isEqualTo(20);
     }
 
+    /** As erigontech/erigon#19449. */
     @Test
     void thoseBehindOneThatFailedWaitForHoursAndNoLonger() throws Exception {
         add(ONE, 0, 3, FEE);
@@ -136,6 +147,16 @@ class StuckTransactionsTest {
         assertThat(validator.nextNonce(ONE.address())).isEqualTo(count);
     }
 
+    /** A validator may be behind nodes that only relay. */
+    @Test
+    void whatCameFromAnotherNodeIsHandedOnOnce() throws Exception {
+        SignedTransaction relayed = transaction(ONE, 0, FEE, GAS);
+        pool.add(relayed, 0, false);
+        assertThat(pool.untold()).containsExactly(relayed);
+        assertThat(pool.untold()).isEmpty();
+    }
+
+    /** As diem/diem#9437 and ethereum/go-ethereum#22490. */
     @Test
     void whatNoEventHasTakenIsToldAgain() throws Exception {
         add(ONE, 0, 2, FEE);
