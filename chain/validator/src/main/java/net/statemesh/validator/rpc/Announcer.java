@@ -16,8 +16,8 @@ import org.slf4j.LoggerFactory;
 /** Tells subscribers what is new, on a thread of its own: the node never waits for them. */
 final class Announcer implements BlockListener, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Announcer.class);
-    /** Beyond it the oldest news is dropped; who is that slow has missed it anyway. */
-    private static final int MAX_WAITING = 10_000;
+    /** Beyond it there is no news of transactions, so that a burst of them costs no block; beyond twice as much the oldest news is dropped. */
+    static final int MAX_WAITING = 10_000;
 
     /** A block or a transaction. */
     private sealed interface News {
@@ -57,13 +57,15 @@ final class Announcer implements BlockListener, AutoCloseable {
     }
 
     void pending(SignedTransaction transaction) {
-        put(new News.NewTransaction(transaction));
+        if (waiting.size() < MAX_WAITING) {
+            put(new News.NewTransaction(transaction));
+        }
     }
 
     private void put(News news) {
         if (!subscribers.isEmpty()) {
             waiting.add(news);
-            if (waiting.size() > MAX_WAITING) {
+            if (waiting.size() > 2 * MAX_WAITING) {
                 waiting.poll();
             }
         }
