@@ -12,6 +12,7 @@ import net.statemesh.validator.core.EpochRecord;
 import net.statemesh.validator.core.Network;
 import net.statemesh.validator.core.Rollback;
 import net.statemesh.validator.genesis.NetworkFile;
+import net.statemesh.validator.node.Snapshots;
 import net.statemesh.validator.node.ValidatorNode;
 import net.statemesh.validator.store.RocksStore;
 
@@ -42,7 +43,9 @@ public final class ChainRepair {
     public static long rollBack(ValidatorConfig config, int epoch) {
         Network network = NetworkFile.read(config.network()).network();
         try (RocksStore store = RocksStore.open(config.folder().resolve(ValidatorNode.STORE))) {
-            return Rollback.toEpoch(store, ValidatorNode.engine(network), network, epoch);
+            long newest = Rollback.toEpoch(store, ValidatorNode.engine(network), network, epoch);
+            Snapshots.setAsideFrom(config.folder(), epoch);
+            return newest;
         } catch (IllegalArgumentException e) {
             throw new StateMeshException(
                     ValidatorErrors.NO_WAY_BACK,

@@ -14,7 +14,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Copies of the store for new nodes to begin with, made now and then at the beginning of an epoch; the latest two stay. */
-final class Snapshots {
+public final class Snapshots {
+    /** Below the node's folder. */
+    static final String FOLDER = "snapshots";
+
     private static final Logger LOG = LoggerFactory.getLogger(Snapshots.class);
     private static final int KEPT = 2;
     private static final Pattern NAME = Pattern.compile("epoch-\\d+");
@@ -56,19 +59,42 @@ final class Snapshots {
         }
     }
 
+    /**
+     * After a node has gone back to the beginning of an epoch. Its later snapshots are of blocks that it has no more: they must not be handed to new
+     * nodes, nor keep those that it makes from now on from being the latest.
+     */
+    public static void setAsideFrom(Path nodeFolder, int epoch) throws IOException {
+        Path folder = nodeFolder.resolve(FOLDER);
+        if (!Files.isDirectory(folder)) {
+            return;
+        }
+        for (Path copy : named(folder, NAME)) {
+            if (epochOf(copy) >= epoch) {
+                Path aside = copy.resolveSibling("undone-" + copy.getFileName());
+                if (Files.exists(aside)) {
+                    remove(aside);
+                }
+                Files.move(copy, aside);
+            }
+        }
+    }
+
+    private static int epochOf(Path copy) {
+        return Integer.parseInt(copy.getFileName().toString().substring("epoch-".length()));
+    }
+
     private void removeOld() throws IOException {
-        List<Path> copies = named(NAME);
-        copies.sort(Comparator.comparingInt(
-                copy -> -Integer.parseInt(copy.getFileName().toString().substring("epoch-".length()))));
+        List<Path> copies = named(folder, NAME);
+        copies.sort(Comparator.comparingInt(Snapshots::epochOf).reversed());
         for (Path old : copies.subList(Math.min(KEPT, copies.size()), copies.size())) {
             remove(old);
         }
-        for (Path unfinished : named(UNFINISHED)) {
+        for (Path unfinished : named(folder, UNFINISHED)) {
             remove(unfinished);
         }
     }
 
-    private List<Path> named(Pattern name) throws IOException {
+    private static List<Path> named(Path folder, Pattern name) throws IOException {
         try (Stream<Path> all = Files.list(folder)) {
             return new ArrayList<>(all.filter(
                             each -> name.matcher(each.getFileName().toString()).matches())

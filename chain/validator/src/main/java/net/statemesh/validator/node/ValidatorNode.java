@@ -94,7 +94,7 @@ public final class ValidatorNode implements AutoCloseable {
         status = NodeStatus.of(state);
         Snapshots snapshots = new Snapshots(
                 store,
-                settings.folder().resolve("snapshots"),
+                settings.folder().resolve(Snapshots.FOLDER),
                 settings.snapshotEpochs(),
                 state.epoch().number());
         core = parts.keep(new CoreThread(state, chain -> {

@@ -15,6 +15,19 @@ import org.junit.jupiter.api.io.TempDir;
 
 class SnapshotsTest {
     @Test
+    void thoseOfEpochsThatWereUndoneAreSetAside(@TempDir Path folder) throws Exception {
+        Snapshots.setAsideFrom(folder, 1);
+        Path snapshots = folder.resolve(Snapshots.FOLDER);
+        for (String name : List.of("epoch-9", "epoch-10", "epoch-11", "undone-epoch-11")) {
+            Files.writeString(Files.createDirectories(snapshots.resolve(name)).resolve("CURRENT"), name);
+        }
+        Snapshots.setAsideFrom(folder, 10);
+        assertThat(snapshots.toFile().list())
+                .containsExactlyInAnyOrder("epoch-9", "undone-epoch-10", "undone-epoch-11");
+        assertThat(snapshots.resolve("undone-epoch-11/CURRENT")).hasContent("epoch-11");
+    }
+
+    @Test
     void latestTwoStayAndNothingOfACopyThatWasCutShort(@TempDir Path folder) throws IOException {
         Path copies = folder.resolve("snapshots");
         Files.createDirectories(copies.resolve("epoch-3"));
