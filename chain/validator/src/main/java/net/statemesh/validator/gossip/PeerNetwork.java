@@ -259,7 +259,8 @@ public final class PeerNetwork implements Outbox, AutoCloseable {
         return told;
     }
 
-    private void limitStrangers() {
+    /** One at a time, or two would drop the same peer. */
+    private synchronized void limitStrangers() {
         List<Peer> strangers = byNumber.values().stream()
                 .filter(peer -> !addresses.isConfigured(peer.id))
                 .toList();
