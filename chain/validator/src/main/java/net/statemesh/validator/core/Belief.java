@@ -9,8 +9,11 @@ final class Belief {
     /** How long a claim counts without any old block. */
     static final long CREDIT_MILLIS = 10_000;
 
-    /** A block that comes so late is one of the past. */
-    private static final long OLD_MILLIS = 10_000;
+    /** A block that comes so late is one of the past. Longer than the silence of one third of the validators after the other, which delays blocks too. */
+    private static final long OLD_MILLIS = 6 * CREDIT_MILLIS;
+
+    /** How late the next block may be while the chain counts as going on. */
+    private static final long LATE_MILLIS = 10_000;
 
     /** Credit comes back so much slower than it goes: who claims and takes it back in turns gets a hundredth of the time. */
     private static final long SLOWER = 100;
@@ -43,6 +46,6 @@ final class Belief {
 
     /** Whether the chain goes on here, whatever anybody says. */
     boolean isRefuted(long emptyBlockMillis) {
-        return !holds() && lookedMillis - blockMillis < emptyBlockMillis + OLD_MILLIS;
+        return !holds() && lookedMillis - blockMillis < emptyBlockMillis + LATE_MILLIS;
     }
 }

@@ -3,9 +3,12 @@ package net.statemesh.validator.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.function.LongPredicate;
+import java.util.stream.LongStream;
 import net.statemesh.evm.type.Word;
 import net.statemesh.ledger.store.InMemoryStore;
 import org.junit.jupiter.api.Test;
@@ -54,6 +57,46 @@ class BoastingPeerTest {
     void takingItBackNowAndThenGainsNothing() {
         run(Belief.CREDIT_MILLIS, _ -> true);
         assertThat(run(40_000, at -> at % 5_000 != 0)).isGreaterThanOrEqualTo(9);
+    }
+
+    /** What was under way when they fell silent becomes a block that is as old as the silence was long. */
+    @Test
+    void ownSilenceOfFourValidatorsDoesNotBearItOut() throws Exception {
+        TestChain chain = new TestChain(4);
+        List<ChainCore> cores = new ArrayList<>();
+        Deque<Runnable> wire = new ArrayDeque<>();
+        for (int i = 0; i < 4; i++) {
+            long self = i;
+            cores.add(chain.core(
+                    new InMemoryStore(),
+                    i,
+                    (peer, message) -> {
+                        if (peer != STRANGER) {
+                            wire.add(() -> cores.get((int) peer).receive(self, message, now));
+                        }
+                    },
+                    START));
+            LongStream.range(0, 4).filter(peer -> peer != self).forEach(cores.getLast()::joined);
+        }
+        long boastMillis = START + 5_000;
+        int payments = 0;
+        for (; now < boastMillis + Belief.CREDIT_MILLIS + 5_000; now += STEP_MILLIS) {
+            if (now == boastMillis) {
+                cores.forEach(each -> each.receive(STRANGER, BOAST, now));
+            }
+            if (now % 100 == 0) {
+                cores.getFirst().submit(TestChain.payment(payments++, 1), now);
+            }
+            cores.forEach(each -> each.tick(now));
+            for (int round = wire.size(); round > 0; round--) {
+                wire.remove().run();
+            }
+        }
+        int paid = chain.blocks.stream()
+                        .mapToInt(block -> block.transactions().size())
+                        .sum()
+                / 4;
+        assertThat(paid).isGreaterThan(payments - 10);
     }
 
     @Test
