@@ -2,6 +2,7 @@
 package net.statemesh.validator;
 
 import java.io.IOException;
+import java.net.BindException;
 import java.net.InetSocketAddress;
 import java.util.HashMap;
 import java.util.List;
@@ -91,9 +92,12 @@ public final class ValidatorProcess implements AutoCloseable {
                     ValidatorErrors.BAD_STORE,
                     "The chain's node cannot start in '" + config.folder() + "'.",
                     List.of("" + e.getMessage()),
-                    List.of(
-                            "end the process that uses the folder, or name another one",
-                            "take the network's file with which this chain has begun"));
+                    e instanceof BindException || e.getCause() instanceof BindException
+                            ? List.of(
+                                    "end the process that has the port, or name another one in gossipListen, rpcListen or statusListen")
+                            : List.of(
+                                    "end the process that uses the folder, or name another one",
+                                    "take the network's file with which this chain has begun"));
         }
     }
 

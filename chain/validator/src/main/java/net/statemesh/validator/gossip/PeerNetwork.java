@@ -2,6 +2,7 @@
 package net.statemesh.validator.gossip;
 
 import java.io.IOException;
+import java.net.BindException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -98,7 +99,12 @@ public final class PeerNetwork implements Outbox, AutoCloseable {
         codec = new MessageCodec(events, transactions);
         addresses = new AddressBook(peers);
         server = new ServerSocket();
-        server.bind(listen, BACKLOG);
+        try {
+            server.bind(listen, BACKLOG);
+        } catch (BindException e) {
+            server.close();
+            throw new IOException("the gossip cannot listen at " + listen + ": " + e.getMessage(), e);
+        }
         own = advertised == null ? null : new PeerAddress(key.id(), advertised, server.getLocalPort());
         Thread.ofVirtual().name("chain-listener").start(this::acceptAll);
         dialler = Daemon.start("chain-dialler", Set.of(), this::dialMissing);

@@ -11,7 +11,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.client.ApiClient;
+import net.statemesh.client.ChainClient;
 import net.statemesh.client.KeyFile;
 import net.statemesh.evm.type.Address;
 import net.statemesh.launcher.component.Component;
@@ -194,8 +196,24 @@ public final class ValidatorProgram implements Program {
 
         @Override
         public Optional<String> missing(ApiClient api) {
-            String rpc = "127.0.0.1:" + validator.rpcPort();
-            return Listening.at(rpc) ? Optional.empty() : Optional.of("nothing listens at " + rpc);
+            return missingAt(
+                    "127.0.0.1:" + validator.rpcPort(), NodeKey.in(home()).id());
+        }
+    }
+
+    /** Another zone's node may have taken the port, and would get this zone's payments. */
+    static Optional<String> missingAt(String rpc, String nodeId) {
+        if (!Listening.at(rpc)) {
+            return Optional.of("nothing listens at " + rpc);
+        }
+        try {
+            String answering = new ChainClient("http://" + rpc)
+                    .call("statemesh_status")
+                    .path("node")
+                    .asText();
+            return answering.startsWith(nodeId) ? Optional.empty() : Optional.of("another node answers at " + rpc);
+        } catch (StateMeshException e) {
+            return Optional.of(e.sentence());
         }
     }
 }

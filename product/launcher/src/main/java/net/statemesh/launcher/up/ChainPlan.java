@@ -15,6 +15,7 @@ import net.statemesh.launcher.LauncherErrors;
 import net.statemesh.launcher.folder.ChainRecord;
 import net.statemesh.launcher.folder.ChainRecord.ValidatorRecord;
 import net.statemesh.launcher.folder.ZoneFolder;
+import net.statemesh.launcher.network.NetworkPlan;
 import net.statemesh.launcher.preflight.Ports;
 import net.statemesh.validator.genesis.NetworkFile;
 
@@ -24,10 +25,19 @@ final class ChainPlan {
     private static final int FIRST_RPC_PORT = 8545;
     private static final int FIRST_OTHER_PORT = 5050;
 
+    /** Each zone looks for ports in a range of its own: those that it finds free are taken only minutes later, when others may have looked too. */
+    private static final int RPC_PORTS_PER_ZONE = 10;
+
+    private static final int OTHER_PORTS_PER_ZONE = 20;
+
+    private final int firstRpcPort;
+    private final int firstOtherPort;
     private final List<Long> own;
     private final Set<Integer> taken = new HashSet<>();
 
-    private ChainPlan(List<ValidatorRecord> known, List<Long> own) {
+    private ChainPlan(List<ValidatorRecord> known, int network, List<Long> own) {
+        firstRpcPort = FIRST_RPC_PORT + RPC_PORTS_PER_ZONE * (network - NetworkPlan.FIRST_OCTET);
+        firstOtherPort = FIRST_OTHER_PORT + OTHER_PORTS_PER_ZONE * (network - NetworkPlan.FIRST_OCTET);
         this.own = own;
         known.stream()
                 .flatMap(each -> Stream.of(each.rpcPort(), each.gossipPort(), each.statusPort()))
@@ -38,12 +48,14 @@ final class ChainPlan {
      * The chain to start.
      *
      * @param existing what it was last time
+     * @param network the zone's number on this machine
      * @param own pids of the zone, which may hold its ports still
      */
-    static ChainRecord of(Optional<ChainRecord> existing, OptionalInt wanted, List<Long> own) throws IOException {
+    static ChainRecord of(Optional<ChainRecord> existing, OptionalInt wanted, int network, List<Long> own)
+            throws IOException {
         List<ValidatorRecord> known = existing.map(ChainRecord::validators).orElse(List.of());
         int count = count(existing, wanted);
-        ChainPlan plan = new ChainPlan(known, own);
+        ChainPlan plan = new ChainPlan(known, network, own);
         List<ValidatorRecord> validators = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             validators.add(i < known.size() ? plan.kept(known.get(i)) : plan.fresh("validator-" + (i + 1)));
@@ -80,9 +92,9 @@ final class ChainPlan {
     private ValidatorRecord kept(ValidatorRecord before) throws IOException {
         return new ValidatorRecord(
                 before.name(),
-                kept(before.rpcPort(), FIRST_RPC_PORT),
-                kept(before.gossipPort(), FIRST_OTHER_PORT),
-                kept(before.statusPort(), FIRST_OTHER_PORT));
+                kept(before.rpcPort(), firstRpcPort),
+                kept(before.gossipPort(), firstOtherPort),
+                kept(before.statusPort(), firstOtherPort));
     }
 
     private int kept(int port, int first) throws IOException {
@@ -90,7 +102,7 @@ final class ChainPlan {
     }
 
     private ValidatorRecord fresh(String name) {
-        return new ValidatorRecord(name, free(FIRST_RPC_PORT), free(FIRST_OTHER_PORT), free(FIRST_OTHER_PORT));
+        return new ValidatorRecord(name, free(firstRpcPort), free(firstOtherPort), free(firstOtherPort));
     }
 
     private int free(int first) {

@@ -180,7 +180,8 @@ public final class Up {
         List<Long> own = new ZoneCgroups(zone.network()).members();
         JsonFile.write(
                 folder.chainJson(),
-                ChainPlan.of(ChainRecord.in(folder), options.validators(), own).withElections(elections));
+                ChainPlan.of(ChainRecord.in(folder), options.validators(), zone.network(), own)
+                        .withElections(elections));
         Underlay.ensure(folder, new NetworkPlan(zone.network(), zone.nodes().size()));
         Firewall.openApiToPods(zone.network(), zone.apiPort());
         NodeMounts.ensure(folder, zone.nodeNames());

@@ -3,6 +3,7 @@ package net.statemesh.launcher.program;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -15,12 +16,26 @@ import net.statemesh.launcher.folder.ChainRecord.ValidatorRecord;
 import net.statemesh.launcher.folder.JsonFile;
 import net.statemesh.launcher.folder.ZoneFolder;
 import net.statemesh.launcher.folder.ZoneRecord;
+import net.statemesh.machine.FreePorts;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class ValidatorTroublesTest {
     @TempDir
     Path root;
+
+    @Test
+    void nodeOfAnotherZoneAtItsPortIsNotTakenForIt() throws IOException {
+        StatusPages.Page status = StatusPages.Page.verdict(true, "{\"result\": {\"node\": \"abc@127.0.0.1:5050\"}}");
+        int port = FreePorts.one();
+        String rpc = "127.0.0.1:" + port;
+        assertThat(ValidatorProgram.missingAt(rpc, "abc")).contains("nothing listens at " + rpc);
+        try (StatusPages _ = StatusPages.start(
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), port), Map.of("/", () -> status))) {
+            assertThat(ValidatorProgram.missingAt(rpc, "abc")).isEmpty();
+            assertThat(ValidatorProgram.missingAt(rpc, "def")).contains("another node answers at " + rpc);
+        }
+    }
 
     @Test
     void validatorThatCannotDoItsWorkIsAProblemAndOneThatCatchesUpIsNone() throws Exception {

@@ -7,11 +7,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import net.statemesh.evm.type.Address;
 import net.statemesh.launcher.folder.ZoneFolder;
+import net.statemesh.launcher.network.NetworkPlan;
 import net.statemesh.validator.genesis.DevNetwork;
 import net.statemesh.validator.genesis.NetworkDescription;
 import net.statemesh.validator.genesis.NetworkFile;
@@ -35,6 +37,18 @@ class ChainPlanTest {
                         false,
                         false,
                         Optional.ofNullable(wanted)));
+    }
+
+    @Test
+    void zonesThatStartAtTheSameMomentChooseOtherPorts() throws IOException {
+        List<Integer> ports = new ArrayList<>();
+        // the last numbers, whose ports no zone on this machine is likely to hold
+        for (int network = NetworkPlan.LAST_OCTET - 2; network <= NetworkPlan.LAST_OCTET; network++) {
+            ChainPlan.of(Optional.empty(), OptionalInt.of(4), network, List.of())
+                    .validators()
+                    .forEach(each -> ports.addAll(List.of(each.rpcPort(), each.gossipPort(), each.statusPort())));
+        }
+        assertThat(ports).hasSize(3 * 4 * 3).doesNotHaveDuplicates();
     }
 
     @Test

@@ -82,19 +82,20 @@ class ZonePlanTest {
     @Test
     void zoneKeepsItsValidatorsAndMayGetAChainLater() throws Exception {
         ZoneRecord zone = ZonePlan.fresh(options(NONE, NONE, NONE), 64, 6440, 5000);
-        ChainRecord none = ChainPlan.of(Optional.empty(), OptionalInt.of(0), List.of());
+        ChainRecord none = ChainPlan.of(Optional.empty(), OptionalInt.of(0), 64, List.of());
         assertThat(none.rpc()).isEmpty();
-        assertThat(ChainPlan.of(Optional.of(none), NONE, List.of()).validators())
+        assertThat(ChainPlan.of(Optional.of(none), NONE, 64, List.of()).validators())
                 .isEmpty();
         ZonePlan.refuseChanges(zone, Optional.of(none), validators(2));
-        ChainRecord two = ChainPlan.of(Optional.of(none), OptionalInt.of(2), List.of());
+        ChainRecord two = ChainPlan.of(Optional.of(none), OptionalInt.of(2), 64, List.of());
         assertThat(two.validators())
                 .extracting(ChainRecord.ValidatorRecord::name)
                 .containsExactly("validator-1", "validator-2");
         assertThatExceptionOfType(StateMeshException.class)
                 .isThrownBy(() -> ZonePlan.refuseChanges(zone, Optional.of(two), validators(1)))
                 .withMessageContaining("--validators 2, not 1");
-        assertThat(ChainPlan.of(Optional.empty(), NONE, List.of()).validators()).hasSize(1);
+        assertThat(ChainPlan.of(Optional.empty(), NONE, 64, List.of()).validators())
+                .hasSize(1);
     }
 
     private static UpOptions validators(int count) {
