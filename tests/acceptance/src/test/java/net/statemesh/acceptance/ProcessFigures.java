@@ -18,7 +18,9 @@ abstract class ProcessFigures extends ZoneSubject<EmbeddedZone> {
             "agent", "kubelet_running_pods \\d.*",
             "ingress", "statemesh_ingress_hosts [1-9].*",
             "supervisor", "statemesh_component_up\\{component=\"master\"} 1.0",
-            "validator", "statemesh_chain_head \\d.*");
+            "validator", "statemesh_chain_head \\d.*",
+            "storage", "statemesh_storage_copies \\d.*",
+            "volume-controller", "jvm_memory_used_bytes.*");
 
     ProcessFigures(EmbeddedZone zone) {
         super(zone);
@@ -29,7 +31,10 @@ abstract class ProcessFigures extends ZoneSubject<EmbeddedZone> {
         JsonNode jobs = new YAMLMapper()
                 .readTree(Files.readAllBytes(zone.folder().resolve("prometheus.yml")))
                 .path("scrape_configs");
-        assertThat(jobs).hasSize(7);
+        // those for volumes are there from the zone's first claim on, which another test may have made
+        assertThat(jobs.findValuesAsText("job_name"))
+                .filteredOn(name -> !name.matches("storage-node-\\d|volume-controller"))
+                .hasSize(7);
         for (JsonNode job : jobs) {
             String process = job.path("job_name").asText();
             String program = process.replaceAll("(-node)?-\\d+$", "");
