@@ -2,6 +2,7 @@
 package net.statemesh.validator.pool;
 
 import java.math.BigInteger;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -9,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import net.statemesh.evm.transaction.Rejection;
@@ -32,7 +32,7 @@ public final class TransactionPool {
             .thenComparing(queue -> queue.sender);
 
     /** How long a transaction stays that cannot run. */
-    static final long STUCK_MILLIS = TimeUnit.HOURS.toMillis(3);
+    static final long STUCK_MILLIS = Duration.ofHours(3).toMillis();
 
     /** Most transactions that others are told of at once, and their bytes: well below what a message may have. */
     static final int MAX_TOLD = 5_000;
