@@ -284,8 +284,11 @@ public final class ChainCore {
 
     /** To be called every few milliseconds. */
     public void tick(long nowMillis) {
-        belief.look(isAnyPeerAhead(), consensus.progress().blockMillis(), nowMillis);
-        speak(nowMillis);
+        boolean isClaimed = isAnyPeerAhead();
+        belief.look(isClaimed, consensus.progress().blockMillis(), nowMillis);
+        if (!isClaimed || !belief.holds()) {
+            speak(nowMillis);
+        }
         if (nowMillis - toldMillis >= STANDING_MILLIS || nowMillis < toldMillis) {
             toldMillis = nowMillis;
             connected.forEach(peer -> outbox.send(peer, standing()));
@@ -308,7 +311,7 @@ public final class ChainCore {
     }
 
     private void speak(long nowMillis) {
-        if (emission == null || (belief.holds() && isAnyPeerAhead())) {
+        if (emission == null) {
             return;
         }
         int epoch = consensus.epoch().number();

@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.validator.gossip;
 
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import net.statemesh.daemon.Backoff;
 
 /**
  * Whom a node calls, and when. Those of its configuration are called as long as they are missing. The others are hearsay: they are called ever
@@ -16,8 +18,7 @@ final class AddressBook {
     /** Most addresses that peers have named. */
     static final int MAX_LEARNED = 256;
 
-    private static final long FIRST_PAUSE_MILLIS = 500;
-    private static final int MAX_DOUBLINGS = 6;
+    private static final Backoff PAUSES = new Backoff(Duration.ofMillis(500), Duration.ofSeconds(32));
 
     private static final class Entry {
         final PeerAddress address;
@@ -82,7 +83,8 @@ final class AddressBook {
     synchronized void failed(PeerAddress address, long nowMillis) {
         Entry entry = entries.get(address.id());
         if (entry != null && entry.address.equals(address) && !isConfigured(address.id())) {
-            entry.dueMillis = nowMillis + (FIRST_PAUSE_MILLIS << Math.min(entry.failures++, MAX_DOUBLINGS));
+            entry.failures++;
+            entry.dueMillis = nowMillis + PAUSES.after(entry.failures).toMillis();
         }
     }
 }

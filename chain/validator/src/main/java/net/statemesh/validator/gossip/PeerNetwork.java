@@ -71,7 +71,7 @@ public final class PeerNetwork implements Outbox, AutoCloseable {
     private final Map<Long, Peer> byNumber = new ConcurrentHashMap<>();
     private final Set<String> dialling = Collections.newSetFromMap(new ConcurrentHashMap<>());
     private final AtomicLong numbers = new AtomicLong();
-    private final Handshakes<Socket> handshakes = new Handshakes<>();
+    private final Handshakes handshakes = new Handshakes();
     private final ServerSocket server;
     private final Daemon dialler;
     private volatile boolean isClosed;
@@ -284,8 +284,7 @@ public final class PeerNetwork implements Outbox, AutoCloseable {
     public void send(long peer, Message message) {
         Peer connected = byNumber.get(peer);
         if (connected != null) {
-            byte[] encoded = MessageCodec.encode(message);
-            connected.send(encoded);
+            connected.send(MessageCodec.encode(message));
             if (connected.heldBytes() > Peer.LARGE_BYTES) {
                 limitStrangers();
             }
