@@ -2,6 +2,7 @@
 package net.statemesh.node.housekeeping;
 
 import io.fabric8.kubernetes.api.model.Pod;
+import net.statemesh.api.StatusConditions;
 
 /** Where a pod is in its life. */
 final class PodPhases {
@@ -9,9 +10,6 @@ final class PodPhases {
 
     /** Neither ended nor about to. */
     static boolean mayRun(Pod pod) {
-        String phase = pod.getStatus() == null ? null : pod.getStatus().getPhase();
-        return pod.getMetadata().getDeletionTimestamp() == null
-                && !"Succeeded".equals(phase)
-                && !"Failed".equals(phase);
+        return pod.getMetadata().getDeletionTimestamp() == null && !StatusConditions.isFinished(pod);
     }
 }

@@ -30,8 +30,7 @@ final class Replicas {
                 && pod.getStatus() != null
                 && pod.getStatus().getPodIP() != null
                 && !pod.getStatus().getPodIP().isEmpty()
-                && !"Succeeded".equals(pod.getStatus().getPhase())
-                && !"Failed".equals(pod.getStatus().getPhase());
+                && !StatusConditions.isFinished(pod);
     }
 
     /** Ready for new requests: one that is about to be ended only finishes those that it has. */

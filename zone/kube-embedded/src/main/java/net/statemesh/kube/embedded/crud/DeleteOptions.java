@@ -38,13 +38,17 @@ public final class DeleteOptions {
 
     /** As a client has sent them. */
     public static DeleteOptions of(ApiRequest request) {
-        return of(request.body().length == 0 ? Json.object() : Body.object(request), request);
+        return of(body(request), request);
+    }
+
+    private static JsonNode body(ApiRequest request) {
+        return request.body().length == 0 ? Json.object() : Body.object(request);
     }
 
     /** Of a client. As in Kubernetes, the pods of a Job or a ReplicationController stay unless it says otherwise. */
     static DeleteOptions of(ResourceCall call) {
         ApiRequest request = call.http();
-        JsonNode body = request.body().length == 0 ? Json.object() : Body.object(request);
+        JsonNode body = body(request);
         DeleteOptions options = of(body, request);
         boolean isSilent = options.propagation == Propagation.UNSET
                 && !body.hasNonNull("orphanDependents")
