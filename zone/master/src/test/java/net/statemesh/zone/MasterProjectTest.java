@@ -5,6 +5,10 @@ import static net.statemesh.zone.TestZone.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -234,6 +238,35 @@ class MasterProjectTest extends MasterFixture {
         assertThat(zone.pods(project)).isEmpty();
         await().untilAsserted(() ->
                 assertThat(zone.admin().namespaces().withName(project).get()).isNull());
+    }
+
+    /** As the pods of somebody's own controller have it. */
+    @Test
+    void podOfAnOwnerThatTheMasterDoesNotKnowGoesWithTheNamespace() {
+        zone.deploy(project, "shop", web("shop:1").build());
+        awaitPhase("shop", Phase.SERVING);
+        ConfigMap owner = zone.admin()
+                .resource(new ConfigMapBuilder()
+                        .withNewMetadata()
+                        .withNamespace(project)
+                        .withName("owner")
+                        .endMetadata()
+                        .build())
+                .create();
+        Pod owned = new PodBuilder()
+                .withNewMetadata()
+                .withNamespace(project)
+                .withName("owned")
+                .endMetadata()
+                .withSpec(zone.pods(project).getFirst().getSpec())
+                .build();
+        owned.addOwnerReference(owner);
+        zone.admin().resource(owned).create();
+
+        zone.admin().resource(zone.project(project)).delete();
+
+        await().untilAsserted(() -> assertThat(zone.project(project)).isNull());
+        assertThat(zone.admin().resource(owned).get()).isNull();
     }
 
     @Test

@@ -86,6 +86,16 @@ class MasterRunTest extends MasterFixture {
     }
 
     @Test
+    void runOfNoApplicationDoesNotKeepItsProjectFromBeingDeleted() {
+        Resource<Run> run = start(null, "deaf:1");
+        await().until(() -> run.get().state().phase() == RunPhase.RUNNING);
+        zone.admin().resource(zone.project(project)).delete();
+        await().untilAsserted(() -> assertThat(zone.project(project)).isNull());
+        assertThat(run.get()).isNull();
+        assertThat(podNames()).isEmpty();
+    }
+
+    @Test
     void releaseWhoseCommandFailsGivesWayBeforeAnyOfItsReplicasStarts() {
         zone.deploy(
                 project,

@@ -9,17 +9,17 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import java.util.List;
 import java.util.Map;
+import net.statemesh.api.ApiGroup;
 import net.statemesh.api.Labels;
 import net.statemesh.api.SystemNames;
 import net.statemesh.api.application.Application;
 import net.statemesh.zone.cache.ObjectKey;
 import net.statemesh.zone.cache.PodView;
-import net.statemesh.zone.cache.WorkloadKey;
 import net.statemesh.zone.cache.ZoneCache;
 import net.statemesh.zone.exact.ExactDeletion;
 import net.statemesh.zone.plan.project.ProjectObjects;
 
-/** Empties a project: applications first, so that every replica gets its time to end; the namespace last. */
+/** Empties a project: applications and runs first, so that every replica gets its time to end; the namespace last. */
 final class ProjectRemoval {
     private final KubernetesClient client;
     private final ZoneCache cache;
@@ -33,16 +33,11 @@ final class ProjectRemoval {
 
     /** Does what can be done now; gives what is left, for people: empty when nothing is. Comes again with every change. */
     String nextStep(String project) {
-        List<Application> applications = cache.applications().getIndexer().list().stream()
-                .filter(application -> project.equals(application.getMetadata().getNamespace()))
-                .toList();
-        applications.stream()
-                .filter(ProjectRemoval::isPresent)
-                .forEach(application -> ExactDeletion.delete(client, application));
+        List<Application> applications = deleteAll(cache.applications(), project);
+        deleteAll(cache.runs(), project);
         List<Pod> left = pods.ofProject(project).stream()
                 .filter(pod -> isOf(project, pod))
-                // those of workloads would be made again: they end with their owners, when the namespace goes
-                .filter(pod -> WorkloadKey.above(pod).isEmpty())
+                .filter(ProjectRemoval::endsBeforeTheNamespace)
                 .toList();
         if (!applications.isEmpty() || !left.isEmpty()) {
             left.stream()
@@ -62,6 +57,21 @@ final class ProjectRemoval {
             ExactDeletion.delete(client, namespace);
         }
         return "removing the namespace";
+    }
+
+    /** Gives those that are not gone yet. */
+    private <T extends HasMetadata> List<T> deleteAll(SharedIndexInformer<T> informer, String project) {
+        List<T> all = informer.getIndexer().list().stream()
+                .filter(each -> project.equals(each.getMetadata().getNamespace()))
+                .toList();
+        all.stream().filter(ProjectRemoval::isPresent).forEach(each -> ExactDeletion.delete(client, each));
+        return all;
+    }
+
+    /** A pod of any other owner would stay, or be made again: it ends with that owner, when the namespace goes. */
+    private static boolean endsBeforeTheNamespace(Pod pod) {
+        return pod.getMetadata().getOwnerReferences().stream()
+                .allMatch(owner -> ApiGroup.API_VERSION.equals(owner.getApiVersion()));
     }
 
     /** The namespace {@code default} cannot be deleted, so only what was put there goes. */
@@ -97,7 +107,7 @@ final class ProjectRemoval {
                 || (labels != null && project.equals(labels.get(Labels.PROJECT)));
     }
 
-    /** Pods of applications end with these, in the order in which they should. */
+    /** Pods of applications and runs end with these, in the order in which they should. */
     private static boolean isNobodys(Pod pod) {
         return pod.getMetadata().getOwnerReferences().isEmpty();
     }
