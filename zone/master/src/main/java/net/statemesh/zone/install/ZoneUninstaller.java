@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import net.statemesh.api.ConditionTypes;
@@ -21,6 +22,7 @@ import net.statemesh.api.StatusConditions;
 import net.statemesh.api.SystemNames;
 import net.statemesh.api.application.Application;
 import net.statemesh.api.project.Project;
+import net.statemesh.api.run.Run;
 import net.statemesh.zone.install.Change.Action;
 import org.jspecify.annotations.Nullable;
 
@@ -47,7 +49,7 @@ public final class ZoneUninstaller {
         this.inventory = new Inventory(administrator);
     }
 
-    /** What customers have in the zone, as {@code application project/name}, {@code project name} or {@code volume project/name}; the default project is the zone's. */
+    /** What customers have in the zone, as {@code application project/name}, {@code run project/name}, {@code project name} or {@code volume project/name}; the default project is the zone's. */
     public List<String> inUse() {
         if (!isInstalled(Application.class)) {
             return List.of();
@@ -60,8 +62,18 @@ public final class ZoneUninstaller {
                 .map(each -> each.getMetadata().getName())
                 .filter(name -> !name.equals(SystemNames.DEFAULT_PROJECT))
                 .map(name -> "project " + name);
-        return Stream.concat(Stream.concat(applications, projects), new OwnVolumes(administrator).spoken().stream())
+        return Stream.of(applications, unfinishedRuns(), projects, new OwnVolumes(administrator).spoken().stream())
+                .flatMap(Function.identity())
                 .toList();
+    }
+
+    private Stream<String> unfinishedRuns() {
+        return !isInstalled(Run.class)
+                ? Stream.empty()
+                : administrator.resources(Run.class).inAnyNamespace().list().getItems().stream()
+                        .filter(each -> !each.state().phase().isOver())
+                        .map(each -> "run " + each.getMetadata().getNamespace() + "/"
+                                + each.getMetadata().getName());
     }
 
     /** What {@link #uninstall} would remove, but for what customers have; empty where no zone is. Changes nothing. */
