@@ -16,6 +16,7 @@ import net.statemesh.api.ApiGroup;
 import net.statemesh.api.Reason;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.api.run.RunPhase;
+import net.statemesh.api.run.RunStatus;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.client.ApiPaths;
 import net.statemesh.cli.client.ClientErrors;
@@ -116,7 +117,7 @@ record Runs(ApiClient api, String project) {
 
     private void print(RunView run, LogPosition position, Console console) {
         String pod = run.status().pod();
-        if (pod == null || (run.status().phase().isOver() && run.status().exitCode() == null)) {
+        if (pod == null || !mayHaveOutput(run.status())) {
             return;
         }
         Instant from = position.resume();
@@ -128,10 +129,19 @@ record Runs(ApiClient api, String project) {
                 }
             });
         } catch (StateMeshException e) {
-            if (run.status().phase().isOver()) {
+            boolean neverBegan = run.status().exitCode() == null && e.code().equals(ClientErrors.NOT_FOUND);
+            if (run.status().phase().isOver() && !neverBegan) {
                 console.progress("  its output cannot be read: " + e.sentence());
             }
         }
+    }
+
+    /** A kubelet that ends a pod at its deadline, as for a cancelled run, may never tell the exit code. */
+    private static boolean mayHaveOutput(RunStatus status) {
+        return !status.phase().isOver()
+                || status.exitCode() != null
+                || Reason.RUN_CANCELLED.equals(status.reason())
+                || Reason.DEADLINE_EXCEEDED.equals(status.reason());
     }
 
     private static int exitCode(RunView run) {
