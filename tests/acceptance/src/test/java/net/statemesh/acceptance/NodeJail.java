@@ -21,10 +21,10 @@ abstract class NodeJail extends ZoneSubject<EmbeddedZone> {
     @Test
     @Timeout(900)
     void nodeWithoutProofsIsJailedLosesItsWorkWithoutAFailedRequestAndComesBack() throws InterruptedException {
-        JsonNode towers = epochs().until(
+        epochs().until(
                         () -> zone.statemesh("towers", "-o", "json").json(),
                         all -> all.findValuesAsText("elected").equals(List.of("true", "true", "true")));
-        assertThat(towers.at("/0/judged/epoch").asLong()).isBetween(1L, 2L);
+        assertThat(new ElectionLog(zone).firstEpochWithNodes()).isBetween(1L, 2L);
         String node = awaitReady(Zone.EXAMPLE, 2).getFirst();
         long epoch = awaitNewEpoch(node);
         ok("dev", "node", "stop-tower", node);
