@@ -61,17 +61,32 @@ abstract class ComposeFiles extends ZoneSubject<Zone> {
                         .lines())
                 .containsExactly(PASSWORD, PASSWORD, "$5 $(PRICE) $$");
         assertThat(in("c-store", "busybox id -u; busybox id -g").lines()).containsExactly("1234", "5678");
-        assertThat(
-                        in(
-                                "c-outside",
-                                "wget -qO- http://c-front:8080; busybox timeout 3 wget -qO- http://c-store:9000/word || echo ' walled'"))
-                .isEqualTo("composed walled\n");
+        assertThat(in("c-outside", "wget -qO- http://c-front:8080")).isEqualTo("composed");
+        assertStoreIsWalled();
 
         assertThat(zone.statemesh("deploy", "-f", folder.toString(), "-o", "json")
                         .json()
                         .findValuesAsText("change"))
                 .containsOnly("unchanged");
         delete("c-front", "c-check", "c-store", "c-outside");
+    }
+
+    /** A cluster's own network enforces the policy, or does not. */
+    private void assertStoreIsWalled() {
+        assertThat(zone.kubectl(
+                                "get",
+                                "networkpolicies",
+                                "-l",
+                                "statemesh.net/application=c-store",
+                                "-o",
+                                "jsonpath={.items[*].spec.ingress[*].from}")
+                        .succeeded())
+                .contains("c-front", "c-check")
+                .doesNotContain("c-outside");
+        if (zone.enforcesPolicies()) {
+            assertThat(in("c-outside", "busybox timeout 3 wget -qO- http://c-store:9000/word || echo walled"))
+                    .isEqualTo("walled\n");
+        }
     }
 
     private String in(String service, String script) {

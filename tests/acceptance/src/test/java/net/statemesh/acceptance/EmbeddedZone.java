@@ -131,6 +131,11 @@ final class EmbeddedZone implements Zone {
         }
     }
 
+    @Override
+    public boolean enforcesPolicies() {
+        return true;
+    }
+
     /** Ends a component with SIGKILL; returns when the supervisor has started it again. */
     void kill(String component) {
         long pid = pid(component);

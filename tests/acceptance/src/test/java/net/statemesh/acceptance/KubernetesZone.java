@@ -218,6 +218,12 @@ final class KubernetesZone implements Zone {
         }
     }
 
+    /** Its pods hang on plain bridges. */
+    @Override
+    public boolean enforcesPolicies() {
+        return false;
+    }
+
     /** Leaves the cluster first: what a user does last is tested every time. */
     @Override
     public void close() {

@@ -40,6 +40,9 @@ interface Zone extends AutoCloseable {
     /** What the API server would sign a token with this header and these claims with (RFC 7515, section 5.1). */
     byte[] tokenSignature(String headerAndClaims);
 
+    /** Whether its network does what network policies say. */
+    boolean enforcesPolicies();
+
     /** Whoever holds the Lease of the masters; empty when nobody does. */
     default String leadingMaster() {
         return kubectl(
