@@ -81,8 +81,15 @@ public final class NodeLinks {
 
     /** Takes a link away with both its ends; one that is not there is fine. */
     public void remove(String outer) {
-        if (exists(outer)) {
-            run(List.of("ip", "link", "delete", outer), "");
+        try {
+            if (exists(outer)) {
+                run(List.of("ip", "link", "delete", outer), "");
+            }
+        } catch (KernelException e) {
+            // it may have gone meanwhile: with the pod's namespace, or by a second request
+            if (exists(outer)) {
+                throw e;
+            }
         }
     }
 
