@@ -33,7 +33,8 @@ final class RealNode implements AutoCloseable {
 
     private static final Duration STARTS_WITHIN = Duration.ofSeconds(30);
     private static final int KUBELET_PORT = 10_250;
-    private static final int SUBNETS = 200;
+    /** From 20 on, and below 192: the last quarter of a zone's addresses is for Services. */
+    private static final int SUBNETS = 170;
 
     private final String name;
     private final Path directory;
@@ -298,6 +299,9 @@ final class RealNode implements AutoCloseable {
                 .forEach(point -> Shell.attempt("umount", "-l", point));
         Shell.attempt("ip", "link", "del", veth());
         Shell.attempt("ip", "netns", "del", name);
+        // what the agent has made of the root namespace
+        Shell.attempt("ip", "address", "del", "10.202." + subnet + ".1/32", "dev", "lo");
+        Shell.attempt("ip", "route", "del", "unreachable", podCidr());
         for (Path cgroup : cgroups()) {
             try (Stream<Path> tree = Files.walk(cgroup)) {
                 tree.filter(Files::isDirectory)
