@@ -57,7 +57,8 @@ public final class SteadyRequests implements AutoCloseable {
             Thread.ofPlatform().name("steady-requests").daemon().factory());
 
     /**
-     * Starts at once.
+     * Starts when its first request has ended. A process's first handshake is so slow that all connections would be opened meanwhile, and on a
+     * busy machine their handshakes together outlast {@link #PATIENCE}.
      *
      * @param authority PEM file with the certificates that are trusted
      */
@@ -69,7 +70,11 @@ public final class SteadyRequests implements AutoCloseable {
                 .executor(Executors.newVirtualThreadPerTaskExecutor())
                 .build();
         this.request = HttpRequest.newBuilder(url).timeout(PATIENCE).build();
-        Future<?> _ = pace.scheduleAtFixedRate(this::due, 0, NANOS_PER_SECOND / perSecond, TimeUnit.NANOSECONDS);
+        due();
+        connections.acquireUninterruptibly(MAX_CONNECTIONS);
+        connections.release(MAX_CONNECTIONS);
+        long intervalNanos = NANOS_PER_SECOND / perSecond;
+        Future<?> _ = pace.scheduleAtFixedRate(this::due, intervalNanos, intervalNanos, TimeUnit.NANOSECONDS);
     }
 
     private void due() {
