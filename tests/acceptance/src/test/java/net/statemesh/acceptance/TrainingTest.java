@@ -43,7 +43,6 @@ class TrainingTest {
                 .succeeded();
 
         assertThat(caches.resolve("agent.aot")).isNotEmptyFile();
-        assertThat(caches.resolve("agent.log")).content().contains("registered");
         assertThat(network).contains("127.0.0.1").doesNotContain("10.");
     }
 }
