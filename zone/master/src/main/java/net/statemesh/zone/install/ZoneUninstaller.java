@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import net.statemesh.api.ConditionTypes;
@@ -54,26 +53,23 @@ public final class ZoneUninstaller {
         if (!isInstalled(Application.class)) {
             return List.of();
         }
-        Stream<String> applications =
-                administrator.resources(Application.class).inAnyNamespace().list().getItems().stream()
-                        .map(each -> "application " + each.getMetadata().getNamespace() + "/"
-                                + each.getMetadata().getName());
-        Stream<String> projects = projects().stream()
-                .map(each -> each.getMetadata().getName())
-                .filter(name -> !name.equals(SystemNames.DEFAULT_PROJECT))
-                .map(name -> "project " + name);
-        return Stream.of(applications, unfinishedRuns(), projects, new OwnVolumes(administrator).spoken().stream())
-                .flatMap(Function.identity())
+        List<HasMetadata> used = new ArrayList<>(administrator
+                .resources(Application.class)
+                .inAnyNamespace()
+                .list()
+                .getItems());
+        if (isInstalled(Run.class)) {
+            administrator.resources(Run.class).inAnyNamespace().list().getItems().stream()
+                    .filter(run -> !run.state().phase().isOver())
+                    .forEach(used::add);
+        }
+        projects().stream()
+                .filter(project -> !project.getMetadata().getName().equals(SystemNames.DEFAULT_PROJECT))
+                .forEach(used::add);
+        return Stream.concat(
+                        used.stream().map(ObjectName::of).map(ObjectName::spoken),
+                        new OwnVolumes(administrator).spoken().stream())
                 .toList();
-    }
-
-    private Stream<String> unfinishedRuns() {
-        return !isInstalled(Run.class)
-                ? Stream.empty()
-                : administrator.resources(Run.class).inAnyNamespace().list().getItems().stream()
-                        .filter(each -> !each.state().phase().isOver())
-                        .map(each -> "run " + each.getMetadata().getNamespace() + "/"
-                                + each.getMetadata().getName());
     }
 
     /** What {@link #uninstall} would remove, but for what customers have; empty where no zone is. Changes nothing. */
