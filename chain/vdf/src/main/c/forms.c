@@ -139,8 +139,16 @@ __attribute__((target("no-bmi2,no-lzcnt"))) bool forms_supported(void)
     return __get_cpuid_count(7, 0, &a, &b, &c, &d) && (b & bit_BMI2) && __get_cpuid(0x80000001, &a, &b, &c, &d) && (c & bit_LZCNT);
 }
 
+/* Intel's got a fast divider with Ice Lake, together with GFNI. */
+static bool is_intel_before_ice_lake(void)
+{
+    unsigned a, b, c, d;
+    return __get_cpuid(0, &a, &b, &c, &d) && b == signature_INTEL_ebx && __get_cpuid_count(7, 0, &a, &b, &c, &d) && !(c & bit_GFNI);
+}
+
 /* Once, before any form is squared or multiplied. */
 void forms_start(const neighbours *table)
 {
     __builtin_memcpy(farey_table, table, sizeof(farey_table));
+    divides_words_slowly = is_intel_before_ice_lake();
 }

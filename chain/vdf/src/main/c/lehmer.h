@@ -26,6 +26,14 @@ static inline long max(long x, long y)
     return x > y ? x : y;
 }
 
+static bool divides_words_slowly;
+
+/* Of words below 2^63, where the quotient is below 2^52; it may be one too large. */
+static inline limb rough_quotient(limb x, limb y)
+{
+    return divides_words_slowly ? (limb)(long)((double)(long)x / (double)(long)y) : x / y;
+}
+
 static inline bool is_identity(matrix m)
 {
     return (m.b | m.c) == 0;
@@ -38,7 +46,7 @@ static inline __attribute__((always_inline)) matrix lehmer_round(limb x, limb y,
     if (x < floor || y < floor)
         return (matrix){1, 0, 0, 1};
     do {
-        limb ratio = x / ((y >> INDEX_BITS) + 1);
+        limb ratio = rough_quotient(x, (y >> INDEX_BITS) + 1);
         const neighbours *entry = &farey_table[ratio % (1 << INDEX_BITS)];
         limb q = ratio >> INDEX_BITS, r = x - q * y;
         long next_x = entry->q1 * r - entry->p1 * y;

@@ -7,7 +7,7 @@ import java.math.BigInteger;
  * A primality test that gives the same answer everywhere, because provers and verifiers must agree: trial division, Miller-Rabin to the
  * first bases, and a strong Lucas test (with base 2 that is Baillie-PSW, for which no composite is known to pass).
  *
- * <p>Source: Baillie and Wagstaff, "Lucas pseudoprimes" (1980); Crandall and Pomerance, "Prime Numbers", algorithms 3.5.2 and 3.6.9.
+ * <p>Source: Baillie and Wagstaff, "Lucas pseudoprimes" (1980); Crandall and Pomerance, "Prime Numbers", algorithms 3.5.2, 3.6.7 and 3.6.9.
  */
 final class Primality {
     private static final int[] BASES = {2, 3, 5, 7};
@@ -100,7 +100,7 @@ final class Primality {
     }
 
     /** Selfridge's parameters: the first d of 5, -7, 9, … with (d / n) = -1, p = 1, q = (1 - d) / 4. */
-    private static boolean passesStrongLucas(BigInteger n) {
+    static boolean passesStrongLucas(BigInteger n) {
         int d = 5;
         for (int tries = 0; ; tries++) {
             int symbol = jacobi(d, n);
@@ -112,7 +112,7 @@ final class Primality {
             }
             d = d > 0 ? -(d + 2) : 2 - d;
         }
-        return strongLucas(n, d, (1 - d) / 4);
+        return strongLucas(n, (1 - d) / 4);
     }
 
     private static boolean isSquare(BigInteger n) {
@@ -120,41 +120,44 @@ final class Primality {
         return root.multiply(root).equals(n);
     }
 
-    private static boolean strongLucas(BigInteger n, int d, int qWord) {
+    /**
+     * With w(k) = V(2k) / q^k, which takes two products for a bit where U, V and the powers of q take three or four. U or V of the odd part k of
+     * n + 1 is 0 exactly when w(k) and w(k + 1) are w(0) and w(1) or their negatives, and V(2k) when w(k) is. A common factor of q and n would have
+     * been an earlier d.
+     */
+    private static boolean strongLucas(BigInteger n, int q) {
         BigInteger next = n.add(BigInteger.ONE);
         int twos = next.getLowestSetBit();
-        BigInteger odd = next.shiftRight(twos);
-        BigInteger u = BigInteger.ONE;
-        BigInteger v = BigInteger.ONE;
-        BigInteger q = BigInteger.valueOf(qWord);
-        BigInteger dBig = BigInteger.valueOf(d);
-        BigInteger qPower = q.mod(n);
-        for (int i = odd.bitLength() - 2; i >= 0; i--) {
-            u = u.multiply(v).mod(n);
-            v = v.multiply(v).subtract(qPower.shiftLeft(1)).mod(n);
-            qPower = qPower.multiply(qPower).mod(n);
-            if (odd.testBit(i)) {
-                BigInteger nextU = halve(u.add(v), n);
-                v = halve(dBig.multiply(u).add(v), n);
-                u = nextU;
-                qPower = qPower.multiply(q).mod(n);
+        BigInteger first =
+                BigInteger.valueOf(q).modInverse(n).subtract(BigInteger.TWO).mod(n);
+        BigInteger w = BigInteger.TWO;
+        BigInteger following = first;
+        for (int i = next.bitLength() - 1; i >= twos; i--) {
+            BigInteger between = w.multiply(following).subtract(first).mod(n);
+            if (next.testBit(i)) {
+                w = between;
+                following = atTwiceTheIndex(following, n);
+            } else {
+                w = atTwiceTheIndex(w, n);
+                following = between;
             }
         }
-        if (u.signum() == 0 || v.signum() == 0) {
+        if ((w.equals(BigInteger.TWO) && following.equals(first))
+                || (w.add(BigInteger.TWO).equals(n)
+                        && following.equals(first.negate().mod(n)))) {
             return true;
         }
         for (int i = 1; i < twos; i++) {
-            v = v.multiply(v).subtract(qPower.shiftLeft(1)).mod(n);
-            if (v.signum() == 0) {
+            if (w.signum() == 0) {
                 return true;
             }
-            qPower = qPower.multiply(qPower).mod(n);
+            w = atTwiceTheIndex(w, n);
         }
         return false;
     }
 
-    private static BigInteger halve(BigInteger x, BigInteger n) {
-        return (x.testBit(0) ? x.add(n) : x).shiftRight(1).mod(n);
+    private static BigInteger atTwiceTheIndex(BigInteger w, BigInteger n) {
+        return w.multiply(w).subtract(BigInteger.TWO).mod(n);
     }
 
     /** The Jacobi symbol (a / n) for odd n &gt; 0. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.math.BigInteger;
 import java.util.Random;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -45,6 +46,18 @@ class PrimalityTest {
             })
     void pseudoprimesAreComposite(String n) {
         assertThat(Primality.isProbablePrime(new BigInteger(n))).isFalse();
+    }
+
+    /** Another Lucas test would be another set of valid proofs. The composites are those of OEIS A217255. */
+    @Test
+    void lucasTestAloneTakesThePrimesAndExactlyTheStrongLucasPseudoprimes() {
+        IntStream mistaken = IntStream.iterate(101, n -> n < 100_000, n -> n + 2)
+                .filter(n -> {
+                    BigInteger number = BigInteger.valueOf(n);
+                    return Primality.passesStrongLucas(number) != number.isProbablePrime(50);
+                });
+        assertThat(mistaken)
+                .containsExactly(5459, 5777, 10877, 16109, 18971, 22499, 24569, 25199, 40309, 58519, 75077, 97439);
     }
 
     @Test
