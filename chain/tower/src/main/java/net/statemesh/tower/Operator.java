@@ -35,8 +35,22 @@ public final class Operator {
     /** Enough for a proof over the longest discriminant; only what is used is paid. */
     private static final long GAS_LIMIT = 1_500_000;
 
-    /** The tip rises with the price, since nodes take a transaction in place of another only when both are higher. */
-    private static final BigInteger PRICE_PER_TIP = BigInteger.valueOf(100);
+    /** How much of its fee a transaction offers as a tip. It rises with the price: a replacement needs more of both. */
+    enum Bid {
+        USUAL(1),
+        /** Gets ahead in full blocks, and takes the place of a payment of the same key that is stuck below the base fee. */
+        URGENT(100);
+
+        private final int tipPercent;
+
+        Bid(int tipPercent) {
+            this.tipPercent = tipPercent;
+        }
+
+        BigInteger tip(BigInteger maxFee) {
+            return maxFee.multiply(BigInteger.valueOf(tipPercent)).divide(BigInteger.valueOf(100));
+        }
+    }
 
     private final TowerConfig config;
     private final SigningKey key;
@@ -116,9 +130,9 @@ public final class Operator {
     }
 
     /** Hands in what the contract takes in this state; it may be called again and again. */
-    void offer(ChainState chain, Bytes input) {
+    void offer(ChainState chain, Bytes input, Bid bid) {
         try {
-            send(chain, input, chain.nonce(address()));
+            send(chain, input, chain.nonce(address()), bid);
         } catch (StateMeshException e) {
             // the words that all of Ethereum's nodes have for "one with this nonce is ahead of it"
             if (Stream.of("already known", "replacement transaction underpriced", "nonce too low")
@@ -135,7 +149,8 @@ public final class Operator {
                 input,
                 chain.node()
                         .number("eth_getTransactionCount", address().toString(), "pending")
-                        .longValue());
+                        .longValue(),
+                Bid.USUAL);
         if (!chain.node().awaitReceipt(hash).path("status").asText().equals("0x1")) {
             throw new StateMeshException(
                     ChainClientErrors.REFUSED,
@@ -145,13 +160,13 @@ public final class Operator {
         }
     }
 
-    private String send(ChainState chain, Bytes input, long nonce) {
+    private String send(ChainState chain, Bytes input, long nonce, Bid bid) {
         chain.tryOut(address(), input); // what would fail in a block costs gas
         BigInteger maxFee = maxFee(chain);
         Bytes signed = new TransactionDraft(
                         chain.chainId(),
                         nonce,
-                        Word.of(maxFee.divide(PRICE_PER_TIP)),
+                        Word.of(bid.tip(maxFee)),
                         Word.of(maxFee),
                         GAS_LIMIT,
                         Optional.of(SystemContracts.TIME_TOWERS.address()),

@@ -69,7 +69,7 @@ final class TowerBuilder {
             throws InterruptedException, ExecutionException, TimeoutException {
         Tower tower = operator.tower(chain).orElse(null);
         if (tower == null) {
-            operator.offer(chain, operator.registration(chain));
+            operator.offer(chain, operator.registration(chain), Operator.Bid.USUAL);
             return;
         }
         if (!tower.stands()) {
@@ -83,8 +83,10 @@ final class TowerBuilder {
         ZoneElection zone = new ZoneElection(towers.electionOf(tower.zone()), towers.clock(), known.rules);
         health.saw(tower, zone);
         Work next = workOn(tower, known);
-        if (tower.lastSlot() < zone.clock().slot()) {
-            operator.offer(chain, TowerCalls.submit(next.task, proof(next, patienceMillis)));
+        long openSlots = zone.slotsSinceProof(tower);
+        if (openSlots > 0) {
+            Operator.Bid bid = openSlots > 1 ? Operator.Bid.URGENT : Operator.Bid.USUAL;
+            operator.offer(chain, TowerCalls.submit(next.task, proof(next, patienceMillis)), bid);
         }
     }
 

@@ -8,12 +8,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import net.statemesh.client.ChainState;
 import net.statemesh.client.KeyFile;
 import net.statemesh.client.TowerRegistry;
 import net.statemesh.contracts.Tower;
 import net.statemesh.contracts.TowerRules;
+import net.statemesh.evm.transaction.TransactionDraft;
 import net.statemesh.evm.type.Address;
+import net.statemesh.evm.type.Bytes;
 import net.statemesh.evm.type.Word;
 import net.statemesh.machine.FreePorts;
 import net.statemesh.machine.Parts;
@@ -31,6 +34,12 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Against a real node of a chain whose slots last a second. */
 class TowerServiceTest {
+    private static final long ROOMY_GAS_PER_SECOND = 100_000_000;
+    private static final NetworkDescription.Towers TOWERS = new NetworkDescription.Towers(
+            512,
+            DevNetwork.coins(1),
+            new TowerRules(1, 8, 2, 0, 1, 1, 10, 1_000, 100, DevNetwork.coins(1), Word.of(10_000_000_000_000_000L)));
+
     @TempDir
     Path folder;
 
@@ -44,11 +53,7 @@ class TowerServiceTest {
     void describeChain() throws IOException {
         config = config("machine");
         operator = new Operator(config);
-        describe(new NetworkDescription.Towers(
-                512,
-                DevNetwork.coins(1),
-                new TowerRules(
-                        1, 8, 2, 0, 1, 1, 10, 1_000, 100, DevNetwork.coins(1), Word.of(10_000_000_000_000_000L))));
+        describe(TOWERS, ROOMY_GAS_PER_SECOND);
     }
 
     @AfterEach
@@ -56,7 +61,7 @@ class TowerServiceTest {
         parts.close();
     }
 
-    private void describe(NetworkDescription.Towers towers) throws IOException {
+    private void describe(NetworkDescription.Towers towers, long targetGasPerSecond) throws IOException {
         List<Address> validator =
                 List.of(KeyFile.readOrMake(folder.resolve("validator.key")).address());
         NetworkDescription usual = DevNetwork.of(
@@ -66,7 +71,7 @@ class TowerServiceTest {
                 Long.MAX_VALUE,
                 100_000_000,
                 300,
-                100_000_000,
+                targetGasPerSecond,
                 usual.rules().minBaseFee(),
                 Word.ONE);
         Files.writeString(folder.resolve("network.json"), NetworkFile.toJson(usual.with(quick, towers)));
@@ -172,6 +177,36 @@ class TowerServiceTest {
         assertEachProofWasPaidForOnce();
     }
 
+    /** As in succinctlabs/op-succinct#979, one transaction below the base fee held up all later ones of its key. */
+    @Test
+    void paymentThatIsStuckBelowTheBaseFeeDoesNotHoldUpTheTower() throws IOException {
+        describe(
+                TOWERS,
+                999); // less than a gas for a millisecond: the price rises with the registration, and never falls
+        startChain();
+        Word tooLittle = Word.of(chain().node().number("eth_gasPrice"));
+        operator.register(chain());
+        ChainState chain = chain();
+        eventually(() -> assertThat(chain.node().number("eth_gasPrice"))
+                .isGreaterThan(tooLittle.toBigInteger().shiftLeft(1)));
+        Bytes payment = new TransactionDraft(
+                        chain.chainId(),
+                        chain.nonce(operator.address()),
+                        tooLittle,
+                        tooLittle,
+                        21_000,
+                        Optional.of(operator.nodeKey()),
+                        Word.ONE,
+                        Bytes.EMPTY)
+                .sign(KeyFile.readOrMake(config.folder().resolve(Operator.OPERATOR_KEY)));
+        chain.node().call("eth_sendRawTransaction", payment.toString());
+
+        start(config);
+
+        eventually(() -> assertThat(height()).isPositive());
+        assertEachProofWasPaidForOnce();
+    }
+
     @Test
     void serviceSaysWhatItLacks() throws IOException {
         startChain();
@@ -188,7 +223,7 @@ class TowerServiceTest {
 
     @Test
     void chainWithoutTowersIsNamedAsTheCause() throws IOException {
-        describe(null);
+        describe(null, ROOMY_GAS_PER_SECOND);
         startChain();
 
         awaitWord(start(config), "has no Time Towers");
