@@ -23,6 +23,11 @@ final class ReturnedWords {
         this.start = start;
     }
 
+    /** The arguments of an error, which follow its selector. */
+    static ReturnedWords ofError(Bytes output) {
+        return new ReturnedWords(output, Integer.BYTES);
+    }
+
     Word word(int field) {
         long offset = start + (long) field * Word.BYTES;
         if (offset + Word.BYTES > output.size()) {

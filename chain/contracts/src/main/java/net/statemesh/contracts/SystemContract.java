@@ -9,6 +9,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.StringJoiner;
 import net.statemesh.evm.type.Address;
 import net.statemesh.evm.type.Bytes;
 import net.statemesh.evm.type.Word;
@@ -23,6 +24,29 @@ import net.statemesh.evm.type.Word;
 public record SystemContract(Address address, Bytes runtimeCode, String abi) {
     /** The name of the contract's error with which the output of a failed call begins. */
     public Optional<String> errorIn(Bytes output) {
+        return error(output).map(error -> error.path("name").asText());
+    }
+
+    /** That error with its arguments, for people: {@code BalanceTooLow: balance 3, least 5}. For output that the contract itself has made. */
+    public Optional<String> explain(Bytes output) {
+        return error(output).map(error -> {
+            ReturnedWords values = ReturnedWords.ofError(output);
+            StringJoiner text = new StringJoiner(", ", error.path("name").asText() + ": ", "")
+                    .setEmptyValue(error.path("name").asText());
+            JsonNode inputs = error.path("inputs");
+            for (int i = 0; i < inputs.size(); i++) {
+                String value = switch (inputs.get(i).path("type").asText()) {
+                    case "string" -> values.text(i);
+                    case "address" -> Address.of(values.word(i)).toString();
+                    default -> values.word(i).toBigInteger().toString();
+                };
+                text.add(inputs.get(i).path("name").asText() + " " + value);
+            }
+            return text.toString();
+        });
+    }
+
+    private Optional<JsonNode> error(Bytes output) {
         try {
             return JsonMapper.builder()
                     .build()
@@ -31,7 +55,6 @@ public record SystemContract(Address address, Bytes runtimeCode, String abi) {
                     .filter(entry -> entry.path("type").asText().equals("error"))
                     .filter(error ->
                             output.toString().startsWith(selector(error).toString()))
-                    .map(error -> error.path("name").asText())
                     .findFirst();
         } catch (IOException e) {
             throw new UncheckedIOException("the ABI is no JSON", e);

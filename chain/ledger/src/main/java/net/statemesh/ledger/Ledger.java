@@ -99,10 +99,11 @@ public final class Ledger {
             List<CallOutcome> outcomes = new BlockExecution(
                             engine, journal, BlockExecution.context(engine, 0, plan, number -> Word.ZERO), null)
                     .begin(Word.ZERO, genesis.calls());
-            for (CallOutcome outcome : outcomes) {
+            for (int i = 0; i < outcomes.size(); i++) {
+                CallOutcome outcome = outcomes.get(i);
                 if (outcome.halt().isPresent()) {
-                    throw new IllegalArgumentException("the genesis cannot set up its contracts: "
-                            + outcome.halt().get() + ", " + outcome.output());
+                    throw new RefusedGenesisException(
+                            genesis.calls().get(i).to(), outcome.halt().get(), outcome.output());
                 }
             }
             journal.commit();

@@ -13,6 +13,7 @@ import net.statemesh.api.error.StateMeshException;
 import net.statemesh.client.KeyFile;
 import net.statemesh.daemon.Metrics;
 import net.statemesh.daemon.StatusPages;
+import net.statemesh.ledger.RefusedGenesisException;
 import net.statemesh.ledger.WrongChainException;
 import net.statemesh.machine.Parts;
 import net.statemesh.validator.core.Network;
@@ -87,6 +88,8 @@ public final class ValidatorProcess implements AutoCloseable {
     public static ValidatorProcess start(ValidatorConfig config) {
         try {
             return new ValidatorProcess(config);
+        } catch (RefusedGenesisException e) {
+            throw NetworkFile.refused(config.network(), e);
         } catch (IOException | WrongChainException e) {
             throw new StateMeshException(
                     ValidatorErrors.BAD_STORE,

@@ -2,6 +2,7 @@
 package net.statemesh.validator;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -11,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import net.statemesh.api.error.StateMeshException;
 import net.statemesh.client.KeyFile;
 import net.statemesh.daemon.StatusPages;
 import net.statemesh.evm.crypto.SigningKey;
@@ -24,6 +26,8 @@ import net.statemesh.validator.node.NodeStatus;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ValidatorProcessTest {
     private static final HttpClient HTTP = HttpClient.newHttpClient();
@@ -40,19 +44,7 @@ class ValidatorProcessTest {
                         System.currentTimeMillis() / 1000,
                         List.of(validator.address()),
                         List.of(client.address()))));
-        ValidatorConfig config = new ValidatorConfig(
-                folder.resolve("node"),
-                network,
-                folder.resolve("validator.key"),
-                "127.0.0.1:0",
-                null,
-                List.of(),
-                "127.0.0.1:0",
-                null,
-                null,
-                0,
-                0,
-                0);
+        ValidatorConfig config = config(folder);
         Bytes payment = new TransactionDraft(
                         DevNetwork.CHAIN_ID,
                         0,
@@ -83,6 +75,29 @@ class ValidatorProcessTest {
         assertThat(ChainRepair.isAlone(config)).isTrue();
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "maxNodes | 5000 | towers: RuleOutOfBounds: rule maxNodes, value 5000, least 1, most 3300",
+                "graceSlots | 300 | towers: a number is too large for its field",
+                "slotSeconds | -1 | /towers/rules/slotSeconds is -1; no number of a network is negative"
+            })
+    void ruleThatTheContractRefusesIsNamed(String rule, int value, String words, @TempDir Path folder)
+            throws Exception {
+        List<Address> founders = List.of(new Address(0, 0, 7));
+        String usual = NetworkFile.toJson(DevNetwork.of("test", 1, founders, founders, founders));
+        Files.writeString(
+                folder.resolve("network.json"), usual.replaceFirst("(\"" + rule + "\" : )\\d+", "$1" + value));
+
+        assertThatExceptionOfType(StateMeshException.class)
+                .isThrownBy(() -> ValidatorProcess.start(config(folder)).close())
+                .satisfies(refusal -> {
+                    assertThat(refusal.code()).isEqualTo(ValidatorErrors.BAD_NETWORK);
+                    assertThat(refusal.evidence()).containsExactly(words);
+                });
+    }
+
     @Test
     void refusedEventsShowInReadinessAndOnlyTroubleMakesUnfit() {
         StatusPages.Page refusing = ValidatorProcess.readiness(new NodeStatus(null, 0, false, null, "event 7", 1));
@@ -94,6 +109,22 @@ class ValidatorProcessTest {
         StatusPages.Page late = ValidatorProcess.readiness(new NodeStatus(null, 0, true, null, null, 0));
         assertThat(late.status()).isEqualTo(503);
         assertThat(late.text()).isEqualTo("catching up");
+    }
+
+    private static ValidatorConfig config(Path folder) {
+        return new ValidatorConfig(
+                folder.resolve("node"),
+                folder.resolve("network.json"),
+                folder.resolve("validator.key"),
+                "127.0.0.1:0",
+                null,
+                List.of(),
+                "127.0.0.1:0",
+                null,
+                null,
+                0,
+                0,
+                0);
     }
 
     private static String ask(ValidatorProcess process, String request) throws Exception {

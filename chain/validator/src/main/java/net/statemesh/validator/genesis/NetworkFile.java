@@ -6,6 +6,7 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.KeyDeserializer;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializerProvider;
@@ -20,9 +21,14 @@ import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import net.statemesh.api.error.StateMeshException;
+import net.statemesh.contracts.SystemContract;
+import net.statemesh.contracts.SystemContracts;
 import net.statemesh.evm.type.Address;
 import net.statemesh.evm.type.Word;
+import net.statemesh.ledger.RefusedGenesisException;
 import net.statemesh.validator.ValidatorErrors;
 
 /** A {@link NetworkDescription} as JSON with the same names. Amounts are decimal numbers of wei, as strings, since JSON's own are too short. */
@@ -48,6 +54,7 @@ public final class NetworkFile {
             if (!(JSON.readTree(Files.readAllBytes(file)) instanceof ObjectNode fields)) {
                 throw wrong(file, "it holds no JSON object");
             }
+            requireNoNegative(file, "", fields);
             fields.putIfAbsent("towers", fields.nullNode()); // version 1 had none
             return JSON.treeToValue(fields, NetworkDescription.class);
         } catch (JacksonException e) {
@@ -55,6 +62,33 @@ public final class NetworkFile {
         } catch (IOException e) {
             throw wrong(file, e.toString());
         }
+    }
+
+    private static void requireNoNegative(Path file, String pointer, JsonNode value) {
+        if (value.isNumber() && value.doubleValue() < 0) {
+            throw wrong(file, pointer + " is " + value + "; no number of a network is negative");
+        }
+        value.forEachEntry((name, field) -> requireNoNegative(file, pointer + "/" + name, field));
+        for (int i = 0; value.isArray() && i < value.size(); i++) {
+            requireNoNegative(file, pointer + "/" + i, value.get(i));
+        }
+    }
+
+    /** The error for a file whose values one of the chain's contracts does not take. */
+    public static StateMeshException refused(Path file, RefusedGenesisException refusal) {
+        Map<String, SystemContract> parts = Map.of(
+                "staking or founders", SystemContracts.STAKING,
+                "faucet", SystemContracts.FAUCET,
+                "towers", SystemContracts.TIME_TOWERS);
+        return wrong(
+                file,
+                parts.entrySet().stream()
+                        .filter(part -> part.getValue().address().equals(refusal.contract()))
+                        .map(part -> part.getKey() + ": "
+                                + part.getValue()
+                                        .explain(refusal.output())
+                                        .orElse("a number is too large for its field"))
+                        .collect(Collectors.joining()));
     }
 
     private static StateMeshException wrong(Path file, String problem) {

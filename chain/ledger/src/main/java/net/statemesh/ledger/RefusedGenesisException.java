@@ -1,0 +1,27 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.ledger;
+
+import net.statemesh.evm.interpreter.HaltReason;
+import net.statemesh.evm.type.Address;
+import net.statemesh.evm.type.Bytes;
+
+/** A contract refuses the call by which the genesis sets it up. */
+public final class RefusedGenesisException extends IllegalArgumentException {
+    private final transient Address contract;
+    private final transient Bytes output;
+
+    RefusedGenesisException(Address contract, HaltReason halt, Bytes output) {
+        super("the genesis cannot set up its contracts: " + halt + ", " + output);
+        this.contract = contract;
+        this.output = output;
+    }
+
+    public Address contract() {
+        return contract;
+    }
+
+    /** What the contract has answered. */
+    public Bytes output() {
+        return output;
+    }
+}
