@@ -101,7 +101,8 @@ __noinline int enter(struct __sk_buff *skb, __u32 link)
     return TC_ACT_OK;
 }
 
-SEC("tc")
+/* The libbpf of Ubuntu 22.04 does not know the newer name, "tc". */
+SEC("classifier")
 int from_pod(struct __sk_buff *skb)
 {
     struct like like = {.link = skb->ifindex};
@@ -128,7 +129,7 @@ int from_pod(struct __sk_buff *skb)
     return into(skb, near->link);
 }
 
-SEC("tc")
+SEC("classifier")
 int to_pod(struct __sk_buff *skb)
 {
     return enter(skb, skb->ifindex);
