@@ -43,8 +43,8 @@ public record ImageUser(String name, String group) {
 
     /** What the runtime means when it cannot make a container because the image does not know its own user. */
     public Optional<String> unknown(String runtimeWords) {
-        boolean noUser = runtimeWords.contains("no users found") || runtimeWords.contains("/etc/passwd: no such file");
-        boolean noGroup = runtimeWords.contains("no groups found") || runtimeWords.contains("/etc/group: no such file");
+        boolean noUser = runtimeWords.contains("no users found") || runtimeWords.contains("etc/passwd: no such file");
+        boolean noGroup = runtimeWords.contains("no groups found") || runtimeWords.contains("etc/group: no such file");
         return noUser
                 ? Optional.of(sentence("user", name, "/etc/passwd"))
                 : noGroup ? Optional.of(sentence("group", group, "/etc/group")) : Optional.empty();

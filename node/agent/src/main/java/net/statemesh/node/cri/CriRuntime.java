@@ -59,6 +59,9 @@ public final class CriRuntime implements ContainerRuntime {
     /** Beyond it a probe or hook fails: what one container prints must not be what the whole node's agent dies of. */
     private static final int MAX_EXEC_ANSWER_BYTES = 1 << 20;
 
+    /** Those that CRI requires. Others inform: containerd has one that is false while it uses anything deprecated. */
+    private static final Set<String> NEEDED_CONDITIONS = Set.of("RuntimeReady", "NetworkReady");
+
     private static final int MAX_EXECS_AT_ONCE = 16;
     /** What a call may take beyond the time that it gives to the container itself. */
     private static final Duration MARGIN = Duration.ofSeconds(10);
@@ -85,7 +88,7 @@ public final class CriRuntime implements ContainerRuntime {
                 .getStatus()
                 .getConditionsList()
                 .stream()
-                .filter(c -> !c.getStatus())
+                .filter(c -> NEEDED_CONDITIONS.contains(c.getType()) && !c.getStatus())
                 .map(CriRuntime::complaint)
                 .findFirst();
     }

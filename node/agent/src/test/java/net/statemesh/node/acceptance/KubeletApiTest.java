@@ -110,7 +110,7 @@ class KubeletApiTest extends AgentFixture {
                 .containsKey("statemesh.net/node-class")
                 .containsEntry("kubernetes.io/os", "linux");
         assertThat(registered.getStatus().getNodeInfo().getContainerRuntimeVersion())
-                .startsWith("containerd://1.");
+                .matches("containerd://\\d+\\..+");
         await().atMost(SOON)
                 .until(() -> api.nodes().getLast().getStatus().getConditions().stream()
                         .anyMatch(c ->

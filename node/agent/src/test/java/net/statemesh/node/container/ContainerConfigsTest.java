@@ -95,6 +95,9 @@ class ContainerConfigsTest {
                 .hasValueSatisfying(sentence -> assertThat(sentence).contains("user 'webmaster'", "/etc/passwd"));
         assertThat(user.unknown("create the container: mount callback failed on /tmp/x: no groups found"))
                 .hasValueSatisfying(sentence -> assertThat(sentence).contains("group 'staff'", "/etc/group"));
+        assertThat(user.unknown("mount callback failed on /tmp/x: openat etc/passwd: no such file or directory"))
+                .as("in the words of containerd 2")
+                .hasValueSatisfying(sentence -> assertThat(sentence).contains("user 'webmaster'"));
         assertThat(user.unknown("create the container: no space left on device"))
                 .isEmpty();
     }
