@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import net.statemesh.api.error.StateMeshException;
@@ -21,6 +22,9 @@ import net.statemesh.launcher.supervisor.ComponentSpec;
 /** Waits until something is true, and gives up early, with the cause, when a process that it needs keeps ending. */
 final class Readiness {
     private static final Duration LIMIT = Duration.ofMinutes(10);
+    /** After so long a person wants to know what for. */
+    private static final Duration SILENCE = Duration.ofMinutes(1);
+
     private static final long POLL_NANOS = 50_000_000;
     private static final int HOPELESS_RESTARTS = 3;
     private static final int EVIDENCE_LINES = 8;
@@ -30,9 +34,14 @@ final class Readiness {
     private final ZoneFolder folder;
     private final List<ComponentSpec> components;
     private final Clock clock;
+    private final Consumer<String> slow;
 
-    /** @param components as the supervisor is to run them */
-    Readiness(ZoneFolder folder, List<ComponentSpec> components, Clock clock) {
+    /**
+     * @param components as the supervisor is to run them
+     * @param slow told what is missing, for each minute of a wait
+     */
+    Readiness(ZoneFolder folder, List<ComponentSpec> components, Clock clock, Consumer<String> slow) {
+        this.slow = slow;
         this.folder = folder;
         this.components = components;
         this.clock = clock;
@@ -46,11 +55,16 @@ final class Readiness {
      */
     void await(String component, Supplier<Optional<String>> missing) throws IOException {
         Instant deadline = clock.instant().plus(LIMIT);
+        Instant nextWord = clock.instant().plus(SILENCE);
         Optional<String> still = outdated(component).or(missing);
         while (still.isPresent()) {
             refuseIfHopeless(component);
             if (clock.instant().isAfter(deadline)) {
                 throw notInTime(component, still.get());
+            }
+            if (clock.instant().isAfter(nextWord)) {
+                slow.accept(component + ": " + still.get());
+                nextWord = clock.instant().plus(SILENCE);
             }
             LockSupport.parkNanos(POLL_NANOS);
             still = outdated(component).or(missing);

@@ -47,7 +47,7 @@ final class Start {
         this.progress = progress;
         this.clock = clock;
         this.processes = Programs.supervised(site, launch);
-        this.readiness = new Readiness(folder, processes.components(), clock);
+        this.readiness = new Readiness(folder, processes.components(), clock, what -> progress.doing("waiting", what));
     }
 
     UpResult run(boolean bare) throws IOException {

@@ -8,8 +8,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Instant;
+import java.time.InstantSource;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import net.statemesh.launcher.folder.JsonFile;
 import net.statemesh.launcher.folder.ZoneFolder;
 import net.statemesh.launcher.supervisor.ComponentRecord;
@@ -26,12 +31,27 @@ class ReadinessTest {
         ZoneFolder folder = new ZoneFolder(root);
         Files.createDirectories(folder.run());
         ComponentSpec wanted = new ComponentSpec("master", List.of("master"), Map.of(), List.of(), List.of(), "new");
-        Readiness readiness = new Readiness(folder, List.of(wanted), Clock.systemUTC());
+        Readiness readiness = new Readiness(folder, List.of(wanted), Clock.systemUTC(), _ -> {});
         assertThat(readiness.outdated("master")).isPresent();
         JsonFile.write(folder.componentRecord("master"), record("old"));
         assertThat(readiness.outdated("master")).isPresent();
         JsonFile.write(folder.componentRecord("master"), record("new"));
         assertThat(readiness.outdated("master")).isEmpty();
+    }
+
+    @Test
+    void longWaitSaysOnceAMinuteWhatIsMissing() throws IOException {
+        AtomicReference<Instant> now = new AtomicReference<>(Instant.EPOCH);
+        InstantSource time = now::get;
+        List<String> said = new ArrayList<>();
+        Readiness readiness = new Readiness(new ZoneFolder(root), List.of(), time.withZone(ZoneOffset.UTC), said::add);
+
+        readiness.await("agent", () -> {
+            long seconds = now.updateAndGet(before -> before.plusSeconds(40)).getEpochSecond();
+            return seconds <= 200 ? Optional.of("not ready after " + seconds + " s") : Optional.empty();
+        });
+
+        assertThat(said).containsExactly("agent: not ready after 80 s", "agent: not ready after 160 s");
     }
 
     private static ComponentRecord record(String version) {
