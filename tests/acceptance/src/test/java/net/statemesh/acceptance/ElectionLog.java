@@ -21,18 +21,18 @@ final class ElectionLog {
         rpc = zone.statemesh("chain", "status", "-o", "json").json().path("rpc").asText();
     }
 
-    /** The first epoch at whose end any node was elected. */
-    long firstEpochWithNodes() {
+    /** The first epoch at whose end so many nodes were elected. */
+    long firstEpochWithNodes(int count) {
         String signature = HexFormat.of().formatHex(EVENT.getBytes(StandardCharsets.US_ASCII));
         JsonNode topic = call("web3_sha3", "\"0x" + signature + "\"");
         for (JsonNode log : call("eth_getLogs", "{\"fromBlock\":\"0x0\",\"topics\":[" + topic + "]}")) {
             byte[] data = HexFormat.of().parseHex(log.path("data").asText().substring(2));
             int operatorsAt = word(data, WORD_BYTES);
-            if (word(data, operatorsAt) > 0) {
+            if (word(data, operatorsAt) >= count) {
                 return Long.decode(log.at("/topics/2").asText());
             }
         }
-        throw new AssertionError("the chain has elected no node");
+        throw new AssertionError("the chain has never elected " + count + " nodes");
     }
 
     private static int word(byte[] data, int offset) {

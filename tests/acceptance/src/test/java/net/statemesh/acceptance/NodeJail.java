@@ -24,7 +24,7 @@ abstract class NodeJail extends ZoneSubject<EmbeddedZone> {
         epochs().until(
                         () -> zone.statemesh("towers", "-o", "json").json(),
                         all -> all.findValuesAsText("elected").equals(List.of("true", "true", "true")));
-        assertThat(new ElectionLog(zone).firstEpochWithNodes()).isBetween(1L, 2L);
+        assertThat(new ElectionLog(zone).firstEpochWithNodes(3)).isBetween(1L, 2L);
         String node = awaitReady(Zone.EXAMPLE, 2).getFirst();
         long epoch = awaitNewEpoch(node);
         ok("dev", "node", "stop-tower", node);

@@ -101,6 +101,20 @@ abstract class InstallContract {
     }
 
     @Test
+    void runThatIsNotOverKeepsTheZone() {
+        assertThat(install(zone).exitCode()).isZero();
+        admin.create(
+                "/apis/statemesh.net/v1alpha1/namespaces/default/runs",
+                "{apiVersion: statemesh.net/v1alpha1, kind: Run, metadata: {name: import}, spec: {image: 'tool:1'}}");
+
+        StateMeshCommand.Result refused = zone.run("uninstall", "--yes");
+
+        assertThat(refused.exitCode()).isEqualTo(1);
+        assertThat(refused.err()).contains("SM-INSTALL-003", "run default/import");
+        admin.delete("/apis/statemesh.net/v1alpha1/namespaces/default/runs/import");
+    }
+
+    @Test
     void zoneThatWorkedLeavesTheClusterAsItWas() {
         Dump before = Dump.of(admin).withoutTraces();
         assertThat(install(zone).exitCode()).isZero();
