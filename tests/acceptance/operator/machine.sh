@@ -1,23 +1,36 @@
 # SPDX-License-Identifier: Apache-2.0
 # shellcheck shell=bash
-# Sourced: a fresh Debian 12 with systemd in namespaces of this machine, at its full speed. Needs $here, $cache and $work.
+# Sourced: a fresh Debian 12 or Ubuntu 22.04 with systemd in namespaces of this machine, at its full speed. Needs $here, $cache, $work and $system.
 
 disk=$work/disk
+base=$cache/$system
+ubuntu_archive=http://archive.ubuntu.com/ubuntu
 
 # The machine reaches no archive, so what apt will want for the package lies in its cache.
 make_base() {
-  local wanted
+  local wanted source=(bookworm "$base")
   wanted=$(sed -nE 's/^(Depends|Recommends): //p' "$here/../../../product/packages/debian/control" | paste -sd ,)
   wanted+=", curl, procps, busybox-static, apache2-bin, docker-registry, libnss-myhostname" # for the package's life, and for `up` in it
-  ! grep -qsxF "$wanted" "$cache/made" || return 0
-  say "making a Debian 12 below $cache: some minutes, once"
-  rm -rf "$cache/base"
-  mmdebstrap --quiet --variant=minbase --mode=root --format=directory --skip=cleanup/apt --include=systemd-sysv,dbus,netbase \
+  ! grep -qsxF "$wanted" "$base.made" || return 0
+  say "making a fresh $system below $cache: some minutes, once"
+  if [ "$system" = ubuntu ]; then
+    fetch_ubuntu_keys
+    source=(--keyring="$work/keys/usr/share/keyrings" jammy "$base" "deb $ubuntu_archive "jammy{,-updates}" main universe")
+  fi
+  rm -rf "$base"
+  mmdebstrap --quiet --variant=minbase --mode=root --format=directory --skip=cleanup/apt --include=apt,systemd-sysv,dbus,netbase \
     --customize-hook="APT_CONFIG=\$MMDEBSTRAP_APT_CONFIG apt-get -qq -y --download-only --install-recommends satisfy '$wanted'" \
-    bookworm "$cache/base" >&2
-  rm -f "$cache"/base/etc/apt/apt.conf.d/*mmdebstrap "$cache/base/etc/systemd/system/timers.target.wants"/*
-  echo 'nameserver 127.0.0.1' >"$cache/base/etc/resolv.conf"
-  echo "$wanted" >"$cache/made"
+    "${source[@]}" >&2
+  rm -f "$base"/etc/apt/apt.conf.d/*mmdebstrap "$base/etc/systemd/system/timers.target.wants"/* "$base/etc/resolv.conf"
+  echo 'nameserver 127.0.0.1' >"$base/etc/resolv.conf"
+  echo "$wanted" >"$base.made"
+}
+
+# Debian 12 has no package of them.
+fetch_ubuntu_keys() {
+  curl -fsS -o "$work/keys.deb" "$ubuntu_archive/pool/main/u/ubuntu-keyring/ubuntu-keyring_2021.03.26_all.deb"
+  dpkg -x "$work/keys.deb" "$work/keys"
+  chmod a+x "$work" # apt reads them as a user of its own
 }
 
 # usage: machine_groups NAME   the machine's control group in each hierarchy. In those of version 1 it stays within the limits of this process;
@@ -32,7 +45,7 @@ machine_groups() {
 # usage: start_machine HOSTNAME COMMAND...   the command runs it in its network
 start_machine() {
   local group each
-  cp -a --reflink=auto "$cache/base" "$disk"
+  cp -a --reflink=auto "$base" "$disk"
   echo "$1" >"$disk/etc/hostname"
   printf '127.0.0.1 localhost\n127.0.1.1 %s\n' "$1" >"$disk/etc/hosts"
   machine_groups "operator-$$" >"$work/groups"

@@ -3,7 +3,7 @@
 # Sourced: the zone `prod` on a real Kubernetes, with a chain, and one node that is elected. Needs $root and $work.
 
 product=$root/launcher/target/statemesh
-programs=${STATEMESH_KUBERNETES_CACHE:-${XDG_CACHE_HOME:-$HOME/.cache}/statemesh-kubernetes}/bin
+programs=$work/cluster/bin
 administrator=$work/cluster/admin.kubeconfig
 processes=()
 

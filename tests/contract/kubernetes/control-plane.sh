@@ -59,7 +59,7 @@ start_control_plane() {
   audit_policy >"$folder/audit-policy.yaml"
   start_api_server
   start_process controllers '' "$programs/kube-controller-manager" --kubeconfig="$folder/controllers.kubeconfig" --bind-address=127.0.0.1 \
-    --secure-port="$(free_port)" --port=0 --service-account-private-key-file="$pki/tokens.key" --root-ca-file="$pki/ca.crt" \
+    --secure-port="$(free_port)" $(if_oldest --port=0) --service-account-private-key-file="$pki/tokens.key" --root-ca-file="$pki/ca.crt" \
     "${run[@]}" --use-service-account-credentials --leader-elect=false --node-monitor-grace-period=12s --node-monitor-period=2s \
     --cert-dir="$folder/controllers"
   await 'the default service account' 60 kubectl get serviceaccount default

@@ -42,7 +42,7 @@ start_nodes() {
   registry_config >"$folder/registry.yml"
   start_process registry '' docker-registry serve "$folder/registry.yml"
   start_process scheduler '' "$programs/kube-scheduler" --kubeconfig="$folder/scheduler.kubeconfig" --bind-address=127.0.0.1 \
-    --secure-port="$(free_port)" --port=0 --leader-elect=false --cert-dir="$folder/scheduler"
+    --secure-port="$(free_port)" $(if_oldest --port=0) --leader-elect=false --cert-dir="$folder/scheduler"
   find_name_server
   cat >"$folder/Corefile" <<NAMES
 . {
@@ -133,8 +133,8 @@ start_node() {
   mounts=/proc/$(cut -d' ' -f1 "$folder/run/containerd-$name")/ns/mnt
   start_process "kubelet-$name" "$name" nsenter --mount="$mounts" env AWS_EC2_METADATA_DISABLED=true "$programs/kubelet" \
     --config="$home/kubelet.yaml" --kubeconfig="$folder/$name.kubeconfig" --hostname-override="$name" --node-ip="$(network).0.1$1" \
-    --cert-dir="$home/kubelet/pki" --container-runtime=remote \
-    --container-runtime-endpoint="unix://$home/containerd/socket" --pod-infra-container-image=localhost/statemesh/pause:1
+    --cert-dir="$home/kubelet/pki" $(if_oldest --container-runtime=remote) \
+    --container-runtime-endpoint="unix://$home/containerd/socket" $(if_oldest --pod-infra-container-image=localhost/statemesh/pause:1)
   start_proxy "$name" nsenter --mount="$mounts"
 }
 

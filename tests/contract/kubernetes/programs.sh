@@ -1,21 +1,40 @@
 # SPDX-License-Identifier: Apache-2.0
-# The Kubernetes programs, built from Debian's source package: the newest server that Debian has.
+# The Kubernetes programs: built from Debian's source package, the newest server that Debian has, or conda-forge's of a later version.
 kubernetes_programs=(kube-apiserver kube-controller-manager kube-scheduler kubelet kube-proxy kubectl)
+
+# Leaves their folder in $provided.
+provide_programs() {
+  mkdir -p "$cache"
+  exec 8>"$cache/lock"
+  flock 8 # whoever comes second finds the programs made
+  if [ -n "${STATEMESH_KUBERNETES:-}" ]; then fetch_programs "$STATEMESH_KUBERNETES"; else make_programs; fi
+  exec 8>&-
+}
+
+# usage: fetch_programs VERSION   earlier kubelets than 1.31 have the code of clouds in them, which asks a metadata address
+fetch_programs() {
+  [[ $1 =~ ^1\.([0-9]+)(\.[0-9]+)?$ ]] && [ "${BASH_REMATCH[1]}" -ge 31 ] || fail "STATEMESH_KUBERNETES: '$1' is no version from 1.31 on, such as 1.34" 1
+  provided=$cache/$1/bin
+  [ ! -x "$provided/kube-apiserver" ] || return 0
+  command -v micromamba >/dev/null || fail "Kubernetes $1 is fetched by micromamba: install that, or leave STATEMESH_KUBERNETES empty" 1
+  say "fetching Kubernetes $1"
+  micromamba create -y -q -p "$cache/$1" -c conda-forge "kubernetes-server=$1" "kubernetes-client=$1" >&2
+}
 
 make_programs() {
   local each missing=()
-  mkdir -p "$programs"
-  exec 8>"$cache/lock"
-  flock 8 # whoever comes second finds the programs made
-  for each in "${kubernetes_programs[@]}"; do [ -x "$programs/$each" ] || missing+=("$each"); done
-  if [ ${#missing[@]} -gt 0 ]; then
-    say "building Kubernetes in $cache, once: about 9 minutes on two cores"
-    install_packages golang-go dpkg-dev golang-github-modern-go-reflect2-dev gcc libc6-dev
-    fetch_source
-    build_programs "${missing[@]}"
-  fi
-  exec 8>&-
+  provided=$cache/bin
+  mkdir -p "$provided"
+  for each in "${kubernetes_programs[@]}"; do [ -x "$provided/$each" ] || missing+=("$each"); done
+  [ ${#missing[@]} -gt 0 ] || return 0
+  say "building Kubernetes in $cache, once: about 9 minutes on two cores"
+  install_packages golang-go dpkg-dev golang-github-modern-go-reflect2-dev gcc libc6-dev
+  fetch_source
+  build_programs "${missing[@]}"
 }
+
+# usage: if_oldest OPTION   prints it for 1.20, which needs it, and not for later versions, which refuse it
+if_oldest() { [[ $("$programs/kube-proxy" --version) != *v1.20.* ]] || echo "$1"; }
 
 # What answers for names in the cluster. Debian has no package of it; conda-forge has.
 find_name_server() {
@@ -59,8 +78,8 @@ build_programs() {
   done
   for each in "$@"; do
     say "compiling $each ($((++number)) of $#)"
-    go build -tags providerless -p 2 -ldflags "$stamp" -o "$programs/$each.part" "k8s.io/kubernetes/cmd/$each"
-    mv "$programs/$each.part" "$programs/$each"
+    go build -tags providerless -p 2 -ldflags "$stamp" -o "$provided/$each.part" "k8s.io/kubernetes/cmd/$each"
+    mv "$provided/$each.part" "$provided/$each"
   done
   cd "$here"
 }
