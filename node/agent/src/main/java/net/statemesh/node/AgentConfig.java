@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import net.statemesh.api.error.StateMeshException;
+import net.statemesh.machine.Ipv4Range;
+import net.statemesh.node.network.ZoneRanges;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -64,9 +66,7 @@ public record AgentConfig(
         if (port < 0 || port > MAX_PORT) {
             throw wrong("port", port, "1 to 65535, or 0 for a free one");
         }
-        if (!podCidr.matches("\\d{1,3}(\\.\\d{1,3}){3}/\\d{1,2}")) {
-            throw wrong("podCidr", podCidr, "an IPv4 range such as 10.64.1.0/24");
-        }
+        requirePodRange(podCidr);
         if (!cgroupParent.startsWith("/")) {
             throw wrong("cgroupParent", cgroupParent, "an absolute path such as /statemesh/node-1/pods");
         }
@@ -78,6 +78,16 @@ public record AgentConfig(
                     "cpuMillis",
                     cpuMillis,
                     "a positive number of thousandths of a core, or null for the whole machine");
+        }
+    }
+
+    private static void requirePodRange(String podCidr) {
+        Ipv4Range pods = Ipv4Range.parse(podCidr)
+                .filter(_ -> podCidr.contains("/"))
+                .orElseThrow(() -> wrong("podCidr", podCidr, "an IPv4 range such as 10.64.1.0/24"));
+        Ipv4Range services = ZoneRanges.ofServices(pods);
+        if (services.contains(pods)) {
+            throw wrong("podCidr", podCidr, "a range outside of " + services + ", which is for Services");
         }
     }
 

@@ -11,6 +11,8 @@ import java.util.List;
 import net.statemesh.api.error.StateMeshException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ContainerdConfigTest {
     @Test
@@ -76,6 +78,20 @@ class ContainerdConfigTest {
         assertThatThrownBy(() -> AgentConfig.read(file))
                 .isInstanceOf(StateMeshException.class)
                 .hasMessageContaining(file.toString());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "10.64.192.0/24, outside of 10.64.192.0/18",
+        "10.64.300.0/24, such as 10.64.1.0/24",
+        "10.64.1.7, such as 10.64.1.0/24"
+    })
+    void rangeInWhichPodsCannotLiveIsRefused(String podCidr, String accepted, @TempDir Path folder) throws IOException {
+        Path file = Files.writeString(folder.resolve("agent.json"), """
+                {"nodeName": "n", "zone": "z", "kubeconfig": "k", "containerdSocket": "s", "address": "10.64.0.11", "podCidr": "%s",
+                 "stateDirectory": "d", "certificate": "c", "key": "k", "clientCa": "a", "cniConfDirectory": "c", "cgroupParent": "/p"}
+                """.formatted(podCidr));
+        assertThatThrownBy(() -> AgentConfig.read(file)).hasMessageContainingAll("podCidr = " + podCidr, accepted);
     }
 
     private static ContainerdConfig config(String base, boolean mayRaiseOomScore) {
