@@ -89,8 +89,10 @@ YAML
 start_api_server() {
   local reachable=(--advertise-address=192.0.2.1 --endpoint-reconciler-type=none) # nobody asks for it without nodes
   [ ! -f "$folder/network" ] || reachable=(--advertise-address="$(api_address)" --enable-bootstrap-token-auth)
+  local gates=()
+  is_oldest || gates=(--feature-gates=WatchList=false) # it needs a later etcd than Debian's, and fails watches without it
   start_process api-server '' "$programs/kube-apiserver" --etcd-servers="http://127.0.0.1:$(cat "$folder/etcd-port")" \
-    --bind-address="$(api_address)" --secure-port="$(cat "$folder/api-port")" "${reachable[@]}" \
+    --bind-address="$(api_address)" --secure-port="$(cat "$folder/api-port")" "${reachable[@]}" "${gates[@]}" \
     --tls-cert-file="$pki/api-server.crt" --tls-private-key-file="$pki/api-server.key" --client-ca-file="$pki/ca.crt" \
     --service-account-key-file="$pki/tokens.pub" --service-account-signing-key-file="$pki/tokens.key" \
     --service-account-issuer=https://kubernetes.default.svc --authorization-mode=Node,RBAC --enable-admission-plugins=NodeRestriction,OwnerReferencesPermissionEnforcement \

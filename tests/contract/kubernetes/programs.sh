@@ -33,8 +33,10 @@ make_programs() {
   build_programs "${missing[@]}"
 }
 
+is_oldest() { [[ $("$programs/kube-proxy" --version) == *v1.20.* ]]; }
+
 # usage: if_oldest OPTION   prints it for 1.20, which needs it, and not for later versions, which refuse it
-if_oldest() { [[ $("$programs/kube-proxy" --version) != *v1.20.* ]] || echo "$1"; }
+if_oldest() { ! is_oldest || echo "$1"; }
 
 # What answers for names in the cluster. Debian has no package of it; conda-forge has.
 find_name_server() {
