@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.apps;
 
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -10,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.CliErrors;
 import net.statemesh.cli.ProjectOption;
@@ -25,6 +27,11 @@ import picocli.CommandLine.Parameters;
 /** {@code apps copy}: files and folders into a replica and out of it, by the tar of the container. */
 @Command(mixinStandardHelpOptions = true)
 public final class Copy implements Callable<Integer> {
+    /** Kubernetes may drop what is on its way when a command ends, and report success (kubernetes#60140). This one ends when a line tells it to. */
+    private static final List<String> UNTIL_TOLD = List.of("sh", "-c", "\"$@\" && read -r _", "sh");
+
+    private static final int NO_SUCH_COMMAND = 127;
+
     private final Session session;
 
     @Parameters(index = "0", paramLabel = "FROM", description = "Local path, or NAME:/path of an application.")
@@ -76,12 +83,12 @@ public final class Copy implements Callable<Integer> {
         ByteArrayOutputStream complaints = new ByteArrayOutputStream();
         try (CountedInput archive = CountedInput.of(out -> TarCopy.pack(local, out))) {
             RemoteCommand.Call call =
-                    call(applications, sink, archive.commandFor(List.of("tar", "-xpf", "-", "-C", sink.path())), true);
+                    call(applications, sink, archive.commandFor(List.of("tar", "-xpf", "-", "-C", sink.path())));
             try (RemoteCommand remote =
                             RemoteCommand.start(applications.api(), call, OutputStream.nullOutputStream(), complaints);
                     InputStream content = archive.open()) {
                 remote.send(content);
-                finish(remote, complaints, sink);
+                requireSuccess(remote.exitCode(), complaints, sink);
             }
         }
         long files = TarCopy.count(local);
@@ -96,27 +103,38 @@ public final class Copy implements Callable<Integer> {
         int slash = path.lastIndexOf('/');
         String parent = slash == 0 ? "/" : path.substring(0, slash);
         String last = path.substring(slash + 1).isEmpty() ? "." : path.substring(slash + 1);
-        ByteArrayOutputStream complaints = new ByteArrayOutputStream();
-        RemoteCommand.Call call =
-                call(applications, source, List.of("tar", "-cf", "-", "-C", parent, "--", last), false);
-        long files;
-        try (TarCopy.Unpacking unpacking = new TarCopy.Unpacking(
-                        folder,
-                        link -> session.console().progress("  left out: " + link + ", which leads out of the copy"));
-                RemoteCommand remote = RemoteCommand.start(applications.api(), call, unpacking.input(), complaints)) {
-            finish(remote, complaints, source);
-            files = unpacking.finish();
-        }
+        List<String> tar = List.of("tar", "-cf", "-", "-C", parent, "--", last);
+        long files = fetch(
+                applications,
+                source,
+                Stream.concat(UNTIL_TOLD.stream(), tar.stream()).toList(),
+                folder);
         session.console().done("copied  " + Words.count(files, "file") + " to " + folder);
     }
 
-    private RemoteCommand.Call call(Applications applications, Remote place, List<String> command, boolean input) {
-        Logs.Source source = target.choose(applications, applications.find(place.application()));
-        return new RemoteCommand.Call(applications.project(), source.pod(), source.container(), command, input, false);
+    private long fetch(Applications applications, Remote source, List<String> command, Path folder) throws IOException {
+        ByteArrayOutputStream complaints = new ByteArrayOutputStream();
+        RemoteCommand.Call call = call(applications, source, command);
+        try (Unpacking unpacking = new Unpacking(
+                        folder,
+                        link -> session.console().progress("  left out: " + link + ", which leads out of the copy"));
+                RemoteCommand remote = RemoteCommand.start(applications.api(), call, unpacking.input(), complaints)) {
+            unpacking.whenOver(() -> remote.pump(new ByteArrayInputStream(new byte[] {'\n'})));
+            int code = remote.exitCode();
+            if (code == NO_SUCH_COMMAND && command.getFirst().equals("sh")) { // an image may have a tar and no shell
+                return fetch(applications, source, command.subList(UNTIL_TOLD.size(), command.size()), folder);
+            }
+            requireSuccess(code, complaints, source);
+            return unpacking.finish();
+        }
     }
 
-    private static void finish(RemoteCommand remote, ByteArrayOutputStream complaints, Remote place) {
-        int code = remote.exitCode();
+    private RemoteCommand.Call call(Applications applications, Remote place, List<String> command) {
+        Logs.Source source = target.choose(applications, applications.find(place.application()));
+        return new RemoteCommand.Call(applications.project(), source.pod(), source.container(), command, true, false);
+    }
+
+    private static void requireSuccess(int code, ByteArrayOutputStream complaints, Remote place) {
         if (code != 0) {
             throw new StateMeshException(
                     ClientErrors.INVALID,
@@ -126,7 +144,7 @@ public final class Copy implements Callable<Integer> {
                             .lines()
                             .limit(20)
                             .toList(),
-                    List.of("check the path in the container", "the container needs a tar (busybox has one)"));
+                    List.of("check the path in the container", "the container needs sh and tar (busybox has both)"));
         }
     }
 

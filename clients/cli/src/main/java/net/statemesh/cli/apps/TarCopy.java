@@ -2,26 +2,18 @@
 package net.statemesh.cli.apps;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
-import java.io.PipedInputStream;
-import java.io.PipedOutputStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
-import net.statemesh.api.error.StateMeshException;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 import org.apache.commons.compress.archivers.tar.TarConstants;
 
-/** Files as a tar stream, both ways, with their permissions, dates and links. */
+/** Packs files as a tar stream, with their permissions, dates and links. */
 final class TarCopy {
-    private static final int PIPE_BYTES = 1 << 20;
     private static final int PERMISSIONS = 07777;
 
     private TarCopy() {}
@@ -77,59 +69,5 @@ final class TarCopy {
 
     private static boolean isRegular(Path file) {
         return Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS);
-    }
-
-    /** Unpacks what is written to {@link #input} below a folder. */
-    static final class Unpacking implements AutoCloseable {
-        private final PipedOutputStream input = new PipedOutputStream();
-        private final PipedInputStream archive;
-        private final CompletableFuture<Long> files = new CompletableFuture<>();
-
-        /** {@code leftOut} is told about links that lead out of the folder. */
-        Unpacking(Path folder, Consumer<String> leftOut) throws IOException {
-            archive = new PipedInputStream(input, PIPE_BYTES);
-            Thread.ofVirtual().name("untar").start(() -> {
-                try {
-                    files.complete(new TarExtraction(folder, leftOut).extract(archive));
-                } catch (IOException | StateMeshException e) {
-                    files.completeExceptionally(e);
-                    drop(archive);
-                }
-            });
-        }
-
-        OutputStream input() {
-            return input;
-        }
-
-        /** Waits for the last file; how many there were. */
-        long finish() throws IOException {
-            input.close();
-            try {
-                return files.join();
-            } catch (CompletionException e) {
-                if (e.getCause() instanceof StateMeshException known) {
-                    throw known;
-                }
-                throw new IOException("the archive that came is broken", e.getCause());
-            }
-        }
-
-        @Override
-        public void close() throws IOException {
-            input.close();
-        }
-
-        private static void drop(InputStream rest) {
-            try {
-                rest.transferTo(OutputStream.nullOutputStream());
-            } catch (IOException e) {
-                // the writer is gone already
-            }
-        }
-    }
-
-    static long unpack(InputStream archive, Path folder) throws IOException {
-        return new TarExtraction(folder, link -> {}).extract(archive);
     }
 }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.apps;
 
+import java.io.EOFException;
+import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -18,6 +20,7 @@ import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.CliErrors;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
+import org.apache.commons.compress.archivers.tar.TarConstants;
 
 /**
  * Puts an archive's files, folders and links below one folder, with their permissions and dates. What comes out of a container is not
@@ -35,6 +38,22 @@ final class TarExtraction {
     /** What a folder gets when everything is in it. */
     private record Folder(Path path, int mode, FileTime time) {}
 
+    /** The library takes an archive that is cut between two files for a whole one. */
+    private static final class Unending extends FilterInputStream {
+        Unending(InputStream archive) {
+            super(archive);
+        }
+
+        @Override
+        public int read(byte[] into, int offset, int length) throws IOException {
+            int bytes = super.read(into, offset, length);
+            if (bytes < 0) {
+                throw new EOFException("the archive is cut short");
+            }
+            return bytes;
+        }
+    }
+
     /** {@code leftOut} is told about links that were not made. */
     TarExtraction(Path folder, Consumer<String> leftOut) throws IOException {
         this.folder = folder;
@@ -43,9 +62,10 @@ final class TarExtraction {
         this.real = folder.toRealPath();
     }
 
-    /** How many files there were. */
+    /** How many files there were. Reads nothing behind the mark of the archive's end; {@link EOFException} where that is missing. */
     long extract(InputStream archive) throws IOException {
-        TarArchiveInputStream tar = new TarArchiveInputStream(archive, "UTF-8");
+        TarArchiveInputStream tar =
+                new TarArchiveInputStream(new Unending(archive), TarConstants.DEFAULT_RCDSIZE, "UTF-8");
         int entries = 0;
         for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
             if (++entries > MAX_ENTRIES) {
@@ -84,10 +104,19 @@ final class TarExtraction {
         if (entry.isLink()) {
             Files.copy(sameFile(entry), target, LinkOption.NOFOLLOW_LINKS);
         } else {
-            Files.copy(tar, target);
+            copyWhole(tar, target);
         }
         describe(target, entry.getMode(), entry.getLastModifiedTime());
         files++;
+    }
+
+    private static void copyWhole(InputStream content, Path target) throws IOException {
+        try {
+            Files.copy(content, target);
+        } catch (IOException e) {
+            Files.deleteIfExists(target); // a part would pass for the file
+            throw e;
+        }
     }
 
     private boolean leadsInside(TarArchiveEntry entry, Path target) {

@@ -4,7 +4,6 @@ package net.statemesh.cli.apps;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -13,8 +12,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.machine.SystemProgram;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
@@ -36,7 +38,7 @@ class TarCopyTest {
         Files.writeString(folder.resolve("site/run.sh"), "#!/bin/sh").toFile().setExecutable(true);
         ByteArrayOutputStream packed = new ByteArrayOutputStream();
         TarCopy.pack(folder.resolve("site"), packed);
-        long files = TarCopy.unpack(new ByteArrayInputStream(packed.toByteArray()), folder.resolve("out"));
+        long files = unpack(packed.toByteArray(), folder.resolve("out"));
         assertThat(files).isEqualTo(2).isEqualTo(TarCopy.count(folder.resolve("site")));
         assertThat(folder.resolve("out/site/css/a.css")).hasContent("body{}");
         assertThat(folder.resolve("out/site/run.sh")).isExecutable();
@@ -46,7 +48,7 @@ class TarCopyTest {
     @ValueSource(strings = {"../evil", "a/../../evil", "/etc/evil"})
     void pathsThatLeadOutAreRefused(String name) throws IOException {
         byte[] archive = archive(new TarArchiveEntry(name, true), "x");
-        assertThatThrownBy(() -> TarCopy.unpack(new ByteArrayInputStream(archive), folder.resolve("out")))
+        assertThatThrownBy(() -> unpack(archive, folder.resolve("out")))
                 .isInstanceOf(StateMeshException.class)
                 .hasMessageContaining("is not unpacked");
         assertThat(folder.resolve("evil")).doesNotExist();
@@ -56,8 +58,7 @@ class TarCopyTest {
     void linksThatLeadOutAreNotMade() throws IOException {
         TarArchiveEntry link = new TarArchiveEntry("link", TarConstants.LF_SYMLINK);
         link.setLinkName("/etc");
-        assertThat(TarCopy.unpack(new ByteArrayInputStream(archive(link, "")), folder.resolve("out")))
-                .isZero();
+        assertThat(unpack(archive(link, ""), folder.resolve("out"))).isZero();
         assertThat(folder.resolve("out")).isEmptyDirectory();
     }
 
@@ -66,9 +67,50 @@ class TarCopyTest {
         Path out = Files.createDirectories(folder.resolve("out"));
         Files.createSymbolicLink(out.resolve("dir"), elsewhere);
         byte[] archive = archive(new TarArchiveEntry("dir/file"), "x");
-        assertThatThrownBy(() -> TarCopy.unpack(new ByteArrayInputStream(archive), out))
-                .hasMessageContaining("a link there leads out of the folder");
+        assertThatThrownBy(() -> unpack(archive, out)).hasMessageContaining("a link there leads out of the folder");
         assertThat(elsewhere).isEmptyDirectory();
+    }
+
+    /** Inside a header, inside a file, between a file and what follows, and with nothing at all. */
+    @ParameterizedTest
+    @ValueSource(ints = {100, 1000, 2560, 0})
+    void archiveThatIsCutShortIsNoCopy(int bytes) throws IOException {
+        byte[] whole = archive(new TarArchiveEntry("file"), "x".repeat(2048));
+        Path out = folder.resolve("out");
+
+        assertThatThrownBy(() -> unpack(Arrays.copyOf(whole, bytes), out))
+                .isInstanceOf(StateMeshException.class)
+                .hasMessageContaining("broke off");
+        assertThat(out.toFile().listFiles()).allSatisfy(file -> assertThat(file).hasSize(2048));
+    }
+
+    @Test
+    void endIsSeenWhileTheSenderStillRunsAndPaddingMayFollow() throws IOException {
+        CompletableFuture<Boolean> over = new CompletableFuture<>();
+        try (Unpacking unpacking = new Unpacking(folder, _ -> {})) {
+            unpacking.whenOver(() -> over.complete(true));
+            unpacking.input().write(archive(new TarArchiveEntry("file"), "x"));
+
+            assertThat(over).succeedsWithin(Duration.ofMinutes(1));
+            unpacking.input().write(new byte[1 << 20]);
+            assertThat(unpacking.finish()).isOne();
+        }
+    }
+
+    @Test
+    void folderThatCannotBeWrittenIsNamed() throws IOException {
+        Path taken = Files.writeString(folder.resolve("taken"), "a file");
+
+        assertThatThrownBy(() -> unpack(archive(new TarArchiveEntry("file"), "x"), taken))
+                .isInstanceOf(StateMeshException.class)
+                .hasMessageContaining("cannot be unpacked in '" + taken);
+    }
+
+    private static long unpack(byte[] archive, Path folder) throws IOException {
+        try (Unpacking unpacking = new Unpacking(folder, _ -> {})) {
+            unpacking.input().write(archive);
+            return unpacking.finish();
+        }
     }
 
     private static byte[] archive(TarArchiveEntry entry, String content) throws IOException {
@@ -99,8 +141,7 @@ class TarCopyTest {
         Files.setLastModifiedTime(keys, then);
         ByteArrayOutputStream packed = new ByteArrayOutputStream();
         TarCopy.pack(keys, packed);
-        assertThat(TarCopy.unpack(new ByteArrayInputStream(packed.toByteArray()), folder.resolve("out")))
-                .isEqualTo(2);
+        assertThat(unpack(packed.toByteArray(), folder.resolve("out"))).isEqualTo(2);
         Path copy = folder.resolve("out/keys");
         assertThat(Files.getPosixFilePermissions(copy.resolve("id"))).isEqualTo(Files.getPosixFilePermissions(id));
         assertThat(Files.getPosixFilePermissions(copy)).isEqualTo(Files.getPosixFilePermissions(keys));
@@ -143,8 +184,7 @@ class TarCopyTest {
             tar.closeArchiveEntry();
         }
         Path out = folder.resolve("out");
-        assertThat(TarCopy.unpack(new ByteArrayInputStream(bytes.toByteArray()), out))
-                .isEqualTo(2);
+        assertThat(unpack(bytes.toByteArray(), out)).isEqualTo(2);
         assertThat(out.resolve("second")).hasContent("x");
         assertThat((int) Files.getAttribute(out.resolve("first"), "unix:mode") & 07777)
                 .isEqualTo(0755);
