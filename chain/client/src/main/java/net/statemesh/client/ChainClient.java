@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.contracts.SystemContracts;
+import net.statemesh.evm.type.Address;
 import net.statemesh.evm.type.Bytes;
 
 /** Asks a node of the chain by JSON-RPC. */
@@ -79,6 +80,19 @@ public final class ChainClient {
             receipt = call("eth_getTransactionReceipt", hash);
         }
         return receipt;
+    }
+
+    /** Waits until blocks have all that an account has sent; false when they have not after {@code patience}. */
+    public boolean awaitNonePending(Address sender, Duration patience) {
+        long deadline = System.nanoTime() + patience.toNanos();
+        BigInteger sent = number("eth_getTransactionCount", sender.toString(), "pending");
+        while (number("eth_getTransactionCount", sender.toString(), "latest").compareTo(sent) < 0) {
+            if (System.nanoTime() - deadline > 0) {
+                return false;
+            }
+            LockSupport.parkNanos(POLL_NANOS);
+        }
+        return true;
     }
 
     private JsonNode post(ObjectNode request) {

@@ -2,6 +2,7 @@
 package net.statemesh.tower;
 
 import java.math.BigInteger;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -34,6 +35,8 @@ public final class Operator {
 
     /** Enough for a proof over the longest discriminant; only what is used is paid. */
     private static final long GAS_LIMIT = 1_500_000;
+
+    private static final Duration STUCK_AFTER = Duration.ofSeconds(5);
 
     /** How much of its fee a transaction offers as a tip. It rises with the price: a replacement needs more of both. */
     enum Bid {
@@ -142,15 +145,11 @@ public final class Operator {
         }
     }
 
-    /** Behind whatever the service has sent last. */
+    /** Behind whatever the service has sent last, or in the place of what no block takes. */
     private void transact(ChainState chain, Bytes input) {
-        String hash = send(
-                chain,
-                input,
-                chain.node()
-                        .number("eth_getTransactionCount", address().toString(), "pending")
-                        .longValue(),
-                Bid.USUAL);
+        Bid bid = chain.node().awaitNonePending(address(), STUCK_AFTER) ? Bid.USUAL : Bid.URGENT;
+        ChainState now = ChainState.at(chain.node());
+        String hash = send(now, input, now.nonce(address()), bid);
         if (!chain.node().awaitReceipt(hash).path("status").asText().equals("0x1")) {
             throw new StateMeshException(
                     ChainClientErrors.REFUSED,

@@ -180,6 +180,24 @@ class TowerServiceTest {
     /** As in succinctlabs/op-succinct#979, one transaction below the base fee held up all later ones of its key. */
     @Test
     void paymentThatIsStuckBelowTheBaseFeeDoesNotHoldUpTheTower() throws IOException {
+        registerAndLeaveAPaymentStuck();
+
+        start(config);
+
+        eventually(() -> assertThat(height()).isPositive());
+        assertEachProofWasPaidForOnce();
+    }
+
+    @Test
+    void paymentThatIsStuckDoesNotKeepAnOperatorFromLeaving() throws IOException {
+        registerAndLeaveAPaymentStuck();
+
+        operator.leave(chain());
+
+        assertThat(operator.tower(chain()).orElseThrow().stands()).isFalse();
+    }
+
+    private void registerAndLeaveAPaymentStuck() throws IOException {
         describe(
                 TOWERS,
                 999); // less than a gas for a millisecond: the price rises with the registration, and never falls
@@ -200,11 +218,6 @@ class TowerServiceTest {
                         Bytes.EMPTY)
                 .sign(KeyFile.readOrMake(config.folder().resolve(Operator.OPERATOR_KEY)));
         chain.node().call("eth_sendRawTransaction", payment.toString());
-
-        start(config);
-
-        eventually(() -> assertThat(height()).isPositive());
-        assertEachProofWasPaidForOnce();
     }
 
     @Test
