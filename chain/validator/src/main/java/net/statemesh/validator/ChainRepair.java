@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.client.KeyFile;
+import net.statemesh.ledger.RefusedGenesisException;
 import net.statemesh.ledger.WrongChainException;
 import net.statemesh.validator.core.ChainRecords;
 import net.statemesh.validator.core.EpochRecord;
@@ -46,6 +47,8 @@ public final class ChainRepair {
             long newest = Rollback.toEpoch(store, ValidatorNode.engine(network), network, epoch);
             Snapshots.setAsideFrom(config.folder(), epoch);
             return newest;
+        } catch (RefusedGenesisException e) {
+            throw NetworkFile.refused(config.network(), e);
         } catch (IllegalArgumentException e) {
             throw new StateMeshException(
                     ValidatorErrors.NO_WAY_BACK,

@@ -80,7 +80,7 @@ class ValidatorProcessTest {
             delimiter = '|',
             value = {
                 "maxNodes | 5000 | towers: RuleOutOfBounds: rule maxNodes, value 5000, least 1, most 3300",
-                "graceSlots | 300 | towers: a number is too large for its field",
+                "graceSlots | 300 | /towers/rules/graceSlots is 300; it has to be below 2^8",
                 "slotSeconds | -1 | /towers/rules/slotSeconds is -1; no number of a network is negative"
             })
     void ruleThatTheContractRefusesIsNamed(String rule, int value, String words, @TempDir Path folder)

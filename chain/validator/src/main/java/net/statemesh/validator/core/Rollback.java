@@ -40,8 +40,8 @@ public final class Rollback {
             throw new IllegalArgumentException(
                     "there is no way back to epoch " + number + "; accepted: " + first + " to " + last);
         }
+        Ledger ledger = Ledger.open(store, engine, network.genesis()); // first: another network's file changes nothing
         store.write(new Writes().put(Table.META, UNDER_WAY, Keys.of(number)), Durability.POWER);
-        Ledger ledger = Ledger.open(store, engine, network.genesis());
         while (ledger.head().number() > target.anchorBlock()) {
             ledger.removeHead(new Writes());
         }

@@ -22,7 +22,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.contracts.SystemContract;
 import net.statemesh.contracts.SystemContracts;
@@ -46,6 +48,29 @@ public final class NetworkFile {
                     .addDeserializer(Word.class, new Wei()))
             .build();
 
+    private static final Map<Address, Part> PARTS = Stream.of(
+                    new Part("staking or founders", SystemContracts.STAKING),
+                    new Part("faucet", SystemContracts.FAUCET),
+                    new Part("towers", SystemContracts.TIME_TOWERS))
+            .collect(Collectors.toUnmodifiableMap(part -> part.contract().address(), part -> part));
+
+    /** Fields that their contract keeps in fewer bits than Java does; it would refuse a larger number without a word. */
+    private static final Map<String, Integer> BITS = Map.ofEntries(
+            Map.entry("/staking/maxCommissionBasisPoints", 16),
+            Map.entry("/staking/slashBasisPoints", 16),
+            Map.entry("/towers/rules/graceSlots", 8),
+            Map.entry("/towers/rules/minEpochSlots", 8),
+            Map.entry("/towers/rules/livenessBasisPoints", 16),
+            Map.entry("/towers/rules/proofsBasisPoints", 16),
+            Map.entry("/towers/rules/sentenceEpochs", 8),
+            Map.entry("/towers/rules/maxNodes", 16),
+            Map.entry("/towers/rules/restSlots", 32),
+            Map.entry("/towers/rules/minBalanceWei", 128),
+            Map.entry("/towers/rules/maxRewardWei", 128));
+
+    /** The fields of the file that set up a contract. */
+    private record Part(String fields, SystemContract contract) {}
+
     private NetworkFile() {}
 
     /** Reads a file; the error names what is wrong in it. */
@@ -54,7 +79,7 @@ public final class NetworkFile {
             if (!(JSON.readTree(Files.readAllBytes(file)) instanceof ObjectNode fields)) {
                 throw wrong(file, "it holds no JSON object");
             }
-            requireNoNegative(file, "", fields);
+            requireInRange(file, "", fields);
             fields.putIfAbsent("towers", fields.nullNode()); // version 1 had none
             return JSON.treeToValue(fields, NetworkDescription.class);
         } catch (JacksonException e) {
@@ -64,31 +89,26 @@ public final class NetworkFile {
         }
     }
 
-    private static void requireNoNegative(Path file, String pointer, JsonNode value) {
+    private static void requireInRange(Path file, String pointer, JsonNode value) {
         if (value.isNumber() && value.doubleValue() < 0) {
             throw wrong(file, pointer + " is " + value + "; no number of a network is negative");
         }
-        value.forEachEntry((name, field) -> requireNoNegative(file, pointer + "/" + name, field));
+        Integer bits = BITS.get(pointer);
+        if (bits != null && value.asText().matches("\\d+") && new BigInteger(value.asText()).bitLength() > bits) {
+            throw wrong(file, pointer + " is " + value + "; it has to be below 2^" + bits);
+        }
+        value.forEachEntry((name, field) -> requireInRange(file, pointer + "/" + name, field));
         for (int i = 0; value.isArray() && i < value.size(); i++) {
-            requireNoNegative(file, pointer + "/" + i, value.get(i));
+            requireInRange(file, pointer + "/" + i, value.get(i));
         }
     }
 
     /** The error for a file whose values one of the chain's contracts does not take. */
     public static StateMeshException refused(Path file, RefusedGenesisException refusal) {
-        Map<String, SystemContract> parts = Map.of(
-                "staking or founders", SystemContracts.STAKING,
-                "faucet", SystemContracts.FAUCET,
-                "towers", SystemContracts.TIME_TOWERS);
+        Part part = Objects.requireNonNull(PARTS.get(refusal.contract()));
         return wrong(
                 file,
-                parts.entrySet().stream()
-                        .filter(part -> part.getValue().address().equals(refusal.contract()))
-                        .map(part -> part.getKey() + ": "
-                                + part.getValue()
-                                        .explain(refusal.output())
-                                        .orElse("a number is too large for its field"))
-                        .collect(Collectors.joining()));
+                part.fields() + ": " + part.contract().explain(refusal.output()).orElse(refusal.toString()));
     }
 
     private static StateMeshException wrong(Path file, String problem) {
