@@ -42,7 +42,6 @@ import net.statemesh.node.cri.wire.RemoveContainerRequest;
 import net.statemesh.node.cri.wire.RemovePodSandboxRequest;
 import net.statemesh.node.cri.wire.ReopenContainerLogRequest;
 import net.statemesh.node.cri.wire.RunPodSandboxRequest;
-import net.statemesh.node.cri.wire.RuntimeCondition;
 import net.statemesh.node.cri.wire.RuntimeServiceGrpc;
 import net.statemesh.node.cri.wire.RuntimeServiceGrpc.RuntimeServiceBlockingStub;
 import net.statemesh.node.cri.wire.StartContainerRequest;
@@ -58,9 +57,6 @@ public final class CriRuntime implements ContainerRuntime {
     private static final int MAX_EXEC_OUTPUT_BYTES = 64 << 10;
     /** Beyond it a probe or hook fails: what one container prints must not be what the whole node's agent dies of. */
     private static final int MAX_EXEC_ANSWER_BYTES = 1 << 20;
-
-    /** Those that CRI requires. Others inform: containerd has one that is false while it uses anything deprecated. */
-    private static final Set<String> NEEDED_CONDITIONS = Set.of("RuntimeReady", "NetworkReady");
 
     private static final int MAX_EXECS_AT_ONCE = 16;
     /** What a call may take beyond the time that it gives to the container itself. */
@@ -84,13 +80,8 @@ public final class CriRuntime implements ContainerRuntime {
 
     @Override
     public Optional<String> notReady() {
-        return call("status", runtime, LIGHT, s -> s.status(StatusRequest.getDefaultInstance()))
-                .getStatus()
-                .getConditionsList()
-                .stream()
-                .filter(c -> NEEDED_CONDITIONS.contains(c.getType()) && !c.getStatus())
-                .map(CriRuntime::complaint)
-                .findFirst();
+        return CriViews.complaint(call("status", runtime, LIGHT, s -> s.status(StatusRequest.getDefaultInstance()))
+                .getStatus());
     }
 
     @Override
@@ -365,9 +356,5 @@ public final class CriRuntime implements ContainerRuntime {
             }
             throw e;
         }
-    }
-
-    private static String complaint(RuntimeCondition condition) {
-        return condition.getType() + ": " + condition.getReason() + " " + condition.getMessage();
     }
 }

@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -17,6 +18,7 @@ import net.statemesh.node.cri.wire.Image;
 import net.statemesh.node.cri.wire.PodSandbox;
 import net.statemesh.node.cri.wire.PodSandboxState;
 import net.statemesh.node.cri.wire.PodSandboxStatus;
+import net.statemesh.node.cri.wire.RuntimeStatus;
 
 /** Turns wire messages into views. */
 final class CriViews {
@@ -28,7 +30,18 @@ final class CriViews {
 
     private static final long NANOS_PER_SECOND = 1_000_000_000L;
 
+    /** Those that CRI requires. Others inform: containerd has one that is false while it uses anything deprecated. */
+    private static final Set<String> NEEDED_CONDITIONS = Set.of("RuntimeReady", "NetworkReady");
+
     private CriViews() {}
+
+    /** What keeps a runtime from running pods. */
+    static Optional<String> complaint(RuntimeStatus status) {
+        return status.getConditionsList().stream()
+                .filter(condition -> NEEDED_CONDITIONS.contains(condition.getType()) && !condition.getStatus())
+                .map(condition -> condition.getType() + ": " + condition.getReason() + " " + condition.getMessage())
+                .findFirst();
+    }
 
     static SandboxView sandbox(PodSandboxStatus status) {
         return new SandboxView(
