@@ -1,6 +1,9 @@
 # SPDX-License-Identifier: Apache-2.0
 # Sourced by commands that have `say` and `fail`: packages of Debian and Ubuntu.
 
+# shellcheck disable=SC2034 # for tests that take parts of Ubuntu 22.04
+ubuntu_archive=http://archive.ubuntu.com/ubuntu
+
 # usage: install_packages PACKAGE[:PROGRAM]...   those whose program is not found, or that are not installed where none is named
 install_packages() {
   local each missing=()

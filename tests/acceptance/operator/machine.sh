@@ -4,7 +4,6 @@
 
 disk=$work/disk
 base=$cache/$system
-ubuntu_archive=http://archive.ubuntu.com/ubuntu
 
 # The machine reaches no archive, so what apt will want for the package lies in its cache.
 make_base() {

@@ -33,7 +33,7 @@ make_programs() {
   build_programs "${missing[@]}"
 }
 
-is_oldest() { [[ $("$programs/kube-proxy" --version) == *v1.20.* ]]; }
+is_oldest() { [ -e "$folder/oldest" ]; }
 
 # usage: if_oldest OPTION   prints it for 1.20, which needs it, and not for later versions, which refuse it
 if_oldest() { ! is_oldest || echo "$1"; }
