@@ -2,6 +2,7 @@
 package net.statemesh.storage.disk;
 
 import java.io.IOException;
+import java.lang.foreign.Arena;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryStream;
@@ -32,6 +33,7 @@ final class FileDisk implements Disk, AutoCloseable {
     private final Path folder;
     private final Map<Integer, FileChannel> direct = new HashMap<>();
     private final Map<Integer, FileChannel> open = new HashMap<>();
+    private ByteBuffer staging = ByteBuffer.allocate(0);
 
     FileDisk(Path folder) {
         this.folder = folder;
@@ -49,19 +51,32 @@ final class FileDisk implements Disk, AutoCloseable {
 
     @Override
     public void write(int file, long offset, byte[] bytes, int from, int length) {
-        ByteBuffer rest = ByteBuffer.wrap(bytes, from, length);
         // what is synced at once gains nothing by the page cache
         boolean isDirect =
                 (file == JOURNAL || length == GEOMETRY.extentBytes()) && (offset | length) % GEOMETRY.blockBytes() == 0;
-        while (rest.hasRemaining()) {
-            use(
-                    file,
-                    cached -> (isDirect
-                                    ? direct.computeIfAbsent(
-                                            file, _ -> openDirect(file).orElse(cached))
-                                    : cached)
-                            .write(rest, offset + rest.position() - from));
+        use(file, cached -> {
+            FileChannel channel = isDirect
+                    ? direct.computeIfAbsent(file, _ -> openDirect(file).orElse(cached))
+                    : cached;
+            int done = 0;
+            while (done < length) {
+                ByteBuffer part = staging(length - done);
+                done += channel.write(
+                        part.put(bytes, from + done, part.remaining()).flip(), offset + done);
+            }
+            return done;
+        });
+    }
+
+    /** Room for so many bytes, or for an extent. For each direct write of its own the JDK would take new memory, which costs more than the write. */
+    private ByteBuffer staging(int wantedBytes) {
+        int bytes = Math.min(wantedBytes, GEOMETRY.extentBytes());
+        if (staging.capacity() < bytes) {
+            staging = Arena.ofAuto()
+                    .allocate(Math.min(2L * bytes, GEOMETRY.extentBytes()), GEOMETRY.blockBytes())
+                    .asByteBuffer();
         }
+        return staging.clear().limit(bytes);
     }
 
     @Override

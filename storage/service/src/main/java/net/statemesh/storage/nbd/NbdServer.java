@@ -5,11 +5,14 @@ import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.WriteBufferWaterMark;
 import io.netty.channel.epoll.EpollServerDomainSocketChannel;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.channel.unix.DomainSocketAddress;
 import io.netty.handler.flush.FlushConsolidationHandler;
+import io.netty.handler.stream.ChunkedWriteHandler;
 import java.nio.file.Path;
 import net.statemesh.storage.head.AttachedVolume;
 
@@ -20,6 +23,8 @@ public final class NbdServer implements AutoCloseable {
      * grown, but a file system can be told to use more of a device.
      */
     public static final String GROWING = "growing";
+
+    private static final int SOCKET_BYTES = 1 << 20;
 
     private final ChannelGroup channels;
 
@@ -33,10 +38,14 @@ public final class NbdServer implements AutoCloseable {
                     protected void initChannel(Channel channel) {
                         all.add(channel);
                         channel.config().setAllocator(PooledByteBufAllocator.DEFAULT);
+                        channel.config().setOption(ChannelOption.SO_SNDBUF, SOCKET_BYTES);
+                        channel.config()
+                                .setWriteBufferWaterMark(new WriteBufferWaterMark(SOCKET_BYTES / 4, SOCKET_BYTES / 2));
                         channel.pipeline()
                                 .addLast(
                                         new FlushConsolidationHandler(
                                                 FlushConsolidationHandler.DEFAULT_EXPLICIT_FLUSH_AFTER_FLUSHES, true),
+                                        new ChunkedWriteHandler(),
                                         new Negotiation(volume));
                     }
                 })

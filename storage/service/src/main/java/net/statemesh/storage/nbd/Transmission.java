@@ -139,13 +139,16 @@ final class Transmission extends ByteToMessageDecoder {
     }
 
     private void reply(ChannelHandlerContext context, Header header, int error, byte[] data) {
-        ByteBuf reply = context.alloc()
-                .ioBuffer(HEADER_BYTES + data.length)
+        Object last = context.alloc()
+                .ioBuffer(HEADER_BYTES)
                 .writeInt(REPLY_MAGIC)
                 .writeInt(error)
-                .writeLong(header.cookie)
-                .writeBytes(data);
-        context.writeAndFlush(reply).addListener(_ -> {
+                .writeLong(header.cookie);
+        if (data.length > 0) {
+            context.write(last);
+            last = new Pieces(data);
+        }
+        context.writeAndFlush(last).addListener(_ -> {
             underWayBytes -= header.weight();
             proceed(context);
         });

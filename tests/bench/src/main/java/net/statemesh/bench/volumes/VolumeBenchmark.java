@@ -7,6 +7,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 import java.util.stream.Stream;
 import net.statemesh.bench.Benchmark;
 import net.statemesh.bench.Figures;
@@ -25,6 +27,7 @@ public final class VolumeBenchmark implements Benchmark {
     private static final int ROUNDS = Integer.getInteger("statemesh.bench.volumes.rounds", 3);
     private static final int SECONDS = 3;
     private static final int WARMING_SECONDS = 12;
+    private static final Logger RATIS = Logger.getLogger("org.apache.ratis");
 
     private record Load(String name, String pattern, String block, int depth, String unit) {}
 
@@ -41,6 +44,8 @@ public final class VolumeBenchmark implements Benchmark {
 
     @Override
     public void run(Figures out) throws Exception {
+        System.setProperty("io.netty.leakDetection.level", "disabled"); // as the product has it
+        RATIS.setLevel(Level.SEVERE);
         Path folder = Files.createTempDirectory("statemesh-volumes");
         String key = VolumeKey.generate();
         try (LoopbackZone zone = new LoopbackZone(folder, 3)) {
