@@ -88,9 +88,12 @@ public final class Packages {
                     lines.subList(Math.max(0, lines.size() - EVIDENCE_LINES), lines.size()),
                     List.of("apt-get update && apt-get install " + String.join(" ", names)));
         }
+        // a zone works without these, so their failure is none
         if (!LocalhostNames.areKnown()) {
-            // a zone works without it, so its failure is none
             apt(waiting, "install", List.of(LocalhostNames.PACKAGE));
+        }
+        if (!RequiredPackage.isOnPath("nft", searchPath)) {
+            apt(waiting, "install", List.of("nftables")); // pods' way to the Internet
         }
     }
 
