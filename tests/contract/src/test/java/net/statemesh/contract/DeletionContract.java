@@ -102,6 +102,23 @@ abstract class DeletionContract extends Contract {
     }
 
     @Test
+    void ownerInForegroundDeletionLeavesADependantToItsOtherOwner() {
+        String first = createMap("first").uid();
+        String second = createMap("second").uid();
+        admin.create(
+                        maps,
+                        "{metadata: {name: both, ownerReferences: [{apiVersion: v1, kind: ConfigMap, name: first, uid: %s,"
+                                + " blockOwnerDeletion: true}, {apiVersion: v1, kind: ConfigMap, name: second, uid: %s}]}}",
+                        first,
+                        second)
+                .succeeded();
+        admin.delete(maps + "/first", "{propagationPolicy: Foreground}").succeeded();
+        awaitGone(maps + "/first");
+        assertThat(admin.get(maps + "/both").text("/metadata/ownerReferences/0/name"))
+                .isEqualTo("second");
+    }
+
+    @Test
     void dependantOfAnOwnerThatNeverWasIsCollected() {
         admin.create(maps, OWNED, "stray", "nobody", "00000000-0000-4000-8000-000000000000", "false")
                 .succeeded();

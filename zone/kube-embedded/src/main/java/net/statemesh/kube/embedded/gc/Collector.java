@@ -167,9 +167,7 @@ public final class Collector implements ChangeListener, AutoCloseable {
                 absent++;
             } else {
                 present++;
-                foreground |= found != null
-                        && Meta.hasFinalizer(found.head(), Deleter.FOREGROUND)
-                        && Meta.deleting(found.head());
+                foreground |= found != null && waits(found);
             }
         }
         if (absent > 0 && present == 0) {
@@ -197,7 +195,15 @@ public final class Collector implements ChangeListener, AutoCloseable {
                 continue;
             }
             blocked |= blocks(dependent, uid);
-            if (!Meta.deleting(dependent.head()) && solelyOwned(dependent, uid)) {
+            if (Meta.deleting(dependent.head())) {
+                continue;
+            }
+            if (hasStayingOwner(dependent)) {
+                writer.update(
+                        type,
+                        key,
+                        seen -> without(seen, each -> each.path("uid").asText().equals(uid)));
+            } else {
                 boolean deep = !owners.of(Meta.uid(dependent.head())).isEmpty();
                 deleter.delete(type, key, DeleteOptions.ofSystem(Meta.uid(dependent.head()), deep), false);
                 blocked |= writer.store().get(key) != null && blocks(dependent, uid);
@@ -209,10 +215,16 @@ public final class Collector implements ChangeListener, AutoCloseable {
         }
     }
 
-    private static boolean solelyOwned(StoredObject dependent, String uid) {
-        return Owners.references(dependent.head())
-                .valueStream()
-                .allMatch(each -> each.path("uid").asText().equals(uid));
+    /** One that is there, or of a kind that is unknown, and does not wait for its dependents to go. */
+    private boolean hasStayingOwner(StoredObject dependent) {
+        return Owners.references(dependent.head()).valueStream().anyMatch(owner -> {
+            StoredObject found = find(dependent.key(), owner, false);
+            return found == null ? !knows(owner) : !waits(found);
+        });
+    }
+
+    private static boolean waits(StoredObject owner) {
+        return Meta.deleting(owner.head()) && Meta.hasFinalizer(owner.head(), Deleter.FOREGROUND);
     }
 
     private static boolean blocks(StoredObject dependent, String uid) {
@@ -231,8 +243,7 @@ public final class Collector implements ChangeListener, AutoCloseable {
         Deque<StoredObject> next = new ArrayDeque<>(List.of(waiting));
         while (!next.isEmpty()) {
             StoredObject each = next.removeFirst();
-            boolean waits = Meta.deleting(each.head()) && Meta.hasFinalizer(each.head(), Deleter.FOREGROUND);
-            if (waits && seen.add(each.key())) {
+            if (waits(each) && seen.add(each.key())) {
                 List<StoredObject> blocking = blocking(Meta.uid(each.head()));
                 if (blocking.stream().anyMatch(one -> one.key().equals(awaited))) {
                     return true;
@@ -305,7 +316,7 @@ public final class Collector implements ChangeListener, AutoCloseable {
         if (found == null || !Meta.uid(found.head()).equals(owner.path("uid").asText())) {
             return null;
         }
-        if (wake && Meta.deleting(found.head()) && Meta.hasFinalizer(found.head(), Deleter.FOREGROUND)) {
+        if (wake && waits(found)) {
             dirty.add(new Task(found.key(), ""));
         }
         return found;
