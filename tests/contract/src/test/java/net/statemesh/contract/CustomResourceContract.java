@@ -82,6 +82,30 @@ abstract class CustomResourceContract extends Contract {
     }
 
     @Test
+    void objectIsPatchedInAnotherVersionThanItWasWrittenIn() {
+        String group = uniqueName("two") + ".example";
+        String version = "served: true, schema: {openAPIV3Schema: {type: object, properties: {size: {type: integer}}}}";
+        String cups = "/apis/" + group + "/%s/namespaces/" + namespace + "/cups";
+        admin.create(
+                        DEFINITIONS,
+                        "{apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition, metadata: {name: cups.%1$s},"
+                                + " spec: {group: %1$s, scope: Namespaced, names: {plural: cups, kind: Cup},"
+                                + " versions: [{name: v1, storage: true, %2$s}, {name: v2, storage: false, %2$s}]}}",
+                        group,
+                        version)
+                .succeeded();
+        await().until(() -> admin.get(cups.formatted("v2")).code() == 200);
+        admin.create(cups.formatted("v1"), "{apiVersion: %s/v1, kind: Cup, metadata: {name: a}}", group)
+                .succeeded();
+
+        Answer patched = admin.merge(cups.formatted("v2") + "/a", "{size: 2}").succeeded();
+
+        assertThat(patched.text("/apiVersion")).isEqualTo(group + "/v2");
+        assertThat(admin.get(cups.formatted("v1") + "/a").text("/size")).isEqualTo("2");
+        admin.delete(DEFINITIONS + "/cups." + group).succeeded();
+    }
+
+    @Test
     void schemaFillsInDefaults() {
         Answer created = admin.create(
                         applications,

@@ -62,7 +62,21 @@ public final class CustomTypes implements ChangeListener {
                 Set.copyOf(subresources),
                 ResourceType.STORED,
                 schema(version.path("schema").path("openAPIV3Schema")),
-                version);
+                withConversion(spec, version));
+    }
+
+    private static JsonNode withConversion(JsonNode spec, JsonNode version) {
+        if (!Json.text(spec, "conversion", "strategy").equals("Webhook")) {
+            return version;
+        }
+        ObjectNode whole = version.deepCopy();
+        whole.set(ResourceType.CONVERSION_WEBHOOK, spec.at("/conversion/webhook"));
+        for (JsonNode each : spec.path("versions")) {
+            if (each.path("storage").asBoolean(false)) {
+                whole.set(ResourceType.STORED_VERSION, each.path("name"));
+            }
+        }
+        return whole;
     }
 
     /** The definition's schema with the metadata of every object put in. */

@@ -11,6 +11,7 @@ import java.util.Locale;
 import java.util.Set;
 import net.statemesh.kube.embedded.object.Json;
 import net.statemesh.kube.embedded.object.Meta;
+import net.statemesh.kube.embedded.rules.ClientConfigs;
 import net.statemesh.kube.embedded.rules.KindRules;
 import net.statemesh.kube.embedded.rules.Names;
 import net.statemesh.kube.embedded.status.Cause;
@@ -117,11 +118,19 @@ public final class DefinitionRules implements KindRules {
             causes.add(
                     Cause.notSupported("spec.scope", spec.path("scope").asText(""), List.of("Cluster", "Namespaced")));
         }
-        if (!Json.text(spec, "conversion", "strategy").equals("None")) {
-            causes.add(Cause.notSupported(
-                    "spec.conversion.strategy", Json.text(spec, "conversion", "strategy"), List.of("None")));
-        }
+        conversion(spec.path("conversion"), causes);
         versions(spec.path("versions"), causes);
+    }
+
+    private static void conversion(JsonNode conversion, List<Cause> causes) {
+        String strategy = Json.text(conversion, "strategy");
+        switch (strategy) {
+            case "None" -> {}
+            case "Webhook" ->
+                ClientConfigs.check(
+                        conversion.path("webhook"), "spec.conversion.webhook", "conversionReviewVersions", causes);
+            default -> causes.add(Cause.notSupported("spec.conversion.strategy", strategy, List.of("None", "Webhook")));
+        }
     }
 
     private static void versions(JsonNode versions, List<Cause> causes) {

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import net.statemesh.kube.embedded.crd.Scale;
 import net.statemesh.kube.embedded.object.Meta;
 import net.statemesh.kube.embedded.request.ResourceCall;
@@ -13,6 +14,7 @@ import net.statemesh.kube.embedded.status.ApiException;
 import net.statemesh.kube.embedded.store.ObjectKey;
 import net.statemesh.kube.embedded.store.ObjectStore;
 import net.statemesh.kube.embedded.store.StoredObject;
+import net.statemesh.kube.embedded.view.Versions;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -68,6 +70,10 @@ public final class Admission {
         Optional<ObjectNode> mutate(Proposal proposal, Consumer<ObjectNode> decode, Consumer<ObjectNode> complete);
 
         void validate(Proposal proposal);
+
+        default Versions versions() {
+            return Versions.RENAMING;
+        }
     }
 
     private static final class NoWebhooks implements Webhooks {
@@ -125,20 +131,32 @@ public final class Admission {
                 : webhooks.mutate(proposal, decode, _ -> {});
     }
 
-    /** Answers what {@code write} answers. */
+    Versions versions() {
+        return webhooks.versions();
+    }
+
+    /**
+     * Answers what {@code write} answers.
+     *
+     * @param track notes in {@code tree} who has written what
+     * @param write is given {@code tree} in the version in which it is stored
+     */
     ObjectNode admit(
             ResourceCall call,
             @Nullable ObjectNode before,
             ObjectNode tree,
             Runnable validate,
-            Supplier<ObjectNode> write) {
+            Runnable track,
+            UnaryOperator<ObjectNode> write) {
         return run(allocations, call, before, tree, () -> {
             validate.run();
             webhooks.validate(proposal(call, before, tree));
+            track.run();
+            ObjectNode stored = versions().stored(call, tree);
             if (before == null) {
                 namespaceLives(call, tree); // webhooks take their time
             }
-            return run(bounds, call, before, tree, write);
+            return run(bounds, call, before, tree, () -> write.apply(stored));
         });
     }
 

@@ -106,17 +106,15 @@ public final class Creator {
         validation.prepareCreate(type, tree);
         ObjectKey key = type.key(Meta.namespace(tree), Meta.name(tree));
         guard.check(call, null, tree);
-        return admission.admit(call, null, tree, () -> validate(type, tree), () -> {
-            if (track) {
-                Ownership.update(null, tree, owner(call));
-            }
+        Runnable tracking = track ? () -> Ownership.update(null, tree, owner(call)) : () -> {};
+        return admission.admit(call, null, tree, () -> validate(type, tree), tracking, stored -> {
             if (call.dryRun()) {
                 if (writer.store().get(key) != null) {
                     throw ApiException.alreadyExists(type.group(), type.plural(), key.name());
                 }
                 return tree;
             }
-            return writer.create(type, key, tree).tree();
+            return writer.create(type, key, stored).tree();
         });
     }
 

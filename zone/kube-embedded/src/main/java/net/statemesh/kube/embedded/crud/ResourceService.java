@@ -81,7 +81,7 @@ public final class ResourceService {
         this.guard = guard;
         this.watches = watches;
         this.clock = clock;
-        register("scale", new ScaleSubresource(store, updater));
+        register("scale", new ScaleSubresource(store, updater, admission.versions()));
     }
 
     /** Adds a subresource by {@code PLURAL/SUBRESOURCE}, or by {@code SUBRESOURCE} alone for every kind that has it. */
@@ -112,7 +112,7 @@ public final class ResourceService {
             special.serve(call);
             return;
         }
-        Presenter presenter = new Presenter(call, clock);
+        Presenter presenter = new Presenter(call, admission.versions(), clock);
         ViewWrites.pass(call, store, stored -> serve(stored, presenter));
     }
 

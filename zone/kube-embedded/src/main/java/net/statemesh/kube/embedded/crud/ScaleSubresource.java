@@ -11,13 +11,16 @@ import net.statemesh.kube.embedded.request.ResourceCall;
 import net.statemesh.kube.embedded.status.ApiException;
 import net.statemesh.kube.embedded.store.ObjectStore;
 import net.statemesh.kube.embedded.store.StoredObject;
+import net.statemesh.kube.embedded.view.Versions;
 
 /** {@code .../NAME/scale}. */
 final class ScaleSubresource implements ResourceService.Subresource {
     private final ObjectStore store;
     private final Updater updater;
+    private final Versions versions;
 
-    ScaleSubresource(ObjectStore store, Updater updater) {
+    ScaleSubresource(ObjectStore store, Updater updater, Versions versions) {
+        this.versions = versions;
         this.store = store;
         this.updater = updater;
     }
@@ -41,7 +44,7 @@ final class ScaleSubresource implements ResourceService.Subresource {
                         call, before -> Scale.apply(call.type(), before, patched(call, Scale.of(call.type(), before))));
             default -> throw ApiException.noSuchPath();
         };
-        call.exchange().json(200, Scale.of(call.type(), object));
+        call.exchange().json(200, Scale.of(call.type(), versions.asked(call, object)));
     }
 
     private static JsonNode patched(ResourceCall call, ObjectNode scale) {

@@ -83,20 +83,21 @@ public final class Updater {
             if (seen == null) {
                 throw call.notFound(key.name());
             }
-            ObjectNode before = seen.tree();
-            ObjectNode next = next(call, seen, change);
+            ObjectNode before = admission.versions().asked(call, seen.tree());
+            ObjectNode next = next(call, seen, before, change);
             guard.check(call, before, next);
             try {
-                return admission.admit(call, before, next, () -> validate(call.type(), next, before), () -> {
-                    if (track) {
-                        track(call, next, before);
-                    }
-                    return call.dryRun()
-                            ? next
-                            : writer.replace(seen, next)
-                                    .orElseThrow(Overtaken::new)
-                                    .tree();
-                });
+                return admission.admit(
+                        call,
+                        before,
+                        next,
+                        () -> validate(call.type(), next, before),
+                        track ? () -> track(call, next, before) : () -> {},
+                        stored -> call.dryRun()
+                                ? next
+                                : writer.replace(seen, stored)
+                                        .orElseThrow(Overtaken::new)
+                                        .tree());
             } catch (Overtaken e) {
                 if (attempt == ObjectWriter.MAX_ATTEMPTS) {
                     throw call.modified(key.name());
@@ -105,10 +106,9 @@ public final class Updater {
         }
     }
 
-    private ObjectNode next(ResourceCall call, StoredObject seen, UnaryOperator<ObjectNode> change) {
+    private ObjectNode next(ResourceCall call, StoredObject seen, ObjectNode before, UnaryOperator<ObjectNode> change) {
         ResourceType type = call.type();
-        ObjectNode before = seen.tree();
-        ObjectNode next = change.apply(seen.copy());
+        ObjectNode next = change.apply(before.deepCopy());
         ObjectNode metadata = Meta.of(next);
         String version = metadata.path("resourceVersion").asText("");
         if (!version.isEmpty() && !version.equals("0") && !version.equals(Long.toString(seen.revision()))) {
@@ -224,6 +224,9 @@ public final class Updater {
         } else {
             setOrRemove(
                     Meta.of(next), "deletionTimestamp", before.path("metadata").get("deletionTimestamp"));
+        }
+        if (type.id().equals("deployments.apps")) { // as on Kubernetes, for this kind alone
+            setOrRemove(Meta.of(next), "labels", before.path("metadata").get("labels"));
         }
     }
 

@@ -2,6 +2,7 @@
 package net.statemesh.kube.embedded.resource;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import java.util.List;
 import java.util.Set;
 import net.statemesh.kube.embedded.schema.Schema;
@@ -34,6 +35,11 @@ public record ResourceType(
     /** What every kind can do whose objects are kept. */
     public static final List<String> STORED =
             List.of("create", "delete", "deletecollection", "get", "list", "patch", "update", "watch");
+
+    /** Fields that {@link #custom} has beyond those of a version, where its definition converts by a webhook. */
+    public static final String CONVERSION_WEBHOOK = "conversionWebhook";
+
+    public static final String STORED_VERSION = "storedVersion";
 
     public ResourceType(
             String group,
@@ -105,6 +111,18 @@ public record ResourceType(
 
     public boolean isCustom() {
         return custom != null;
+    }
+
+    /** A missing node where versions differ in their names only. */
+    public JsonNode conversionWebhook() {
+        return custom == null ? MissingNode.getInstance() : custom.path(CONVERSION_WEBHOOK);
+    }
+
+    /** In which what is written in this version is stored. */
+    public String storedApiVersion() {
+        return custom == null || !custom.has(STORED_VERSION)
+                ? apiVersion()
+                : group + "/" + custom.path(STORED_VERSION).asText();
     }
 
     public boolean hasSubresource(String name) {

@@ -3,9 +3,6 @@ package net.statemesh.kube.embedded.rules;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.net.URI;
-import java.net.URISyntaxException;
-import java.util.Base64;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -45,16 +42,10 @@ final class WebhookRules extends SpecRules {
         fields.oneOf(webhook, at, "matchPolicy", "Equivalent", "Exact");
         fields.oneOf(webhook, at, "reinvocationPolicy", "IfNeeded", "Never");
         fields.between(webhook, at, "timeoutSeconds", 1, MAX_TIMEOUT_SECONDS);
-        if (webhook.path("admissionReviewVersions")
-                .valueStream()
-                .map(JsonNode::asText)
-                .noneMatch(List.of("v1", "v1beta1")::contains)) {
-            fields.add(Cause.required(at + ".admissionReviewVersions", "must specify one of v1, v1beta1"));
-        }
         Templates.checkSelector(webhook.path("namespaceSelector"), at + ".namespaceSelector", fields);
         Templates.checkSelector(webhook.path("objectSelector"), at + ".objectSelector", fields);
         fields.each(webhook, at, "rules", (rule, here) -> checkRule(rule, here, fields));
-        checkClient(webhook.path("clientConfig"), at + ".clientConfig", fields);
+        ClientConfigs.check(webhook, at, "admissionReviewVersions", fields.causes());
     }
 
     private static void checkRule(JsonNode rule, String at, FieldChecks fields) {
@@ -75,43 +66,5 @@ final class WebhookRules extends SpecRules {
                 fields.add(Cause.notSupported(here, operation.asText(), operations));
             }
         });
-    }
-
-    private static void checkClient(JsonNode client, String at, FieldChecks fields) {
-        fields.exactlyOne(client, at, List.of("url", "service"));
-        if (client.has("url") && !isPlainHttps(client.path("url").asText())) {
-            fields.add(Cause.invalidText(
-                    at + ".url",
-                    client.path("url").asText(),
-                    "must be https://host[:port][/path], without user, query or fragment"));
-        }
-        try {
-            Base64.getDecoder().decode(client.path("caBundle").asText("").replaceAll("[\r\n]", ""));
-        } catch (IllegalArgumentException e) {
-            fields.add(Cause.invalidText(at + ".caBundle", "...", "must be PEM certificates in base64"));
-        }
-        JsonNode service = client.path("service");
-        if (service.isObject()) {
-            fields.required(service, at + ".service", "namespace");
-            fields.required(service, at + ".service", "name");
-            fields.between(service, at + ".service", "port", 1, FieldChecks.MAX_PORT);
-            String path = service.path("path").asText("");
-            if (!path.isEmpty() && (!path.startsWith("/") || !isPlainHttps("https://service" + path))) {
-                fields.add(Cause.invalidText(at + ".service.path", path, "must be a path that starts with a '/'"));
-            }
-        }
-    }
-
-    private static boolean isPlainHttps(String url) {
-        try {
-            URI uri = new URI(url);
-            return "https".equals(uri.getScheme())
-                    && uri.getHost() != null
-                    && uri.getRawUserInfo() == null
-                    && uri.getRawQuery() == null
-                    && uri.getRawFragment() == null;
-        } catch (URISyntaxException e) {
-            return false;
-        }
     }
 }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
@@ -21,6 +22,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Turns objects of one resource into the bytes of an answer, in the version and form the client asked for. */
 public final class Presenter {
+    /** Objects of a list that are converted together: a webhook's answer has to hold them, in their new form. */
+    private static final int BATCH_BYTES = 1 << 20;
+
+    private final ResourceCall call;
+    private final Versions versions;
     private final ResourceType type;
     private final @Nullable Conversion conversion;
     private final Form form;
@@ -28,6 +34,12 @@ public final class Presenter {
     private final InstantSource clock;
 
     public Presenter(ResourceCall call, InstantSource clock) {
+        this(call, Versions.RENAMING, clock);
+    }
+
+    public Presenter(ResourceCall call, Versions versions, InstantSource clock) {
+        this.call = call;
+        this.versions = versions;
         this.type = call.type();
         this.conversion = Conversion.of(type);
         this.form = Form.of(call.http().header("Accept"));
@@ -36,7 +48,7 @@ public final class Presenter {
     }
 
     /**
-     * A list, piece by piece, so that no more than one object is in memory for it.
+     * A list, piece by piece, so that few objects are in memory for it.
      *
      * @param metadata resourceVersion, continue and remainingItemCount
      */
@@ -57,14 +69,40 @@ public final class Presenter {
         byte[] start = Json.bytes(head);
         out.accept(Arrays.copyOf(start, start.length - 1));
         out.accept((",\"" + items + "\":[").getBytes(StandardCharsets.UTF_8));
-        for (int i = 0; i < objects.size(); i++) {
-            if (i > 0) {
-                out.accept(new byte[] {','});
+        int done = 0;
+        while (done < objects.size()) {
+            for (byte[] item : nextItems(objects.subList(done, objects.size()))) {
+                if (done++ > 0) {
+                    out.accept(new byte[] {','});
+                }
+                out.accept(item);
             }
-            StoredObject each = objects.get(i);
-            out.accept(form == Form.TABLE ? Json.bytes(row(each.tree())) : one(each));
         }
         out.accept("]}\n".getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Of the first object, or of as many as a webhook converts at once. */
+    private List<byte[]> nextItems(List<StoredObject> rest) {
+        if (!mayWait()) {
+            return List.of(form == Form.TABLE ? Json.bytes(row(rest.getFirst().tree())) : one(rest.getFirst()));
+        }
+        List<ObjectNode> batch = new ArrayList<>();
+        long bytes = 0;
+        for (StoredObject each : rest) {
+            bytes += each.json().length;
+            if (bytes > BATCH_BYTES && !batch.isEmpty()) {
+                break;
+            }
+            batch.add(each.tree());
+        }
+        return versions.in(call, type.apiVersion(), batch).stream()
+                .map(each -> Json.bytes(form == Form.TABLE ? row(each) : present(each)))
+                .toList();
+    }
+
+    /** Whether showing an object may take a webhook's time. Metadata need none, so that controllers clean up while it is away. */
+    public boolean mayWait() {
+        return form != Form.METADATA && type.conversionWebhook().isObject();
     }
 
     public byte[] one(StoredObject object) {
@@ -114,7 +152,7 @@ public final class Presenter {
         if (!type.isCustom() || isCurrent(tree)) {
             return tree;
         }
-        ObjectNode current = tree.deepCopy().put("apiVersion", type.apiVersion());
+        ObjectNode current = versions.asked(call, tree).deepCopy();
         Defaults.apply(current, type.schema());
         return current;
     }

@@ -40,7 +40,7 @@ public final class Watcher implements ChangeListener {
 
     private final Deque<Line> waiting = new ArrayDeque<>();
     private long waitingBytes;
-    /** The first line that waits is being read from disk. */
+    /** The first line that waits is being made. */
     private boolean reading;
 
     private boolean started;
@@ -52,7 +52,7 @@ public final class Watcher implements ChangeListener {
     /**
      * One line that waits.
      *
-     * @param heldBytes what it takes of the heap meanwhile; 0: it is made of an object on disk when its turn has come
+     * @param heldBytes what it takes of the heap meanwhile; 0: it is made of an object on disk, or by a webhook, when its turn has come
      */
     private record Line(Supplier<byte[]> text, int heldBytes) {
         static Line of(byte[] text) {
@@ -88,7 +88,7 @@ public final class Watcher implements ChangeListener {
     public void changed(Change change) {
         try {
             EventType event = event(change);
-            if (event != null && change.isLarge()) {
+            if (event != null && (change.isLarge() || presenter.mayWait())) {
                 offer(new Line(() -> presenter.frame(change, event), 0));
             } else if (event != null) {
                 offer(presenter.frame(change, event));
@@ -101,7 +101,7 @@ public final class Watcher implements ChangeListener {
 
     /** Sends what existed before; called before the first change. */
     public void existing(StoredObject object) {
-        if (object.isLarge()) {
+        if (object.isLarge() || presenter.mayWait()) {
             offer(new Line(() -> presenter.added(object), 0));
         } else {
             offer(presenter.added(object));

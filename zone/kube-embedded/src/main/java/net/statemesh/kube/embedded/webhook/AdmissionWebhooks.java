@@ -11,7 +11,6 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import net.statemesh.kube.embedded.crud.Admission;
 import net.statemesh.kube.embedded.crud.Proposal;
@@ -23,6 +22,7 @@ import net.statemesh.kube.embedded.status.ApiException;
 import net.statemesh.kube.embedded.store.ObjectKey;
 import net.statemesh.kube.embedded.store.ObjectStore;
 import net.statemesh.kube.embedded.store.StoredObject;
+import net.statemesh.kube.embedded.view.Versions;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,6 +35,7 @@ public final class AdmissionWebhooks implements Admission.Webhooks {
     private final ResourceRegistry registry;
     private final Exemptions exemptions;
     private final WebhookClient client;
+    private final Versions versions;
 
     private record Asked(Review review, CompletableFuture<byte[]> answer) {}
 
@@ -43,6 +44,12 @@ public final class AdmissionWebhooks implements Admission.Webhooks {
         this.registry = registry;
         this.exemptions = exemptions;
         this.client = new WebhookClient(targets);
+        this.versions = new ConversionWebhooks(client);
+    }
+
+    @Override
+    public Versions versions() {
+        return versions;
     }
 
     @Override
@@ -94,7 +101,8 @@ public final class AdmissionWebhooks implements Admission.Webhooks {
 
     private Proposal mutated(Review review, Consumer<ObjectNode> decode) {
         return allowed(ask(review.proposal().call(), List.of(review)).getFirst())
-                .flatMap(response -> review.patched(response, decode))
+                .flatMap(response -> review.patched(
+                        response, each -> versions.asked(review.proposal().call(), each), decode))
                 .map(review.proposal()::with)
                 .orElse(review.proposal());
     }
@@ -132,7 +140,8 @@ public final class AdmissionWebhooks implements Admission.Webhooks {
             return Optional.of(response);
         } catch (IOException | CompletionException e) {
             Hook hook = review.hook();
-            String failure = "failed calling webhook \"" + hook.name() + "\": " + why(hook, e);
+            String failure = "failed calling webhook \"" + hook.name() + "\": "
+                    + WebhookClient.failure(hook.spec().path("clientConfig"), hook.timeoutSeconds(), e);
             if (!hook.mayFail()) {
                 throw ApiException.internal(
                         failure + "; mend it, or delete its configuration \"" + hook.configuration() + "\"");
@@ -140,14 +149,6 @@ public final class AdmissionWebhooks implements Admission.Webhooks {
             LOG.warn("{}; its failurePolicy lets the request go on", failure);
             return Optional.empty();
         }
-    }
-
-    private static String why(Hook hook, Exception failure) {
-        Throwable cause =
-                failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
-        return cause instanceof TimeoutException
-                ? "context deadline exceeded: no answer within its timeout of " + hook.timeoutSeconds() + " s"
-                : String.valueOf(cause.getMessage());
     }
 
     private List<Hook> hooks(String kind, Proposal proposal) {
@@ -164,16 +165,33 @@ public final class AdmissionWebhooks implements Admission.Webhooks {
 
     private Optional<Review> review(Hook hook, Proposal proposal) {
         ResourceType type = proposal.call().type();
-        List<String> versions = type.isCustom()
+        List<String> served = type.isCustom()
                 ? registry.all().stream()
                         .filter(each -> each.id().equals(type.id()))
                         .map(ResourceType::version)
                         .toList()
                 : List.of();
-        return hook.version(proposal, versions)
+        return hook.version(proposal, served)
                 .filter(_ -> hook.selects(proposal, namespace(proposal)))
-                .map(version ->
-                        new Review(hook, proposal, version, UUID.randomUUID().toString()));
+                .map(version -> new Review(
+                        hook,
+                        proposal,
+                        shown(proposal, version),
+                        version,
+                        UUID.randomUUID().toString()));
+    }
+
+    private Proposal shown(Proposal proposal, String version) {
+        ResourceCall call = proposal.call();
+        String apiVersion = call.type().group() + "/" + version;
+        ObjectNode before = proposal.before();
+        ObjectNode after = proposal.after();
+        return new Proposal(
+                call,
+                proposal.operation(),
+                before == null ? null : versions.in(call, apiVersion, before),
+                after == null ? null : versions.in(call, apiVersion, after),
+                proposal.dryRun());
     }
 
     private Optional<JsonNode> namespace(Proposal proposal) {

@@ -35,13 +35,16 @@ record Hook(String configuration, JsonNode spec) {
 
     /** Of the AdmissionReview. */
     String apiVersion() {
-        return "admission.k8s.io/"
-                + spec.path("admissionReviewVersions")
-                        .valueStream()
-                        .map(JsonNode::asText)
-                        .filter(List.of("v1", "v1beta1")::contains)
-                        .findFirst()
-                        .orElse("v1");
+        return "admission.k8s.io/" + reviewVersion(spec.path("admissionReviewVersions"));
+    }
+
+    /** The first that both sides know. */
+    static String reviewVersion(JsonNode offered) {
+        return offered.valueStream()
+                .map(JsonNode::asText)
+                .filter(List.of("v1", "v1beta1")::contains)
+                .findFirst()
+                .orElse("v1");
     }
 
     /**

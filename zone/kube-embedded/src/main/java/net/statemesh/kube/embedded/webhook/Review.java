@@ -8,6 +8,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import net.statemesh.kube.embedded.crud.Proposal;
 import net.statemesh.kube.embedded.object.Json;
 import net.statemesh.kube.embedded.object.Meta;
@@ -20,9 +21,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * One AdmissionReview: the question to a webhook, and what its answer means. Pure.
  *
+ * @param shown the proposal with its objects in that version
  * @param version of the resource, as the webhook wants it
  */
-record Review(Hook hook, Proposal proposal, String version, String uid) {
+record Review(Hook hook, Proposal proposal, Proposal shown, String version, String uid) {
 
     private static final int MAX_WARNINGS = 16;
     private static final int MAX_WARNING_CHARACTERS = 256;
@@ -34,7 +36,7 @@ record Review(Hook hook, Proposal proposal, String version, String uid) {
                 .put("uid", uid)
                 .put("operation", proposal.operation().name())
                 .put("dryRun", proposal.dryRun());
-        request.set("kind", kind(shown(proposal.subject())));
+        request.set("kind", kind(shown.subject()));
         request.set("requestKind", kind(proposal.subject()));
         request.set("resource", resource(version));
         request.set("requestResource", resource(call.type().version()));
@@ -50,8 +52,8 @@ record Review(Hook hook, Proposal proposal, String version, String uid) {
                 .put("username", call.user().name())
                 .put("uid", call.user().uid());
         call.user().groups().forEach(user.putArray("groups")::add);
-        request.set("object", proposal.after() == null ? null : shown(proposal.after()));
-        request.set("oldObject", proposal.before() == null ? null : shown(proposal.before()));
+        request.set("object", shown.after());
+        request.set("oldObject", shown.before());
         request.set("options", options());
         return review;
     }
@@ -102,10 +104,14 @@ record Review(Hook hook, Proposal proposal, String version, String uid) {
                 status.path("details") instanceof ObjectNode details ? details : Json.object());
     }
 
-    /** The proposal's object with the patch of a response; empty where there is no patch. */
-    Optional<ObjectNode> patched(JsonNode response, Consumer<ObjectNode> decode) {
+    /**
+     * The proposal's object with the patch of a response; empty where there is no patch.
+     *
+     * @param back into the version of the proposal
+     */
+    Optional<ObjectNode> patched(JsonNode response, UnaryOperator<ObjectNode> back, Consumer<ObjectNode> decode) {
         String encoded = response.path("patch").asText("");
-        ObjectNode object = proposal.after();
+        ObjectNode object = shown.after();
         if (encoded.isEmpty() || object == null) {
             return Optional.empty();
         }
@@ -114,10 +120,10 @@ record Review(Hook hook, Proposal proposal, String version, String uid) {
             if (patch.isNull() || (patch.isArray() && patch.isEmpty())) {
                 return Optional.empty();
             }
-            if (!(JsonPatch.apply(shown(object).deepCopy(), patch) instanceof ObjectNode result)) {
+            if (!(JsonPatch.apply(object.deepCopy(), patch) instanceof ObjectNode changed)) {
                 throw new IOException("its result is no object");
             }
-            result.set("apiVersion", object.get("apiVersion"));
+            ObjectNode result = back.apply(changed.set("apiVersion", object.get("apiVersion")));
             decode.accept(result);
             if (!Meta.namespace(result).equals(Meta.namespace(object))
                     || (!proposal.call().path().name().isEmpty()
@@ -129,15 +135,6 @@ record Review(Hook hook, Proposal proposal, String version, String uid) {
             throw ApiException.internal(
                     "the patch of admission webhook \"" + hook.name() + "\" cannot be applied: " + e.getMessage());
         }
-    }
-
-    /** The versions of a custom resource differ in nothing else. */
-    private ObjectNode shown(ObjectNode object) {
-        ResourceType type = proposal.call().type();
-        return version.equals(type.version())
-                        || !object.path("apiVersion").asText().equals(type.apiVersion())
-                ? object
-                : object.deepCopy().put("apiVersion", type.group() + "/" + version);
     }
 
     private @Nullable ObjectNode options() {
@@ -174,7 +171,7 @@ record Review(Hook hook, Proposal proposal, String version, String uid) {
                 .put("kind", object.path("kind").asText());
     }
 
-    private static void expect(String field, String wanted, JsonNode found) throws IOException {
+    static void expect(String field, String wanted, JsonNode found) throws IOException {
         if (!found.asText().equals(wanted)) {
             throw new IOException("received invalid webhook response: expected " + field + "=\"" + wanted + "\", got \""
                     + found.asText() + "\"");

@@ -28,8 +28,10 @@ import java.net.URISyntaxException;
 import java.util.Base64;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import javax.net.ssl.SSLException;
 import net.statemesh.kube.embedded.object.Json;
 import net.statemesh.kube.embedded.proxy.Connections;
@@ -58,7 +60,7 @@ final class WebhookClient {
     CompletableFuture<byte[]> post(JsonNode config, int timeoutSeconds, JsonNode document, EventLoop loop) {
         CompletableFuture<byte[]> answer = new CompletableFuture<byte[]>().orTimeout(timeoutSeconds, TimeUnit.SECONDS);
         try {
-            URI url = url(config);
+            URI url = new URI(url(config)).parseServerAuthority();
             int port = url.getPort() < 0 ? HTTPS : url.getPort();
             JsonNode service = config.path("service");
             InetSocketAddress address = service.isObject()
@@ -92,17 +94,25 @@ final class WebhookClient {
         return answer;
     }
 
+    /** Where a post has failed, and why. */
+    static String failure(JsonNode config, int timeoutSeconds, Exception failure) {
+        Throwable cause =
+                failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
+        return "Post \"" + url(config) + "?timeout=" + timeoutSeconds + "s\": "
+                + (cause instanceof TimeoutException
+                        ? "context deadline exceeded: no answer within its timeout of " + timeoutSeconds + " s"
+                        : cause.getMessage());
+    }
+
     /** Its host is the name that the certificate must have. */
-    private static URI url(JsonNode config) throws URISyntaxException {
+    private static String url(JsonNode config) {
         JsonNode service = config.path("service");
-        return new URI(
-                        service.isObject()
-                                ? "https://" + service.path("name").asText() + "."
-                                        + service.path("namespace").asText() + ".svc:"
-                                        + service.path("port").asInt(HTTPS)
-                                        + service.path("path").asText("")
-                                : config.path("url").asText())
-                .parseServerAuthority();
+        return service.isObject()
+                ? "https://" + service.path("name").asText() + "."
+                        + service.path("namespace").asText() + ".svc:"
+                        + service.path("port").asInt(HTTPS)
+                        + service.path("path").asText("")
+                : config.path("url").asText();
     }
 
     private static FullHttpRequest request(URI url, int timeoutSeconds, JsonNode document) {

@@ -1,0 +1,53 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.kube.embedded.webhook;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletionException;
+import java.util.function.Supplier;
+import net.statemesh.kube.embedded.request.ResourceCall;
+import net.statemesh.kube.embedded.request.Verb;
+import net.statemesh.kube.embedded.resource.ResourceType;
+import net.statemesh.kube.embedded.schema.Fields;
+import net.statemesh.kube.embedded.status.ApiException;
+import net.statemesh.kube.embedded.view.Versions;
+
+/** Asks the webhook of a definition, where it has one, for its objects in another version. */
+record ConversionWebhooks(WebhookClient client) implements Versions {
+    /** As Kubernetes. */
+    private static final int TIMEOUT_SECONDS = 30;
+
+    @Override
+    public List<ObjectNode> convert(ResourceCall call, String apiVersion, List<ObjectNode> objects) {
+        ResourceType type = call.type();
+        JsonNode webhook = type.conversionWebhook();
+        if (!webhook.isObject()) {
+            return RENAMING.convert(call, apiVersion, objects);
+        }
+        ConversionReview review = new ConversionReview(
+                webhook, apiVersion, objects, UUID.randomUUID().toString());
+        JsonNode config = webhook.path("clientConfig");
+        Supplier<byte[]> asking = () -> client.post(
+                        config,
+                        TIMEOUT_SECONDS,
+                        review.question(),
+                        call.exchange().channel().eventLoop())
+                .join();
+        try {
+            // a watch has left its place among the requests long ago
+            List<ObjectNode> converted = review.converted(
+                    call.verb() == Verb.WATCH ? asking.get() : call.exchange().waitAside(call.http(), asking));
+            if (apiVersion.equals(type.apiVersion())) {
+                converted.forEach(each -> Fields.prune(each, type.schema()));
+            }
+            return converted;
+        } catch (IOException | CompletionException e) {
+            throw ApiException.internal("conversion webhook for " + apiVersion + ", Kind=" + type.kind() + " failed: "
+                    + WebhookClient.failure(config, TIMEOUT_SECONDS, e) + "; mend it, or spec.conversion of "
+                    + type.id());
+        }
+    }
+}
