@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  *
  * <p>A line is a type of the Kubernetes API with its fields. {@code name} is acted on, by the agent or by who the line says; {@code
  * name:Type} too, and has fields of its own; {@code name*} belongs to the scheduler or the API server, with all below it; {@code name=A|B}
- * may have these values; {@code !name} must be absent.
+ * may have these values; {@code !name} must be absent. Labels of SELinux do what they do on any node of Kubernetes without it: nothing.
  */
 final class FieldTable {
     private static final String TABLE = """
@@ -36,7 +36,8 @@ final class FieldTable {
             PodOS: name=linux
             PodSecurityContext: runAsUser runAsGroup runAsNonRoot supplementalGroups supplementalGroupsPolicy=Merge fsGroup
             PodSecurityContext: fsGroupChangePolicy sysctls:Sysctl seccompProfile:SeccompProfile appArmorProfile:AppArmorProfile
-            PodSecurityContext: !seLinuxOptions !seLinuxChangePolicy !windowsOptions
+            PodSecurityContext: seLinuxOptions:SELinuxOptions seLinuxChangePolicy !windowsOptions
+            SELinuxOptions: level type=container_t|container_init_t|container_kvm_t|container_engine_t !user !role
             Sysctl: name value
             SeccompProfile: type=RuntimeDefault|Unconfined !localhostProfile
             AppArmorProfile: type=RuntimeDefault !localhostProfile
@@ -69,7 +70,7 @@ final class FieldTable {
             GRPCAction: port service
             SecurityContext: runAsUser runAsGroup runAsNonRoot readOnlyRootFilesystem allowPrivilegeEscalation privileged
             SecurityContext: capabilities:Capabilities seccompProfile:SeccompProfile appArmorProfile:AppArmorProfile procMount=Default
-            SecurityContext: !seLinuxOptions !windowsOptions
+            SecurityContext: seLinuxOptions:SELinuxOptions !windowsOptions
             Capabilities: add drop
             VolumeMount: name mountPath readOnly subPath subPathExpr mountPropagation=None recursiveReadOnly=Disabled|IfPossible
             Volume: name emptyDir:EmptyDirVolumeSource configMap:ConfigMapVolumeSource secret:SecretVolumeSource
