@@ -25,6 +25,43 @@ static __always_inline bool serves(const struct service *service, const struct t
     return bpf_map_lookup_elem(&serving, &key);
 }
 
+/* A node port is the same at every node, and is kept without an address. */
+static __always_inline struct service_port service_port_of(const struct node *node, const struct packet *packet)
+{
+    return (struct service_port){
+        .address = is_node(node, packet->target) ? 0 : packet->target,
+        .port = packet->target_port,
+        .protocol = packet->protocol,
+    };
+}
+
+static __always_inline struct flow flow_to_service(__u32 link, const struct packet *packet)
+{
+    return (struct flow){
+        .link = link,
+        .remote = packet->target,
+        .local_port = packet->source_port,
+        .remote_port = packet->target_port,
+        .protocol = packet->protocol,
+    };
+}
+
+/* Whether a packet is for a Service at a node's address, or belongs to a connection that was. */
+static __always_inline bool asks_node_port(__u32 link, const struct node *node, const struct packet *packet)
+{
+    if (!is_node(node, packet->target))
+        return false;
+    if (packet->follows) {
+        struct fragment fragment = fragment_of(link, packet, true);
+        return bpf_map_lookup_elem(&fragments, &fragment);
+    }
+    struct service_port port = service_port_of(node, packet);
+    if (bpf_map_lookup_elem(&services, &port))
+        return true;
+    struct flow flow = flow_to_service(link, packet);
+    return bpf_map_lookup_elem(&choices, &flow);
+}
+
 /*
  * Which replica a packet for a Service goes to. A choice holds while the replica serves, so that no datagram follows a dead one; an open TCP
  * connection stays to its end.
@@ -32,10 +69,7 @@ static __always_inline bool serves(const struct service *service, const struct t
 static __always_inline void choose(__u32 link, const struct node *node, const struct packet *packet, struct flow *flow,
                                    struct choice *choice)
 {
-    struct sticky sticky = {
-        .service = {.address = packet->target, .port = packet->target_port, .protocol = packet->protocol},
-        .link = link,
-    };
+    struct sticky sticky = {.service = service_port_of(node, packet), .link = link};
     struct service *service = bpf_map_lookup_elem(&services, &sticky.service);
     struct choice *known = bpf_map_lookup_elem(&choices, flow);
     if (known

@@ -35,7 +35,7 @@ __noinline int leave(struct __sk_buff *skb)
     if (packet.target_port == bpf_htons(DNS_PORT) && is_node(node, packet.target) && asks_too_much(link))
         return refuse(link, packet.target, packet.protocol, DNS_PORT, TOO_MANY_QUESTIONS);
     struct target as = {};
-    if ((packet.target & node->services_mask) == node->services) {
+    if ((packet.target & node->services_mask) == node->services || asks_node_port(link, node, &packet)) {
         if (packet.protocol != IPPROTO_TCP && packet.protocol != IPPROTO_UDP)
             return TC_ACT_SHOT;
         struct fragment fragment = fragment_of(link, &packet, true);
@@ -46,13 +46,7 @@ __noinline int leave(struct __sk_buff *skb)
                 return TC_ACT_SHOT;
             choice.to.address = *address;
         } else {
-            struct flow flow = {
-                .link = link,
-                .remote = packet.target,
-                .local_port = packet.source_port,
-                .remote_port = packet.target_port,
-                .protocol = packet.protocol,
-            };
+            struct flow flow = flow_to_service(link, &packet);
             choose(link, node, &packet, &flow, &choice);
             if (packet.has_more)
                 bpf_map_update_elem(&fragments, &fragment, &choice.to.address, BPF_ANY);

@@ -81,6 +81,8 @@ abstract class PlainPods extends ZoneSubject<Zone> {
                 .contains("served"));
         assertThat(kubectl("get", "--raw", "/api/v1/namespaces/" + NAMESPACE + "/services/web:http/proxy/word"))
                 .contains("served");
+        assertThat(inPod("busybox wget -qO- http://" + address + ":" + port + "/word"))
+                .contains("served");
         assertThat(inPod("stat -c %g /all/web/word")).contains("2002");
     }
 

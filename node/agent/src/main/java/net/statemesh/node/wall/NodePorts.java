@@ -23,7 +23,7 @@ import net.statemesh.node.kube.PerService;
 
 /**
  * Listens at the node's address on the TCP ports of Services of type NodePort and LoadBalancer. What is passed on comes from the node, which
- * every wall lets in; walls keep pods from these ports, and the ports lead to the addresses of pods alone.
+ * every wall lets in; pods never get here, since their own link leads them to a replica, and the ports lead to the addresses of pods alone.
  */
 public final class NodePorts implements NodeApi.ServicesListener, NodeApi.NodesListener, AutoCloseable {
 

@@ -40,8 +40,12 @@ final class ZoneServices {
         for (ServicePort port : service.getSpec().getPorts()) {
             Integer protocol = PROTOCOLS.get(protocol(port.getProtocol()));
             if (protocol != null) {
-                found.add(new net.statemesh.datapath.service.ServicePort(
-                        address, port.getPort(), protocol, stickySeconds(service), targets(port, slices, lostNodes)));
+                var own = new net.statemesh.datapath.service.ServicePort(
+                        address, port.getPort(), protocol, stickySeconds(service), targets(port, slices, lostNodes));
+                found.add(own);
+                if (port.getNodePort() != null && port.getNodePort() > 0) {
+                    found.add(own.atEveryNode(port.getNodePort()));
+                }
             }
         }
         return found;

@@ -15,4 +15,9 @@ public record ServicePort(String address, int port, int protocol, int stickySeco
     public ServicePort {
         targets = List.copyOf(targets);
     }
+
+    /** The same replicas behind a port of all nodes, which the programs look up without an address. */
+    public ServicePort atEveryNode(int nodePort) {
+        return new ServicePort("0.0.0.0", nodePort, protocol, stickySeconds, targets);
+    }
 }

@@ -92,6 +92,24 @@ class ServicePathTest {
     }
 
     @Test
+    void nodePortLeadsToAReplicaAndOtherPortsOfNodesStayClosed() {
+        service = "10.77.1.1";
+        programs.datapath()
+                .balance(
+                        List.of(new ServicePort("10.77.200.1", 80, Packet.TCP, 0, List.of(FIRST)).atEveryNode(30_080)));
+        int port = client++;
+
+        Ran sent = run(true, Packet.of(Packet.TCP, end(POD, port), end(service, 30_080), Packet.SYN));
+
+        assertThat(sent.passes()).isTrue();
+        assertThat(sent.packet().target()).isEqualTo("10.77.2.1:5353");
+        assertThat(receive(Packet.TCP, FIRST, port).packet().source()).isEqualTo(service + ":30080");
+        assertThat(run(true, Packet.of(Packet.TCP, end(POD, client++), end(service, 30_081), Packet.SYN))
+                        .passes())
+                .isFalse();
+    }
+
+    @Test
     void connectionsAreSharedAndEachStaysWithItsReplica() {
         serve(Packet.TCP, 0, FIRST, SECOND);
         Set<String> met = new HashSet<>();
