@@ -37,11 +37,17 @@ class CheckoutScriptTest {
         program("launcher/target/statemesh/bin/statemesh", "echo started");
         Files.writeString(
                 checkout.resolve("launcher/target/statemesh/complete"), System.getProperty("java.home") + "\n");
+        packagedIn(checkout.toRealPath());
         try (Stream<Path> all = Files.walk(checkout)) {
             for (Path file : all.toList()) {
                 Files.setLastModifiedTime(file, FileTime.from(PACKAGED));
             }
         }
+    }
+
+    private void packagedIn(Path folder) throws IOException {
+        Files.writeString(
+                checkout.resolve("launcher/target/statemesh/classpath"), folder + "/launcher/target/statemesh/lib/a.jar\n");
     }
 
     /** Those that the product is made of. */
@@ -71,6 +77,13 @@ class CheckoutScriptTest {
             assertThat(start()).as("%s", room).endsWith("packaged\nstarted\n");
             Files.delete(source);
         }
+    }
+
+    @Test
+    void checkoutThatWasMovedMakesANewPackage() throws Exception {
+        packagedIn(Path.of("/elsewhere"));
+
+        assertThat(start()).endsWith("packaged\nstarted\n");
     }
 
     private String start() throws IOException, InterruptedException {
