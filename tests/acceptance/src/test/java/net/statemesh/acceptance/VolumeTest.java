@@ -24,6 +24,14 @@ class VolumeTest extends ZoneSubjects<EmbeddedZone> {
 
     @Nested
     @ZoneLocks.Alone
+    class OfClaims extends VolumeClaims {
+        OfClaims() {
+            super(zone());
+        }
+    }
+
+    @Nested
+    @ZoneLocks.Alone
     class OfDatabases extends LastingDatabase {
         OfDatabases() {
             super(zone());

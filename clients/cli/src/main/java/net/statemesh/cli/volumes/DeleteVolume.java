@@ -37,13 +37,8 @@ final class DeleteVolume extends VolumeVerb {
             return;
         }
         VolumeView volume = volumes.find(name);
-        List<String> users = volume.isDeleted() ? List.of() : volumes.users(volume.name());
-        if (!users.isEmpty()) {
-            throw VolumeErrors.of(
-                    VolumeErrors.IN_USE,
-                    "The application '" + users.getFirst() + "' has the volume '" + name + "'.",
-                    "statemesh apps deploy " + users.getFirst() + " --unmount PATH",
-                    "statemesh apps delete " + users.getFirst() + " --volumes");
+        if (!volume.isDeleted()) {
+            requireUnused(volumes, volume);
         }
         String consequence = purge || !volume.isOwn()
                 ? " for good?"
@@ -52,6 +47,24 @@ final class DeleteVolume extends VolumeVerb {
                 session,
                 "Delete the volume '" + volume.name() + "' (" + Sizes.binary(volume.sizeBytes()) + ")" + consequence)) {
             console.done(volumes.delete(volume, purge));
+        }
+    }
+
+    private void requireUnused(ProjectVolumes volumes, VolumeView volume) {
+        List<String> users = volumes.users(volume.name());
+        if (!users.isEmpty()) {
+            throw VolumeErrors.of(
+                    VolumeErrors.IN_USE,
+                    "The application '" + users.getFirst() + "' has the volume '" + name + "'.",
+                    "statemesh apps deploy " + users.getFirst() + " --unmount PATH",
+                    "statemesh apps delete " + users.getFirst() + " --volumes");
+        }
+        List<String> pods = volumes.podsWith(volume.name());
+        if (!pods.isEmpty()) {
+            throw VolumeErrors.of(
+                    VolumeErrors.IN_USE,
+                    "The pod '" + pods.getFirst() + "' has the volume '" + name + "'.",
+                    "delete that pod, or the workload that it belongs to");
         }
     }
 

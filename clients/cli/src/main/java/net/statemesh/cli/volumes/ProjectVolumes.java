@@ -141,6 +141,17 @@ public record ProjectVolumes(ApiClient api, String project) {
                         "statemesh volumes info " + name));
     }
 
+    /** Those of StatefulSets and the like that mount a volume or are about to; replicas of applications are not among them. */
+    List<String> podsWith(String name) {
+        return items(ApiPaths.pods(project, "!" + Labels.APPLICATION))
+                .filter(pod -> !pod.path("metadata").has("deletionTimestamp")
+                        && !List.of("Succeeded", "Failed")
+                                .contains(pod.at("/status/phase").asText())
+                        && pod.at("/spec/volumes").findValuesAsText("claimName").contains(name))
+                .map(pod -> pod.at("/metadata/name").asText())
+                .toList();
+    }
+
     /** What only the zone's other objects show: a volume that is not there, or is another application's. */
     public List<Violation> check(String application, List<Mounts.Volume> wanted) {
         try {

@@ -63,6 +63,7 @@ final class ClaimMounts {
             PersistentVolume volume = volumeOf(pod.getMetadata().getNamespace(), claim);
             Path folder = paths.claimed().resolve(volume.getMetadata().getName());
             synchronized (lock(folder)) {
+                requireNotTaken(volume, folder, uid);
                 return grouped(
                         pod,
                         claim,
@@ -73,6 +74,14 @@ final class ClaimMounts {
             }
         } catch (IOException | KubernetesClientException e) {
             throw failure("volume '" + claim + "' cannot be mounted yet: ", e);
+        }
+    }
+
+    /** Between nodes the driver sees to it. */
+    private static void requireNotTaken(PersistentVolume volume, Path folder, String podUid) throws IOException {
+        if (volume.getSpec().getAccessModes().contains("ReadWriteOncePod")
+                && !entries(folder.resolve("pods")).stream().allMatch(ofPod(folder, podUid)::equals)) {
+            throw new IOException("it is ReadWriteOncePod, and another pod on this node has it");
         }
     }
 
