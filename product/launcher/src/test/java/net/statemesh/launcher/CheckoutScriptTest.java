@@ -47,7 +47,8 @@ class CheckoutScriptTest {
 
     private void packagedIn(Path folder) throws IOException {
         Files.writeString(
-                checkout.resolve("launcher/target/statemesh/classpath"), folder + "/launcher/target/statemesh/lib/a.jar\n");
+                checkout.resolve("launcher/target/statemesh/classpath"),
+                folder + "/launcher/target/statemesh/lib/a.jar\n");
     }
 
     /** Those that the product is made of. */
