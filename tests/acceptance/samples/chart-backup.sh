@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-# As the charts that dump databases: a CronJob with a claim, run by its schedule and by hand.
+# As the charts that dump databases: a CronJob with a claim, run once after the installation and then by its schedule.
 chart backup
 file backup/templates/backup.yaml <<'END'
 apiVersion: v1
@@ -14,22 +14,29 @@ spec:
   schedule: '* * * * *'
   suspend: {{ .Values.suspend | default false }}
   concurrencyPolicy: Forbid
-  jobTemplate:
+  jobTemplate: {{- include "dump" . | nindent 4 }}
+---
+apiVersion: batch/v1
+kind: Job
+metadata: {name: first, annotations: {helm.sh/hook: post-install}}
+{{ include "dump" . }}
+END
+file backup/templates/_dump.tpl <<'END'
+{{- define "dump" -}}
+spec:
+  template:
+    metadata: {labels: {app: backup}}
     spec:
-      template:
-        metadata: {labels: {app: backup}}
-        spec:
-          restartPolicy: Never
-          volumes: [{name: dumps, persistentVolumeClaim: {claimName: dumps}}]
-          containers:
-          - name: dump
-            image: '@SMALL@'
-            command: [sh, -c, 'echo dump >>/dumps/all; busybox sync; echo "dump number `busybox wc -l </dumps/all`"']
-            volumeMounts: [{name: dumps, mountPath: /dumps}]
+      restartPolicy: Never
+      volumes: [{name: dumps, persistentVolumeClaim: {claimName: dumps}}]
+      containers:
+      - name: dump
+        image: '@SMALL@'
+        command: [sh, -c, 'echo dump >>/dumps/all; busybox sync; echo "dump number `busybox wc -l </dumps/all`"']
+        volumeMounts: [{name: dumps, mountPath: /dumps}]
+{{- end }}
 END
 helm install backup ./backup --set suspend=true
-kubectl create job by-hand --from cronjob/backup
-kubectl wait job/by-hand --for=condition=Complete --timeout "${patience}s"
 helm upgrade backup ./backup --set suspend=false
 says 'dump number 2' kubectl logs -l app=backup
 helm uninstall backup --wait
