@@ -158,6 +158,7 @@ final class PodActions {
             runtime.startContainer(id);
         } catch (StateMeshException e) {
             if (e.code().equals(NodeErrors.VOLUME)) {
+                node.events().warning(target.pod(), Reason.VOLUME_NOT_MOUNTED, e.sentence());
                 throw new ActionFailed(Reason.VOLUME_NOT_MOUNTED, e.sentence(), e);
             }
             boolean config =
