@@ -131,6 +131,24 @@ class ConversionTest {
         assertThat(zone.get(v2 + "/a").message()).contains("convertedObjects[0].metadata.name=\"a\"");
     }
 
+    @Test
+    void whatTheStoredVersionDoesNotKnowIsNotStored() {
+        spoil = response -> response.withObject("/convertedObjects/0/spec").put("colour", "red");
+        create("b");
+
+        assertThat(zone.get(v1 + "/b").at("/spec/size")).isEqualTo("3");
+        assertThat(zone.get(v1 + "/b").at("/spec/colour")).isEmpty();
+    }
+
+    @Test
+    void labelsOfAWebhookHaveToBeLabels() {
+        spoil = response ->
+                response.withObject("/convertedObjects/0/metadata/labels").put("seen", "by me");
+
+        assertThat(create("b").message()).contains("convertedObjects[0].metadata.labels", "by me");
+        assertThat(zone.get(v1 + "/b").code()).isEqualTo(404);
+    }
+
     /** On Kubernetes a namespace stays Terminating while a conversion webhook is away. */
     @Test
     void failingWebhookChangesNothingAndHoldsUpNoDeletion() {

@@ -4,15 +4,19 @@ package net.statemesh.kube.embedded.crd;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import net.statemesh.kube.embedded.object.Json;
 import net.statemesh.kube.embedded.resource.ResourceRegistry;
 import net.statemesh.kube.embedded.resource.ResourceType;
+import net.statemesh.kube.embedded.resource.WebhookConversion;
 import net.statemesh.kube.embedded.schema.Schema;
 import net.statemesh.kube.embedded.store.Change;
 import net.statemesh.kube.embedded.store.ChangeListener;
+import org.jspecify.annotations.Nullable;
 
 /** Keeps the registry in step with the stored CustomResourceDefinitions: a definition is served before its write is answered. */
 public final class CustomTypes implements ChangeListener {
@@ -38,15 +42,16 @@ public final class CustomTypes implements ChangeListener {
 
     private List<ResourceType> of(ObjectNode definition) {
         List<ResourceType> types = new ArrayList<>();
+        WebhookConversion conversion = conversion(definition.path("spec"));
         for (JsonNode version : definition.path("spec").path("versions")) {
             if (version.path("served").asBoolean(false)) {
-                types.add(type(definition.path("spec"), version));
+                types.add(type(definition.path("spec"), version, conversion));
             }
         }
         return types;
     }
 
-    private ResourceType type(JsonNode spec, JsonNode version) {
+    private ResourceType type(JsonNode spec, JsonNode version, @Nullable WebhookConversion conversion) {
         JsonNode names = spec.path("names");
         Set<String> subresources = new HashSet<>();
         version.path("subresources").fieldNames().forEachRemaining(subresources::add);
@@ -62,21 +67,23 @@ public final class CustomTypes implements ChangeListener {
                 Set.copyOf(subresources),
                 ResourceType.STORED,
                 schema(version.path("schema").path("openAPIV3Schema")),
-                withConversion(spec, version));
+                version,
+                null,
+                conversion);
     }
 
-    private static JsonNode withConversion(JsonNode spec, JsonNode version) {
+    private @Nullable WebhookConversion conversion(JsonNode spec) {
         if (!Json.text(spec, "conversion", "strategy").equals("Webhook")) {
-            return version;
+            return null;
         }
-        ObjectNode whole = version.deepCopy();
-        whole.set(ResourceType.CONVERSION_WEBHOOK, spec.at("/conversion/webhook"));
-        for (JsonNode each : spec.path("versions")) {
-            if (each.path("storage").asBoolean(false)) {
-                whole.set(ResourceType.STORED_VERSION, each.path("name"));
-            }
+        Map<String, Schema> schemas = new HashMap<>();
+        String stored = "";
+        for (JsonNode version : spec.path("versions")) {
+            String apiVersion = Json.text(spec, "group") + "/" + Json.text(version, "name");
+            schemas.put(apiVersion, schema(version.path("schema").path("openAPIV3Schema")));
+            stored = version.path("storage").asBoolean(false) ? apiVersion : stored;
         }
-        return whole;
+        return new WebhookConversion(spec.at("/conversion/webhook"), stored, Map.copyOf(schemas));
     }
 
     /** The definition's schema with the metadata of every object put in. */

@@ -200,7 +200,7 @@ public final class Updater {
     }
 
     /** The status subresource changes the status alone, the object itself everything else. */
-    private static void keepOtherHalf(ResourceType type, ObjectNode next, ObjectNode before, boolean status) {
+    private void keepOtherHalf(ResourceType type, ObjectNode next, ObjectNode before, boolean status) {
         if (!type.hasSubresource("status")) {
             return;
         }
@@ -225,7 +225,7 @@ public final class Updater {
             setOrRemove(
                     Meta.of(next), "deletionTimestamp", before.path("metadata").get("deletionTimestamp"));
         }
-        if (type.id().equals("deployments.apps")) { // as on Kubernetes, for this kind alone
+        if (!validation.statusChangesLabels(type)) {
             setOrRemove(Meta.of(next), "labels", before.path("metadata").get("labels"));
         }
     }

@@ -37,6 +37,10 @@ public final class Validation {
         }
     }
 
+    boolean statusChangesLabels(ResourceType type) {
+        return rules.apply(type).statusChangesLabels();
+    }
+
     void fillIn(ResourceType type, ObjectNode tree) {
         rules.apply(type).normalize(tree, type.schema());
         Defaults.apply(tree, type.schema());

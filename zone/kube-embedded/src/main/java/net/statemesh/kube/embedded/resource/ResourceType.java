@@ -2,7 +2,6 @@
 package net.statemesh.kube.embedded.resource;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import java.util.List;
 import java.util.Set;
 import net.statemesh.kube.embedded.schema.Schema;
@@ -16,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param verbs what can be done with it and its collection
  * @param custom the version of a CustomResourceDefinition this comes from; null for built-in kinds
  * @param viewOf the resource whose objects this one shows in another form; null for all that keep their own
+ * @param conversion null where versions differ in their names only
  */
 public record ResourceType(
         String group,
@@ -30,16 +30,12 @@ public record ResourceType(
         List<String> verbs,
         Schema schema,
         @Nullable JsonNode custom,
-        @Nullable ResourceType viewOf) {
+        @Nullable ResourceType viewOf,
+        @Nullable WebhookConversion conversion) {
 
     /** What every kind can do whose objects are kept. */
     public static final List<String> STORED =
             List.of("create", "delete", "deletecollection", "get", "list", "patch", "update", "watch");
-
-    /** Fields that {@link #custom} has beyond those of a version, where its definition converts by a webhook. */
-    public static final String CONVERSION_WEBHOOK = "conversionWebhook";
-
-    public static final String STORED_VERSION = "storedVersion";
 
     public ResourceType(
             String group,
@@ -67,6 +63,7 @@ public record ResourceType(
                 verbs,
                 schema,
                 custom,
+                null,
                 null);
     }
 
@@ -85,7 +82,8 @@ public record ResourceType(
                 verbs,
                 otherSchema,
                 null,
-                this);
+                this,
+                null);
     }
 
     /** False for kinds that are only answered: reviews, bindings, metrics. */
@@ -113,16 +111,9 @@ public record ResourceType(
         return custom != null;
     }
 
-    /** A missing node where versions differ in their names only. */
-    public JsonNode conversionWebhook() {
-        return custom == null ? MissingNode.getInstance() : custom.path(CONVERSION_WEBHOOK);
-    }
-
     /** In which what is written in this version is stored. */
     public String storedApiVersion() {
-        return custom == null || !custom.has(STORED_VERSION)
-                ? apiVersion()
-                : group + "/" + custom.path(STORED_VERSION).asText();
+        return conversion == null ? apiVersion() : conversion.storedApiVersion();
     }
 
     public boolean hasSubresource(String name) {

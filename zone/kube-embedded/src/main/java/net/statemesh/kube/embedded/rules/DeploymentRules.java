@@ -23,6 +23,12 @@ final class DeploymentRules extends WorkloadRules {
                 || !next.at("/metadata/annotations").equals(before.at("/metadata/annotations"));
     }
 
+    /** As on Kubernetes, for this kind alone. */
+    @Override
+    public boolean statusChangesLabels() {
+        return false;
+    }
+
     @Override
     void check(ObjectNode deployment, FieldChecks fields) {
         super.check(deployment, fields);

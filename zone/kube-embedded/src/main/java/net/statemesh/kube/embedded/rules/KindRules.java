@@ -29,6 +29,11 @@ public interface KindRules {
     /** Carries over what an update may not touch. */
     default void prepareUpdate(ObjectNode next, ObjectNode before) {}
 
+    /** Whether a write of the status subresource may change labels too. */
+    default boolean statusChangesLabels() {
+        return true;
+    }
+
     /** What whoever writes the object should know, though it is accepted. */
     default List<String> warnings(ObjectNode object) {
         return List.of();

@@ -29,7 +29,7 @@ public final class MetadataRules {
         owners(metadata.path("ownerReferences"), causes);
     }
 
-    static void labelsAndAnnotations(JsonNode metadata, String at, List<Cause> causes) {
+    public static void labelsAndAnnotations(JsonNode metadata, String at, List<Cause> causes) {
         metadata.path("labels")
                 .properties()
                 .forEach(each -> Names.labelPair(

@@ -33,6 +33,7 @@ public final class Presenter {
     private final Table table;
     private final InstantSource clock;
 
+    /** For kinds that no webhook converts. */
     public Presenter(ResourceCall call, InstantSource clock) {
         this(call, Versions.RENAMING, clock);
     }
@@ -102,7 +103,7 @@ public final class Presenter {
 
     /** Whether showing an object may take a webhook's time. Metadata need none, so that controllers clean up while it is away. */
     public boolean mayWait() {
-        return form != Form.METADATA && type.conversionWebhook().isObject();
+        return form != Form.METADATA && type.conversion() != null;
     }
 
     public byte[] one(StoredObject object) {
@@ -152,7 +153,8 @@ public final class Presenter {
         if (!type.isCustom() || isCurrent(tree)) {
             return tree;
         }
-        ObjectNode current = versions.asked(call, tree).deepCopy();
+        ObjectNode current =
+                Json.text(tree, "apiVersion").equals(type.apiVersion()) ? tree.deepCopy() : versions.asked(call, tree);
         Defaults.apply(current, type.schema());
         return current;
     }

@@ -19,6 +19,9 @@ public interface Versions {
 
     /** Those that are in that version already, or of no custom kind, are the same objects. */
     default List<ObjectNode> in(ResourceCall call, String apiVersion, List<ObjectNode> objects) {
+        if (!call.type().isCustom()) {
+            return objects;
+        }
         List<ObjectNode> others =
                 objects.stream().filter(each -> differs(call, apiVersion, each)).toList();
         if (others.isEmpty()) {
@@ -46,6 +49,6 @@ public interface Versions {
 
     private static boolean differs(ResourceCall call, String apiVersion, ObjectNode object) {
         String present = Json.text(object, "apiVersion");
-        return call.type().isCustom() && present.startsWith(call.type().group() + "/") && !present.equals(apiVersion);
+        return present.startsWith(call.type().group() + "/") && !present.equals(apiVersion);
     }
 }

@@ -7,6 +7,8 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import net.statemesh.kube.embedded.object.Json;
+import net.statemesh.kube.embedded.rules.MetadataRules;
+import net.statemesh.kube.embedded.status.Cause;
 
 /**
  * One ConversionReview: the question to a definition's webhook, and what its answer means. Pure.
@@ -68,6 +70,12 @@ record ConversionReview(JsonNode webhook, String apiVersion, List<ObjectNode> ob
             } else {
                 throw new IOException(at + "metadata." + field + " is no map of strings");
             }
+        }
+        List<Cause> causes = new ArrayList<>();
+        MetadataRules.labelsAndAnnotations(metadata, at + "metadata", causes);
+        if (!causes.isEmpty()) {
+            throw new IOException(
+                    causes.getFirst().field() + ": " + causes.getFirst().message());
         }
         return ((ObjectNode) answered).set("metadata", metadata);
     }

@@ -11,7 +11,9 @@ import java.util.function.Supplier;
 import net.statemesh.kube.embedded.request.ResourceCall;
 import net.statemesh.kube.embedded.request.Verb;
 import net.statemesh.kube.embedded.resource.ResourceType;
+import net.statemesh.kube.embedded.resource.WebhookConversion;
 import net.statemesh.kube.embedded.schema.Fields;
+import net.statemesh.kube.embedded.schema.Schema;
 import net.statemesh.kube.embedded.status.ApiException;
 import net.statemesh.kube.embedded.view.Versions;
 
@@ -23,10 +25,11 @@ record ConversionWebhooks(WebhookClient client) implements Versions {
     @Override
     public List<ObjectNode> convert(ResourceCall call, String apiVersion, List<ObjectNode> objects) {
         ResourceType type = call.type();
-        JsonNode webhook = type.conversionWebhook();
-        if (!webhook.isObject()) {
+        WebhookConversion conversion = type.conversion();
+        if (conversion == null) {
             return RENAMING.convert(call, apiVersion, objects);
         }
+        JsonNode webhook = conversion.webhook();
         ConversionReview review = new ConversionReview(
                 webhook, apiVersion, objects, UUID.randomUUID().toString());
         JsonNode config = webhook.path("clientConfig");
@@ -40,9 +43,8 @@ record ConversionWebhooks(WebhookClient client) implements Versions {
             // a watch has left its place among the requests long ago
             List<ObjectNode> converted = review.converted(
                     call.verb() == Verb.WATCH ? asking.get() : call.exchange().waitAside(call.http(), asking));
-            if (apiVersion.equals(type.apiVersion())) {
-                converted.forEach(each -> Fields.prune(each, type.schema()));
-            }
+            Schema schema = conversion.schemas().getOrDefault(apiVersion, type.schema());
+            converted.forEach(each -> Fields.prune(each, schema));
             return converted;
         } catch (IOException | CompletionException e) {
             throw ApiException.internal("conversion webhook for " + apiVersion + ", Kind=" + type.kind() + " failed: "
