@@ -14,6 +14,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.contracts.SystemContracts;
 import net.statemesh.evm.type.Address;
@@ -66,33 +68,35 @@ public final class ChainClient {
 
     /** Waits until a transaction is final; {@link ChainClientErrors#NOT_IN_TIME} after a minute. */
     public JsonNode awaitReceipt(String hash) {
-        long deadline = System.nanoTime() + PATIENCE.toNanos();
-        JsonNode receipt = call("eth_getTransactionReceipt", hash);
-        while (receipt.isNull()) {
-            if (System.nanoTime() - deadline > 0) {
-                throw new StateMeshException(
+        return poll(() -> call("eth_getTransactionReceipt", hash), receipt -> !receipt.isNull(), PATIENCE)
+                .orElseThrow(() -> new StateMeshException(
                         ChainClientErrors.NOT_IN_TIME,
                         "The transaction is in no block after " + PATIENCE.toSeconds() + " seconds.",
                         List.of(hash),
-                        List.of("statemesh chain tx " + hash, "statemesh chain status"));
-            }
-            LockSupport.parkNanos(POLL_NANOS);
-            receipt = call("eth_getTransactionReceipt", hash);
-        }
-        return receipt;
+                        List.of("statemesh chain tx " + hash, "statemesh chain status")));
     }
 
     /** Waits until blocks have all that an account has sent; false when they have not after {@code patience}. */
     public boolean awaitNonePending(Address sender, Duration patience) {
-        long deadline = System.nanoTime() + patience.toNanos();
         BigInteger sent = number("eth_getTransactionCount", sender.toString(), "pending");
-        while (number("eth_getTransactionCount", sender.toString(), "latest").compareTo(sent) < 0) {
+        return poll(
+                        () -> number("eth_getTransactionCount", sender.toString(), "latest"),
+                        taken -> taken.compareTo(sent) >= 0,
+                        patience)
+                .isPresent();
+    }
+
+    private static <T> Optional<T> poll(Supplier<T> question, Predicate<T> isAwaited, Duration patience) {
+        long deadline = System.nanoTime() + patience.toNanos();
+        T answer = question.get();
+        while (!isAwaited.test(answer)) {
             if (System.nanoTime() - deadline > 0) {
-                return false;
+                return Optional.empty();
             }
             LockSupport.parkNanos(POLL_NANOS);
+            answer = question.get();
         }
-        return true;
+        return Optional.of(answer);
     }
 
     private JsonNode post(ObjectNode request) {

@@ -82,13 +82,15 @@ public final class Copy implements Callable<Integer> {
         }
         ByteArrayOutputStream complaints = new ByteArrayOutputStream();
         try (CountedInput archive = CountedInput.of(out -> TarCopy.pack(local, out))) {
-            RemoteCommand.Call call =
-                    call(applications, sink, archive.commandFor(List.of("tar", "-xpf", "-", "-C", sink.path())));
+            RemoteCommand.Call call = call(
+                    applications,
+                    replica(applications, sink),
+                    archive.commandFor(List.of("tar", "-xpf", "-", "-C", sink.path())));
             try (RemoteCommand remote =
                             RemoteCommand.start(applications.api(), call, OutputStream.nullOutputStream(), complaints);
                     InputStream content = archive.open()) {
                 remote.send(content);
-                requireSuccess(remote.exitCode(), complaints, sink);
+                requireSuccess(remote.exitCode(), complaints, sink, "sh and tar (busybox has both)");
             }
         }
         long files = TarCopy.count(local);
@@ -107,14 +109,16 @@ public final class Copy implements Callable<Integer> {
         long files = fetch(
                 applications,
                 source,
+                replica(applications, source),
                 Stream.concat(UNTIL_TOLD.stream(), tar.stream()).toList(),
                 folder);
         session.console().done("copied  " + Words.count(files, "file") + " to " + folder);
     }
 
-    private long fetch(Applications applications, Remote source, List<String> command, Path folder) throws IOException {
+    private long fetch(Applications applications, Remote source, Logs.Source replica, List<String> command, Path folder)
+            throws IOException {
         ByteArrayOutputStream complaints = new ByteArrayOutputStream();
-        RemoteCommand.Call call = call(applications, source, command);
+        RemoteCommand.Call call = call(applications, replica, command);
         try (Unpacking unpacking = new Unpacking(
                         folder,
                         link -> session.console().progress("  left out: " + link + ", which leads out of the copy"));
@@ -122,19 +126,22 @@ public final class Copy implements Callable<Integer> {
             unpacking.whenOver(() -> remote.pump(new ByteArrayInputStream(new byte[] {'\n'})));
             int code = remote.exitCode();
             if (code == NO_SUCH_COMMAND && command.getFirst().equals("sh")) { // an image may have a tar and no shell
-                return fetch(applications, source, command.subList(UNTIL_TOLD.size(), command.size()), folder);
+                return fetch(applications, source, replica, command.subList(UNTIL_TOLD.size(), command.size()), folder);
             }
-            requireSuccess(code, complaints, source);
+            requireSuccess(code, complaints, source, "tar");
             return unpacking.finish();
         }
     }
 
-    private RemoteCommand.Call call(Applications applications, Remote place, List<String> command) {
-        Logs.Source source = target.choose(applications, applications.find(place.application()));
+    private Logs.Source replica(Applications applications, Remote place) {
+        return target.choose(applications, applications.find(place.application()));
+    }
+
+    private static RemoteCommand.Call call(Applications applications, Logs.Source source, List<String> command) {
         return new RemoteCommand.Call(applications.project(), source.pod(), source.container(), command, true, false);
     }
 
-    private static void requireSuccess(int code, ByteArrayOutputStream complaints, Remote place) {
+    private static void requireSuccess(int code, ByteArrayOutputStream complaints, Remote place, String needs) {
         if (code != 0) {
             throw new StateMeshException(
                     ClientErrors.INVALID,
@@ -144,7 +151,7 @@ public final class Copy implements Callable<Integer> {
                             .lines()
                             .limit(20)
                             .toList(),
-                    List.of("check the path in the container", "the container needs sh and tar (busybox has both)"));
+                    List.of("check the path in the container", "the container needs " + needs));
         }
     }
 
