@@ -19,4 +19,7 @@ public interface Claims {
     default Optional<Map<String, byte[]>> secret(String namespace, String name) {
         return Optional.empty();
     }
+
+    /** Makes ready to read these answers, without asking. */
+    default void rehearse() {}
 }
