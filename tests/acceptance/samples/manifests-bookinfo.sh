@@ -20,7 +20,7 @@ file page.yaml <<'END'
 apiVersion: v1
 kind: Service
 metadata: {name: reviews}
-spec: {selector: {app: reviews}, ports: [{port: 9080}]}
+spec: {selector: {app: reviews}, ports: [{port: 9080, protocol: TCP}]} # server-side apply of Kubernetes 1.20 wants it said
 ---
 apiVersion: v1
 kind: Service

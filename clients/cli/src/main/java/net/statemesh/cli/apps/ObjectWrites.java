@@ -131,6 +131,7 @@ final class ObjectWrites {
         if (!resource.namespaced()) {
             manifest.object().withObject("/metadata").remove("namespace");
         }
+        nameProtocols(manifest);
         String collection = resource.collection(namespace);
         Write unchecked = new Write(manifest, collection, namespace, Plan.Kind.CREATED, false, false);
         if (served.isEmpty()) {
@@ -162,6 +163,22 @@ final class ObjectWrites {
                     false,
                     false);
         }
+    }
+
+    /** Server-side apply of Kubernetes 1.20 fails on a port that leaves its protocol to the default. */
+    private static void nameProtocols(Manifest manifest) {
+        if (!manifest.apiVersion().matches("((apps|batch)/)?v1.*")) {
+            return;
+        }
+        JsonNode spec = manifest.object().path("spec");
+        Stream<JsonNode> holders = manifest.kind().equals("Service")
+                ? Stream.of(spec)
+                : Stream.of("containers", "initContainers")
+                        .flatMap(field -> spec.findValues(field).stream())
+                        .flatMap(JsonNode::valueStream);
+        holders.flatMap(holder -> holder.path("ports").valueStream())
+                .filter(port -> port.isObject() && !port.has("protocol"))
+                .forEach(port -> ((ObjectNode) port).put("protocol", "TCP"));
     }
 
     /** Its own namespace is not there yet, but what is malformed is so everywhere. */

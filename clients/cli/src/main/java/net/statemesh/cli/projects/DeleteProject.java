@@ -52,7 +52,7 @@ public final class DeleteProject implements Callable<Integer> {
             }
             List<String> volumes = new ProjectVolumes(api, name)
                     .all().stream()
-                            .filter(volume -> volume.isOwn() && !volume.isDeleted())
+                            .filter(volume -> volume.isOwn() && !volume.isDeleted() && !volume.isGoing())
                             .map(VolumeView::name)
                             .toList();
             if (!volumes.isEmpty()) {

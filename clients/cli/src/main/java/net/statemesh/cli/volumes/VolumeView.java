@@ -33,8 +33,13 @@ public record VolumeView(JsonNode claim, JsonNode volume) {
         return claim.isMissingNode();
     }
 
+    /** Kubernetes keeps a deleted claim while any pod names it, also one that has ended. */
+    public boolean isGoing() {
+        return claim.path("metadata").has("deletionTimestamp");
+    }
+
     public String phase() {
-        return isDeleted()
+        return isDeleted() || isGoing()
                 ? "Deleted"
                 : status().path("phase").asText(claim.at("/status/phase").asText());
     }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.zone.install;
 
+import net.statemesh.api.StatusConditions;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.ObjectReference;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -46,7 +48,7 @@ public record OwnVolumes(KubernetesClient administrator) {
         administrator.persistentVolumeClaims().inAnyNamespace().list().getItems().stream()
                 .filter(claim -> ids.contains(claim.getSpec().getVolumeName())
                         || claim.getMetadata().getAnnotations().containsKey(VolumeNames.WAITS_FOR))
-                .forEach(claim -> administrator.resource(claim).delete());
+                .forEach(this::delete);
         boolean areGone = volumes.informOnCondition(List::isEmpty)
                 .orTimeout(patience.toMillis(), TimeUnit.MILLISECONDS)
                 .handle((_, failure) -> failure == null)
@@ -57,5 +59,16 @@ public record OwnVolumes(KubernetesClient administrator) {
         all().forEach(ofDeletedProject ->
                 administrator.resource(ofDeletedProject).delete());
         return List.of();
+    }
+
+    /** Kubernetes keeps it for as long as a pod names it, and the pods of finished Jobs stay for good. */
+    private void delete(PersistentVolumeClaim claim) {
+        administrator.resource(claim).delete();
+        administrator.pods().inNamespace(claim.getMetadata().getNamespace()).list().getItems().stream()
+                .filter(StatusConditions::isFinished)
+                .filter(pod -> pod.getSpec().getVolumes().stream()
+                        .map(volume -> volume.getPersistentVolumeClaim())
+                        .anyMatch(named -> named != null && named.getClaimName().equals(claim.getMetadata().getName())))
+                .forEach(pod -> administrator.resource(pod).delete());
     }
 }
