@@ -169,7 +169,6 @@ public final class Agent implements AutoCloseable {
         parts.keep(services.fence().enforce(pods::all, runtime, events));
         api.followHealth(health::follow);
         api.followPods(pods);
-        services.volumes().rehearseClaims();
         RouteTable routes = new RouteTable(config.nodeName(), config.podCidr(), config.address());
         NodePorts ports =
                 parts.keep(new NodePorts(config.address(), ZoneRanges.ofPods(Ipv4Range.of(config.address()))));

@@ -19,7 +19,4 @@ public interface Claims {
     default Optional<Map<String, byte[]>> secret(String namespace, String name) {
         return Optional.empty();
     }
-
-    /** Makes ready to read these answers, without asking. */
-    default void rehearse() {}
 }

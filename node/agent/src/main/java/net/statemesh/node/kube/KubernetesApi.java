@@ -103,13 +103,6 @@ public final class KubernetesApi implements NodeApi {
     }
 
     @Override
-    public void rehearse() {
-        for (Class<?> kind : List.of(PersistentVolumeClaim.class, PersistentVolume.class, Secret.class)) {
-            client.getKubernetesSerialization().unmarshal("{}", kind);
-        }
-    }
-
-    @Override
     public void followPods(PodListener listener) {
         SharedIndexInformer<Pod> informer = client.pods()
                 .inAnyNamespace()

@@ -50,12 +50,6 @@ final class ClaimMounts {
         this.api = api;
     }
 
-    void rehearse() {
-        api.rehearse();
-        var _ = NodeGrpc.getServiceDescriptor();
-        var _ = Csi.StageRequest.newBuilder().putSecrets("", "").build().toByteArray();
-    }
-
     /** What is mounted and works needs no API: containers restart while the control plane is away. */
     Path mount(Pod pod, String claim) {
         String uid = pod.getMetadata().getUid();

@@ -70,11 +70,6 @@ public final class Volumes {
                 || volume.getHostPath() != null;
     }
 
-    /** Returns at once. A node's first mount is often a failover, which should not wait for classes to load. */
-    public void rehearseClaims() {
-        Thread.startVirtualThread(claims::rehearse);
-    }
-
     /** While the sandbox is made. It never fails: the start of a container tries again, and says why not. */
     public CompletableFuture<?> mountClaimsAhead(Pod pod) {
         return CompletableFuture.allOf(pod.getSpec().getVolumes().stream()

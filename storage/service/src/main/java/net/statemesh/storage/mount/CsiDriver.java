@@ -56,7 +56,6 @@ public final class CsiDriver implements AutoCloseable {
                 .addService(new Registration())
                 .build()
                 .start();
-        Thread.startVirtualThread(() -> MountRehearsal.run(socket, loop, machine));
     }
 
     /** By volume. */
