@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.identity;
 
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.PrivateKey;
@@ -11,6 +12,7 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import net.statemesh.api.error.StateMeshException;
 
 /**
@@ -43,6 +45,19 @@ public record Identity(List<X509Certificate> chain, PrivateKey key) {
         return identity;
     }
 
+    /** Of PEM text with a chain and its key; empty for any other. */
+    public static Optional<Identity> parse(String chain, String key) {
+        try {
+            List<X509Certificate> certificates = PemFiles.parseCertificates(chain.getBytes(StandardCharsets.US_ASCII));
+            return PemFiles.parseKey(key)
+                    .filter(own -> !certificates.isEmpty()
+                            && belongTogether(certificates.getFirst().getPublicKey(), own))
+                    .map(own -> new Identity(certificates, own));
+        } catch (GeneralSecurityException | IllegalArgumentException _) {
+            return Optional.empty();
+        }
+    }
+
     /** Writes both files 0600, the key first: a certificate never stands without its key. */
     public void store(Path certificateFile, Path keyFile) {
         PemFiles.writeKey(keyFile, key);
@@ -73,7 +88,7 @@ public record Identity(List<X509Certificate> chain, PrivateKey key) {
     }
 
     static boolean belongTogether(PublicKey publicKey, PrivateKey privateKey) {
-        byte[] challenge = "statemesh key check".getBytes(java.nio.charset.StandardCharsets.US_ASCII);
+        byte[] challenge = "statemesh key check".getBytes(StandardCharsets.US_ASCII);
         try {
             Signature signer = Signature.getInstance("SHA256withECDSA");
             signer.initSign(privateKey, new SecureRandom());

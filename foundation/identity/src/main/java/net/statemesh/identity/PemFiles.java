@@ -15,6 +15,7 @@ import java.security.cert.X509Certificate;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.Base64;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import net.statemesh.machine.AtomicFile;
@@ -46,12 +47,8 @@ public final class PemFiles {
     /** Reads an EC private key in PKCS #8 form. */
     public static PrivateKey readKey(Path file) {
         try {
-            Matcher block = KEY_BLOCK.matcher(new String(readBounded(file), StandardCharsets.US_ASCII));
-            if (!block.find()) {
-                throw IdentityErrors.unreadable(file, "a PKCS #8 private key in PEM form", null);
-            }
-            byte[] der = Base64.getMimeDecoder().decode(block.group(1));
-            return KeyFactory.getInstance("EC").generatePrivate(new PKCS8EncodedKeySpec(der));
+            return parseKey(new String(readBounded(file), StandardCharsets.US_ASCII))
+                    .orElseThrow(() -> IdentityErrors.unreadable(file, "a PKCS #8 private key in PEM form", null));
         } catch (IOException | GeneralSecurityException e) {
             throw IdentityErrors.unreadable(file, "an EC private key in PEM form", e);
         }
@@ -94,6 +91,16 @@ public final class PemFiles {
         return "-----BEGIN %s-----%n%s%n-----END %s-----%n"
                 .formatted(label, BASE64.encodeToString(der), label)
                 .replace(System.lineSeparator(), "\n");
+    }
+
+    /** Empty for a text without one. */
+    static Optional<PrivateKey> parseKey(String pem) throws GeneralSecurityException {
+        Matcher block = KEY_BLOCK.matcher(pem);
+        return block.find()
+                ? Optional.of(KeyFactory.getInstance("EC")
+                        .generatePrivate(
+                                new PKCS8EncodedKeySpec(Base64.getMimeDecoder().decode(block.group(1)))))
+                : Optional.empty();
     }
 
     static List<X509Certificate> parseCertificates(byte[] pem) throws GeneralSecurityException {

@@ -36,6 +36,9 @@ public final class Annotations {
     /** On applications: {@code least-requests} balances by requests in flight; else replicas take turns. */
     public static final String BALANCING = PREFIX + "balancing";
 
+    /** On Ingresses: {@link net.statemesh.api.route.RouteRules} for all of its paths, as JSON. */
+    public static final String RULES = PREFIX + "rules";
+
     /** On pods of workloads in a project: the {@link net.statemesh.api.application.Priority} up to which their own counts. */
     public static final String HIGHEST_PRIORITY = PREFIX + "highest-priority";
     /** On the zone's namespace: {@code own} where no Kubernetes has controllers and a scheduler of its own, so that the master stands in for them. */

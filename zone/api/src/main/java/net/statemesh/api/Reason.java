@@ -112,6 +112,10 @@ public final class Reason {
     public static final String POLICIES_ENFORCED = "PoliciesEnforced";
     /** A pod sent or was sent something that no network policy allows. */
     public static final String CONNECTION_REFUSED = "ConnectionRefused";
+    /** A router turned a client away, or would have but for {@code countOnly}. */
+    public static final String TRAFFIC_REFUSED = "TrafficRefused";
+    /** A new release serves its share beside the one before. */
+    public static final String CANARY = "Canary";
     /** Network policies exist as objects, but not every node holds them. */
     public static final String DATAPATH_ABSENT = "DatapathAbsent";
 

@@ -20,6 +20,8 @@ public final class SystemNames {
     public static final String DEFAULT_PROJECT = "default";
     /** Certificate organisation of masters. */
     public static final String MASTERS_GROUP = "statemesh:masters";
+    /** Value of {@code app.kubernetes.io/name} on the pods of routers. */
+    public static final String ROUTER = "statemesh-ingress";
     /** Certificate organisation of ingress routers. */
     public static final String INGRESS_GROUP = "statemesh:ingress";
 

@@ -23,7 +23,14 @@ import java.util.regex.Pattern;
  * @param chain URLs of the JSON-RPC of the chain that elects the zone's nodes, with commas between them; empty: no elections
  */
 public record ZoneSettings(
-        String name, String domain, int httpsPort, int httpPort, String registry, String nodes, String chain) {
+        String name,
+        String domain,
+        int httpsPort,
+        int httpPort,
+        String registry,
+        String nodes,
+        String chain,
+        EdgeSettings edge) {
     private static final int MAX_PORT = 65_535;
     private static final String LABEL_KEY = "[A-Za-z0-9]([-A-Za-z0-9_./]{0,315}[A-Za-z0-9])?";
     private static final String LABEL_VALUE = "([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?";
@@ -48,10 +55,17 @@ public record ZoneSettings(
                     "nodes must be labels like 'statemesh.net/zone=prod', with commas between them: " + nodes);
         }
         chain = Objects.requireNonNullElse(chain, ""); // files of earlier versions have none
+        edge = Objects.requireNonNullElse(edge, EdgeSettings.NONE);
         if (!URLS.matcher(chain).matches()) {
             throw new IllegalArgumentException(
                     "chain must be URLs like 'http://10.0.0.1:8545', with commas between them: " + chain);
         }
+    }
+
+    /** Of a zone that the public does not reach. */
+    public ZoneSettings(
+            String name, String domain, int httpsPort, int httpPort, String registry, String nodes, String chain) {
+        this(name, domain, httpsPort, httpPort, registry, nodes, chain, EdgeSettings.NONE);
     }
 
     /** Of a zone without elections. */
@@ -74,7 +88,8 @@ public record ZoneSettings(
                 port(data, "httpPort"),
                 data.getOrDefault("registry", ""),
                 data.getOrDefault("nodes", ""),
-                data.getOrDefault("chain", ""));
+                data.getOrDefault("chain", ""),
+                EdgeSettings.from(data));
     }
 
     public ConfigMap toConfigMap() {
@@ -90,6 +105,7 @@ public record ZoneSettings(
         if (!chain.isEmpty()) {
             data.put("chain", chain);
         }
+        data.putAll(edge.toData());
         return new ConfigMapBuilder()
                 .withNewMetadata()
                 .withNamespace(SystemNames.NAMESPACE)

@@ -126,7 +126,14 @@ public record ApplicationSpec(
         Task releaseCommand,
 
         @Size(max = Schedule.MAX_OF_AN_APPLICATION) @JsonPropertyDescription("Commands that run at certain times.")
-        List<Schedule> schedules) {
+        List<Schedule> schedules,
+
+        @Min(1)
+        @Max(99)
+        @JsonPropertyDescription(
+                "While this is set, a new release runs beside the one that serves, and gets so many of a hundred requests.")
+        @Nullable
+        Integer canaryPercent) {
     public static final int MAX_REPLICAS = 1000;
     public static final int MAX_CONTAINERS = 32;
     public static final int MAX_ENTRYPOINTS = 64;
@@ -159,6 +166,68 @@ public record ApplicationSpec(
         secrets = Absent.list(secrets);
         scratch = Absent.list(scratch);
         schedules = Absent.list(schedules);
+    }
+
+    /**
+     * For programs written against earlier versions.
+     *
+     * @deprecated use {@link #of}
+     */
+    @Deprecated(forRemoval = false)
+    @SuppressWarnings("InlineMeSuggester")
+    public ApplicationSpec(
+            List<ContainerSpec> containers,
+            List<ContainerSpec> initContainers,
+            List<String> imagePullSecrets,
+            Integer replicas,
+            UpdateStrategy updateStrategy,
+            List<Entrypoint> entrypoints,
+            Map<String, String> annotations,
+            Integer terminationGracePeriodSeconds,
+            @Nullable Requirements requirements,
+            @Nullable Placement placement,
+            Priority priority,
+            Boolean stopped,
+            @Nullable String restartNonce,
+            Integer drainSeconds,
+            Integer progressDeadlineSeconds,
+            Boolean automaticRollback,
+            @Nullable Access access,
+            @Nullable Egress egress,
+            List<Mounts.Volume> volumes,
+            List<Mounts.File> files,
+            List<Mounts.Secret> secrets,
+            List<Mounts.Scratch> scratch,
+            @Nullable Autoscaling autoscaling,
+            @Nullable Task releaseCommand,
+            List<Schedule> schedules) {
+        this(
+                containers,
+                initContainers,
+                imagePullSecrets,
+                replicas,
+                updateStrategy,
+                entrypoints,
+                annotations,
+                terminationGracePeriodSeconds,
+                requirements,
+                placement,
+                priority,
+                stopped,
+                restartNonce,
+                drainSeconds,
+                progressDeadlineSeconds,
+                automaticRollback,
+                access,
+                egress,
+                volumes,
+                files,
+                secrets,
+                scratch,
+                autoscaling,
+                releaseCommand,
+                schedules,
+                null);
     }
 
     /**
@@ -319,12 +388,13 @@ public record ApplicationSpec(
         return new ApplicationSpecBuilder(List.of(containers));
     }
 
-    /** This spec with what is operated and not released taken from {@code other}: how many replicas run, and whether any. */
+    /** This spec with what is operated and not released taken from {@code other}: how many replicas run, whether any, and a canary's share. */
     public ApplicationSpec operatedAs(ApplicationSpec other) {
         return toBuilder()
                 .replicas(other.replicas)
                 .stopped(other.stopped)
                 .autoscaling(other.autoscaling)
+                .canaryPercent(other.canaryPercent)
                 .build();
     }
 

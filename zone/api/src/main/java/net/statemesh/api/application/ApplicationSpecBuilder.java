@@ -32,6 +32,7 @@ public final class ApplicationSpecBuilder {
     private @Nullable Autoscaling autoscaling;
     private @Nullable Task releaseCommand;
     private List<Schedule> schedules = List.of();
+    private @Nullable Integer canaryPercent;
 
     ApplicationSpecBuilder(List<ContainerSpec> containers) {
         this.containers = containers;
@@ -63,6 +64,7 @@ public final class ApplicationSpecBuilder {
         autoscaling = spec.autoscaling();
         releaseCommand = spec.releaseCommand();
         schedules = spec.schedules();
+        canaryPercent = spec.canaryPercent();
     }
 
     public ApplicationSpecBuilder containers(List<ContainerSpec> value) {
@@ -190,6 +192,11 @@ public final class ApplicationSpecBuilder {
         return this;
     }
 
+    public ApplicationSpecBuilder canaryPercent(@Nullable Integer value) {
+        canaryPercent = value;
+        return this;
+    }
+
     public ApplicationSpec build() {
         return new ApplicationSpec(
                 containers,
@@ -216,6 +223,7 @@ public final class ApplicationSpecBuilder {
                 scratch,
                 autoscaling,
                 releaseCommand,
-                schedules);
+                schedules,
+                canaryPercent);
     }
 }

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.kubernetes.model.annotation.LabelSelector;
 import io.fabric8.kubernetes.model.annotation.StatusReplicas;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import net.statemesh.api.Condition;
 import org.jspecify.annotations.Nullable;
@@ -45,7 +46,13 @@ public record ApplicationStatus(
         List<Condition> conditions,
 
         @JsonPropertyDescription("What the autoscaler has decided last.") @Nullable
-        Autoscaled autoscaled) {
+        Autoscaled autoscaled,
+
+        @JsonPropertyDescription("The zone's port for each UDP entrypoint, by the entrypoint's own.")
+        Map<String, Integer> udpPorts,
+
+        @JsonPropertyDescription("The share of the wanted revision, while another one serves the rest.") @Nullable
+        Integer canaryPercent) {
     /** Keeps the object small when an application has many replicas. */
     public static final int MAX_REPLICA_STATUSES = 100;
 
@@ -61,6 +68,42 @@ public record ApplicationStatus(
         urls = Absent.list(urls);
         replicaStatuses = Absent.list(replicaStatuses);
         conditions = Absent.list(conditions);
+        udpPorts = Absent.map(udpPorts);
+    }
+
+    /** Without UDP and canary. */
+    public ApplicationStatus(
+            @Nullable Phase phase,
+            @Nullable String id,
+            Long observedGeneration,
+            @Nullable String revision,
+            @Nullable CurrentRelease release,
+            Integer replicas,
+            Integer readyReplicas,
+            Integer updatedReplicas,
+            @Nullable String selector,
+            List<String> hosts,
+            List<String> urls,
+            List<ReplicaStatus> replicaStatuses,
+            List<Condition> conditions,
+            @Nullable Autoscaled autoscaled) {
+        this(
+                phase,
+                id,
+                observedGeneration,
+                revision,
+                release,
+                replicas,
+                readyReplicas,
+                updatedReplicas,
+                selector,
+                hosts,
+                urls,
+                replicaStatuses,
+                conditions,
+                autoscaled,
+                Map.of(),
+                null);
     }
 
     /** Without a decision of the autoscaler. */
@@ -102,6 +145,14 @@ public record ApplicationStatus(
     }
 
     public ApplicationStatus withAutoscaled(@Nullable Autoscaled decision) {
+        return with(decision, udpPorts);
+    }
+
+    public ApplicationStatus withUdpPorts(Map<String, Integer> allotted) {
+        return with(autoscaled, allotted);
+    }
+
+    private ApplicationStatus with(@Nullable Autoscaled decision, Map<String, Integer> allotted) {
         return new ApplicationStatus(
                 phase,
                 id,
@@ -116,7 +167,9 @@ public record ApplicationStatus(
                 urls,
                 replicaStatuses,
                 conditions,
-                decision);
+                decision,
+                allotted,
+                canaryPercent);
     }
 
     public Optional<Condition> condition(String type) {

@@ -11,13 +11,16 @@ import io.fabric8.generator.annotation.Min;
 import io.fabric8.generator.annotation.Pattern;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
+import java.util.Objects;
+import net.statemesh.api.route.RouteRules;
 import org.jspecify.annotations.Nullable;
 
 /**
  * How requests from outside reach a port of the application.
  *
  * @param host absent: the generated host; else a name below the zone that no other project has
- * @param port one of the TCP ports that the containers declare
+ * @param port one of the ports that the containers declare
+ * @param protocol absent: HTTP; {@link #speaks} says it either way
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @JsonIgnoreProperties(ignoreUnknown = true)
@@ -33,11 +36,48 @@ public record Entrypoint(
 
         @Default("Prefix") PathType pathType,
 
-        @Required @Min(1) @Max(65535) @JsonPropertyDescription("A TCP port that a container declares.")
-        Integer port) {
+        @Required @Min(1) @Max(65535) @JsonPropertyDescription("A port that a container declares.")
+        Integer port,
+
+        @JsonPropertyDescription(
+                "Absent: HTTP. TCP: by the name in TLS, which the router ends. Passthrough: the replica ends it. UDP: by a port that the zone allots.")
+        @Nullable
+        Protocol protocol,
+
+        @JsonPropertyDescription("Tells replicas of TCP and UDP the client's address, by a PROXY header.") @Nullable
+        ProxyProtocol proxyProtocol,
+
+        @Nullable RouteRules rules) {
     public Entrypoint {
         path = Absent.or(path, "/");
         pathType = Absent.or(pathType, PathType.PREFIX);
+    }
+
+    /** For HTTP, without rules. */
+    public Entrypoint(@Nullable String host, String path, PathType pathType, Integer port) {
+        this(host, path, pathType, port, null, null, null);
+    }
+
+    public Protocol speaks() {
+        return Absent.or(protocol, Protocol.HTTP);
+    }
+
+    public Entrypoint withPort(int other) {
+        return new Entrypoint(host, path, pathType, other, protocol, proxyProtocol, rules);
+    }
+
+    public Entrypoint withRules(@Nullable RouteRules others) {
+        return new Entrypoint(host, path, pathType, port, protocol, proxyProtocol, others);
+    }
+
+    /** Whether both would get the same traffic, were they of one application. */
+    public boolean collidesWith(Entrypoint other) {
+        if (speaks() == Protocol.UDP || other.speaks() == Protocol.UDP) {
+            return speaks() == other.speaks() && Objects.equals(port, other.port);
+        }
+        boolean havePaths = speaks() == Protocol.HTTP && other.speaks() == Protocol.HTTP;
+        return Objects.equals(host, other.host)
+                && (!havePaths || (path.equals(other.path) && pathType == other.pathType));
     }
 
     /** Everything under the generated host. */
@@ -51,6 +91,30 @@ public record Entrypoint(
         return requestPath.equals(path)
                 || (pathType == PathType.PREFIX
                         && (requestPath.equals(prefix) || requestPath.startsWith(prefix + "/")));
+    }
+
+    /** What clients speak. */
+    public enum Protocol {
+        HTTP,
+        TCP,
+        @JsonProperty("Passthrough")
+        PASSTHROUGH,
+        UDP;
+
+        public PortSpec.Protocol transport() {
+            return this == UDP ? PortSpec.Protocol.UDP : PortSpec.Protocol.TCP;
+        }
+
+        /** As manifests write it. */
+        public String word() {
+            return this == PASSTHROUGH ? "Passthrough" : name();
+        }
+    }
+
+    /** Version of HAProxy's PROXY protocol. */
+    public enum ProxyProtocol {
+        V1,
+        V2
     }
 
     /** How {@code path} is compared with the path of a request. */

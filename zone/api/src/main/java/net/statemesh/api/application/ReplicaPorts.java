@@ -30,7 +30,12 @@ public record ReplicaPorts(List<Integer> declared, List<Entrypoint> entrypoints)
                 .filter(port -> port.protocol() == PortSpec.Protocol.TCP)
                 .map(PortSpec::port)
                 .toList();
-        return new ReplicaPorts(declared, spec.entrypoints());
+        return new ReplicaPorts(
+                declared,
+                spec.entrypoints().stream()
+                        .filter(entrypoint -> entrypoint.speaks() != Entrypoint.Protocol.UDP)
+                        .map(entrypoint -> entrypoint.withRules(null))
+                        .toList());
     }
 
     /**
@@ -38,19 +43,23 @@ public record ReplicaPorts(List<Integer> declared, List<Entrypoint> entrypoints)
      * port by which it answered these paths when it was made, or the only one it ever had; empty when it has none for them.
      */
     public Optional<Integer> portFor(Entrypoint now) {
-        if (declared.contains(now.port())) {
+        if (declared.contains(now.port()) || now.speaks() == Entrypoint.Protocol.UDP) {
             return Optional.of(now.port());
         }
         return entrypoints.stream()
+                .filter(own -> own.speaks() == now.speaks())
                 .filter(own -> Objects.equals(own.host(), now.host()) && own.covers(now.path()))
                 .max(Comparator.comparingInt(own -> own.path().length()))
                 .map(Entrypoint::port)
-                .or(this::onlyPort);
+                .or(() -> onlyPort(now.speaks()));
     }
 
-    private Optional<Integer> onlyPort() {
-        List<Integer> ports =
-                entrypoints.stream().map(Entrypoint::port).distinct().toList();
+    private Optional<Integer> onlyPort(Entrypoint.Protocol protocol) {
+        List<Integer> ports = entrypoints.stream()
+                .filter(own -> own.speaks() == protocol)
+                .map(Entrypoint::port)
+                .distinct()
+                .toList();
         return ports.size() == 1 ? Optional.of(ports.getFirst()) : Optional.empty();
     }
 }

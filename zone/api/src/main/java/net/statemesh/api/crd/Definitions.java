@@ -11,7 +11,13 @@ import java.util.List;
 /** Reads the CustomResourceDefinitions that ship with this room. */
 public final class Definitions {
     private static final List<String> FILES = List.of(
-            "projects.yaml", "applications.yaml", "releases.yaml", "histories.yaml", "volumes.yaml", "runs.yaml");
+            "projects.yaml",
+            "applications.yaml",
+            "releases.yaml",
+            "histories.yaml",
+            "volumes.yaml",
+            "runs.yaml",
+            "customdomains.yaml");
 
     private Definitions() {}
 

@@ -14,10 +14,16 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import net.statemesh.api.Annotations;
 import net.statemesh.api.Hostnames;
 import net.statemesh.api.ZoneSettings;
+import net.statemesh.api.application.Entrypoint;
+import net.statemesh.api.route.RouteRules;
+import net.statemesh.api.route.RulesJson;
+import net.statemesh.api.validation.RuleValidation;
 
 /**
  * What an Ingress asks for, as far as routers can do it.
@@ -50,7 +56,15 @@ public record IngressRules(List<IngressPath> paths, List<String> leftOut) {
             return new IngressRules(
                     List.of(),
                     List.of("nothing is served, because the router cannot keep visitors out as "
-                            + String.join(", ", guards) + " may ask; remove that to serve everybody"));
+                            + String.join(", ", guards) + " may ask; remove that to serve everybody, or say it in "
+                            + Annotations.RULES));
+        }
+        try {
+            rulesOf(ingress);
+        } catch (IllegalArgumentException e) {
+            return new IngressRules(
+                    List.of(),
+                    List.of("nothing is served until " + Annotations.RULES + " is mended: " + e.getMessage()));
         }
         Reader reader = new Reader(ingress, zone);
         if (ingress.getSpec() != null) {
@@ -60,6 +74,18 @@ public record IngressRules(List<IngressPath> paths, List<String> leftOut) {
             reader.leftOut.add("annotations of other controllers have no effect: " + String.join(", ", foreign));
         }
         return new IngressRules(List.copyOf(reader.paths), List.copyOf(reader.leftOut));
+    }
+
+    /** Those of {@link Annotations#RULES}; IllegalArgumentException says what is wrong with them. */
+    public static Optional<RouteRules> rulesOf(Ingress ingress) {
+        Optional<String> text = Optional.ofNullable(ingress.getMetadata().getAnnotations())
+                .map(annotations -> annotations.get(Annotations.RULES));
+        if (text.filter(json -> json.length() > RuleValidation.MAX_CHARS).isPresent()) {
+            throw new IllegalArgumentException("accepted are " + RuleValidation.MAX_CHARS + " characters at most");
+        }
+        Optional<RouteRules> rules = text.map(RulesJson::read);
+        rules.ifPresent(each -> RuleValidation.require(each, Entrypoint.Protocol.HTTP));
+        return rules;
     }
 
     /** Each once. */

@@ -1,19 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.api.validation;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import net.statemesh.api.Hostnames;
 import net.statemesh.api.Reason;
 import net.statemesh.api.ZoneSettings;
 import net.statemesh.api.application.ApplicationSpec;
-import net.statemesh.api.application.ContainerSpec;
-import net.statemesh.api.application.Entrypoint;
-import net.statemesh.api.application.PortSpec;
 import net.statemesh.api.application.Priority;
 import net.statemesh.api.project.ProjectSpec;
 import org.jspecify.annotations.Nullable;
@@ -29,12 +24,17 @@ public final class ApplicationValidation {
         ApplicationValidation validation = new ApplicationValidation();
         validation.name(name);
         validation.containers(spec);
-        validation.entrypoints(spec, zone, owners);
+        new EntrypointValidation(validation.violations, spec, zone, owners).check();
         new PlacementValidation(validation.violations).check("spec.placement", spec.placement());
         ofReplicas(spec, spec.replicas()).ifPresent(validation.violations::add);
         new AutoscalingValidation(validation.violations).check(spec);
         new MountValidation(validation.violations).check(name, spec);
         new ScheduleValidation(validation.violations).check(spec.schedules());
+        validation.violations.require(
+                spec.canaryPercent() == null || spec.volumes().isEmpty(),
+                "spec.canaryPercent",
+                spec.canaryPercent(),
+                "none for an application with a volume, which has one replica at a time");
         return validation.violations.list();
     }
 
@@ -96,60 +96,5 @@ public final class ApplicationValidation {
             container.checkInit(
                     "spec.initContainers[" + i + "]", spec.initContainers().get(i));
         }
-    }
-
-    private void entrypoints(ApplicationSpec spec, ZoneSettings zone, HostOwners owners) {
-        Set<Integer> tcpPorts = spec.containers().stream()
-                .map(ContainerSpec::ports)
-                .flatMap(List::stream)
-                .filter(port -> port.protocol() == PortSpec.Protocol.TCP)
-                .map(PortSpec::port)
-                .collect(Collectors.toSet());
-        Violations.Unique routes = violations.new Unique("a host, path and pathType that no other entrypoint has");
-        for (int i = 0; i < spec.entrypoints().size(); i++) {
-            Entrypoint entrypoint = spec.entrypoints().get(i);
-            String field = "spec.entrypoints[" + i + "]";
-            violations.require(
-                    tcpPorts.contains(entrypoint.port()), field + ".port", entrypoint.port(), declared(tcpPorts));
-            routes.check(field, route(entrypoint));
-            if (entrypoint.host() != null) {
-                host(field + ".host", entrypoint.host(), zone, owners);
-                owners.otherApplicationAt(entrypoint)
-                        .ifPresent(other -> violations.add(new Violation(
-                                field,
-                                route(entrypoint),
-                                "a host and path that are free; application '" + other + "' has them",
-                                Reason.HOST_TAKEN)));
-            }
-        }
-    }
-
-    private void host(String field, String host, ZoneSettings zone, HostOwners owners) {
-        String accepted = "a name that ends with ." + Hostnames.suffix(zone);
-        boolean inZone = Hostnames.isDnsName(host) && Hostnames.isInZone(host, zone);
-        violations.require(inZone, field, host, accepted);
-        if (inZone) {
-            owners.otherProjectWith(host)
-                    .ifPresent(project -> violations.add(new Violation(
-                            field,
-                            host,
-                            accepted + " and is free; project '" + project + "' has it",
-                            Reason.HOST_TAKEN)));
-        }
-    }
-
-    private static String route(Entrypoint entrypoint) {
-        String host = entrypoint.host() == null ? "" : entrypoint.host();
-        return host + entrypoint.path() + " (" + entrypoint.pathType() + ")";
-    }
-
-    private static String declared(Set<Integer> ports) {
-        if (ports.isEmpty()) {
-            return "a TCP port that a container declares (none does)";
-        }
-        List<Integer> sorted = new ArrayList<>(ports);
-        sorted.sort(null);
-        return "a TCP port that a container declares: "
-                + sorted.stream().map(String::valueOf).collect(Collectors.joining(", "));
     }
 }

@@ -120,6 +120,12 @@ spec:
                 required:
                 - "maxReplicas"
                 type: "object"
+              canaryPercent:
+                description: "While this is set, a new release runs beside the one\
+                  \ that serves, and gets so many of a hundred requests."
+                maximum: 99.0
+                minimum: 1.0
+                type: "integer"
               containers:
                 description: "Containers of one replica."
                 items:
@@ -524,10 +530,208 @@ spec:
                       - "Prefix"
                       type: "string"
                     port:
-                      description: "A TCP port that a container declares."
+                      description: "A port that a container declares."
                       maximum: 65535.0
                       minimum: 1.0
                       type: "integer"
+                    protocol:
+                      description: "Absent: HTTP. TCP: by the name in TLS, which the\
+                        \ router ends. Passthrough: the replica ends it. UDP: by a\
+                        \ port that the zone allots."
+                      enum:
+                      - "HTTP"
+                      - "Passthrough"
+                      - "TCP"
+                      - "UDP"
+                      type: "string"
+                    proxyProtocol:
+                      description: "Tells replicas of TCP and UDP the client's address,\
+                        \ by a PROXY header."
+                      enum:
+                      - "V1"
+                      - "V2"
+                      type: "string"
+                    rules:
+                      properties:
+                        allowFrom:
+                          description: "Addresses or ranges of clients that are let\
+                            \ in; none: all."
+                          items:
+                            type: "string"
+                          maxItems: 64
+                          type: "array"
+                        basicAuth:
+                          description: "Users that are let in, as htpasswd -nB writes\
+                            \ them."
+                          items:
+                            type: "string"
+                          maxItems: 64
+                          type: "array"
+                        clientAuthority:
+                          description: "Certificates, PEM, of authorities of which\
+                            \ clients need a certificate."
+                          type: "string"
+                        compress:
+                          description: "true: text is sent with gzip to clients that\
+                            \ accept it."
+                          type: "boolean"
+                        cors:
+                          properties:
+                            credentials:
+                              description: "true: pages may send cookies and passwords."
+                              type: "boolean"
+                            exposeHeaders:
+                              description: "That pages may read."
+                              items:
+                                type: "string"
+                              maxItems: 64
+                              type: "array"
+                            headers:
+                              description: "That pages may send; none: all."
+                              items:
+                                type: "string"
+                              maxItems: 64
+                              type: "array"
+                            methods:
+                              description: "None: all."
+                              items:
+                                type: "string"
+                              maxItems: 64
+                              type: "array"
+                            origins:
+                              description: "https://shop.example, https://*.shop.example,\
+                                \ or * for all."
+                              items:
+                                type: "string"
+                              maxItems: 64
+                              minItems: 1
+                              type: "array"
+                          required:
+                          - "origins"
+                          type: "object"
+                        limits:
+                          properties:
+                            burst:
+                              description: "What a client may send at once; absent:\
+                                \ ten times perSecond, or perMinute."
+                              maximum: 1000000.0
+                              minimum: 1.0
+                              type: "integer"
+                            bytesPerSecond:
+                              description: "Sent to all clients together."
+                              minimum: 10000.0
+                              type: "integer"
+                            countOnly:
+                              description: "true: nobody is refused or slowed; apps\
+                                \ traffic shows who would be."
+                              type: "boolean"
+                            perMinute:
+                              description: "The same, for fewer than one a second."
+                              maximum: 1000000.0
+                              minimum: 1.0
+                              type: "integer"
+                            perSecond:
+                              description: "Of one client: an IPv4 address or an IPv6\
+                                \ /64."
+                              maximum: 1000000.0
+                              minimum: 1.0
+                              type: "integer"
+                            shared:
+                              description: "true: one count for all entrypoints of\
+                                \ the application that say so."
+                              type: "boolean"
+                            totalPerSecond:
+                              description: "Of all clients together."
+                              maximum: 1000000.0
+                              minimum: 1.0
+                              type: "integer"
+                          type: "object"
+                        maintenance:
+                          description: "true: every request is answered with 503."
+                          type: "boolean"
+                        maxAmplification:
+                          description: "UDP: a client gets at most so many times the\
+                            \ bytes that it has sent; absent: 3."
+                          maximum: 100.0
+                          minimum: 1.0
+                          type: "integer"
+                        maxBodyBytes:
+                          description: "Largest body of a request."
+                          minimum: 0.0
+                          type: "integer"
+                        pages:
+                          additionalProperties:
+                            type: "string"
+                          description: "HTML for errors, by status (404), class (4xx,\
+                            \ 5xx), or maintenance."
+                          type: "object"
+                        redirect:
+                          properties:
+                            status:
+                              description: "301, 302, 303, 307 or 308; absent: 307,\
+                                \ which browsers do not remember."
+                              type: "integer"
+                            to:
+                              description: "A URL or a path; what follows the entrypoint's\
+                                \ path is added to it."
+                              type: "string"
+                          required:
+                          - "to"
+                          type: "object"
+                        requestHeaders:
+                          properties:
+                            add:
+                              additionalProperties:
+                                type: "string"
+                              description: "Come beside those of the same name."
+                              type: "object"
+                            remove:
+                              items:
+                                type: "string"
+                              maxItems: 64
+                              type: "array"
+                            set:
+                              additionalProperties:
+                                type: "string"
+                              description: "Take the place of those of the same name."
+                              type: "object"
+                          type: "object"
+                        responseHeaders:
+                          properties:
+                            add:
+                              additionalProperties:
+                                type: "string"
+                              description: "Come beside those of the same name."
+                              type: "object"
+                            remove:
+                              items:
+                                type: "string"
+                              maxItems: 64
+                              type: "array"
+                            set:
+                              additionalProperties:
+                                type: "string"
+                              description: "Take the place of those of the same name."
+                              type: "object"
+                          type: "object"
+                        rewritePath:
+                          description: "Replicas see this in place of the entrypoint's\
+                            \ path."
+                          maxLength: 1024
+                          minLength: 1
+                          pattern: "^/"
+                          type: "string"
+                        sticky:
+                          description: "true: a cookie keeps each visitor with one\
+                            \ replica."
+                          type: "boolean"
+                        timeoutSeconds:
+                          description: "How long the replica may be silent; for TCP\
+                            \ and UDP, how long both sides may."
+                          maximum: 604800.0
+                          minimum: 1.0
+                          type: "integer"
+                      type: "object"
                   required:
                   - "port"
                   type: "object"
@@ -1275,6 +1479,10 @@ spec:
                   why:
                     type: "string"
                 type: "object"
+              canaryPercent:
+                description: "The share of the wanted revision, while another one\
+                  \ serves the rest."
+                type: "integer"
               conditions:
                 items:
                   properties:
@@ -1399,6 +1607,12 @@ spec:
                 type: "string"
               selector:
                 type: "string"
+              udpPorts:
+                additionalProperties:
+                  type: "integer"
+                description: "The zone's port for each UDP entrypoint, by the entrypoint's\
+                  \ own."
+                type: "object"
               updatedReplicas:
                 description: "Replicas of the wanted revision."
                 type: "integer"

@@ -22,6 +22,7 @@ import net.statemesh.api.Hostnames;
 import net.statemesh.api.Quantities;
 import net.statemesh.api.application.Application;
 import net.statemesh.api.application.Release;
+import net.statemesh.api.domain.CustomDomain;
 import net.statemesh.api.history.History;
 import net.statemesh.api.project.Project;
 import net.statemesh.api.run.Run;
@@ -60,7 +61,13 @@ final class GeneratedDefinitions {
                     }
                 })
                 .customResourceClasses(
-                        Application.class, Project.class, Release.class, History.class, Volume.class, Run.class)
+                        Application.class,
+                        Project.class,
+                        Release.class,
+                        History.class,
+                        Volume.class,
+                        Run.class,
+                        CustomDomain.class)
                 .generate();
         Map<String, String> byResource = new TreeMap<>();
         read(workFolder).forEach((file, text) -> byResource.put(file.substring(0, file.indexOf('.')) + ".yaml", text));

@@ -1,0 +1,30 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.identity;
+
+import java.io.IOException;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.X509Certificate;
+import java.util.List;
+import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.X509TrustManager;
+
+/** Judges chains of certificates by roots that are given, and by no others. */
+public final class Trust {
+    private Trust() {}
+
+    public static X509TrustManager in(List<X509Certificate> roots) {
+        try {
+            KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
+            store.load(null, null);
+            for (X509Certificate each : roots) {
+                store.setCertificateEntry("root-" + store.size(), each);
+            }
+            TrustManagerFactory factory = TrustManagerFactory.getInstance("PKIX");
+            factory.init(store);
+            return (X509TrustManager) factory.getTrustManagers()[0];
+        } catch (GeneralSecurityException | IOException e) {
+            throw new IllegalStateException("every Java platform has PKIX", e);
+        }
+    }
+}

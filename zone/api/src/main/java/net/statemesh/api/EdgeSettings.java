@@ -1,0 +1,161 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.api;
+
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import net.statemesh.api.route.AddressRange;
+import net.statemesh.machine.DnsNames;
+import net.statemesh.machine.ListenAddress;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How a zone meets the public. All is optional.
+ *
+ * @param udpPorts {@code FIRST-LAST}: what UDP entrypoints get theirs from
+ * @param dnsPort where routers answer for the zone's names; 0: they do not
+ * @param addresses at which the public reaches routers; none: those of the nodes that have a healthy one
+ * @param nameServers addresses of {@code ns1}, {@code ns2} and so on; none: {@code addresses}
+ * @param acme URLs of the directories of certificate authorities, the preferred one first; none: the zone's own authority
+ * @param acmeRoots certificates, PEM, by which these URLs are trusted; empty: those of the system
+ * @param caa domains of the authorities that alone may certify the zone's names
+ * @param resolver {@code address:port} that is asked about customers' domains; empty: that of the system
+ * @param proxyFrom ranges of balancers before the routers, whose connections begin with a PROXY header
+ */
+@JsonInclude(JsonInclude.Include.NON_DEFAULT)
+@JsonIgnoreProperties(ignoreUnknown = true)
+public record EdgeSettings(
+        String udpPorts,
+        @JsonSetter(nulls = Nulls.AS_EMPTY) int dnsPort,
+        List<String> addresses,
+        List<String> nameServers,
+        List<String> acme,
+        String acmeRoots,
+        List<String> caa,
+        String resolver,
+        List<String> proxyFrom) {
+    /** On Kubernetes each is an entry of the routers' pods. */
+    public static final int MAX_UDP_PORTS = 1000;
+
+    /** Routers have ports of their own below. */
+    private static final int FIRST_FREE_PORT = 10_000;
+
+    private static final int MAX_PORT = 65_535;
+    private static final Pattern RANGE = Pattern.compile("(\\d{1,5})-(\\d{1,5})");
+
+    public static final EdgeSettings NONE = from(Map.of());
+
+    public EdgeSettings {
+        udpPorts = Objects.requireNonNullElse(udpPorts, "");
+        acmeRoots = Objects.requireNonNullElse(acmeRoots, "");
+        resolver = Objects.requireNonNullElse(resolver, "");
+        addresses = checked("addresses", addresses, "IP addresses", EdgeSettings::isAddress);
+        nameServers = checked("nameServers", nameServers, "IP addresses", EdgeSettings::isAddress);
+        acme = checked(
+                "acme", acme, "https URLs of ACME directories", url -> url.matches("https://[-\\w.:]+(/[-\\w./%~]*)?"));
+        caa = checked("caa", caa, "domains such as letsencrypt.org", DnsNames::isName);
+        proxyFrom = checked(
+                "proxyFrom",
+                proxyFrom,
+                "addresses or ranges",
+                range -> AddressRange.parse(range).isPresent());
+        require(
+                udpPorts.isEmpty() || !ports(udpPorts).isEmpty(),
+                "udpPorts must be a range like 20000-20099, from " + FIRST_FREE_PORT + " on and of " + MAX_UDP_PORTS
+                        + " at most: " + udpPorts);
+        require(dnsPort >= 0 && dnsPort <= MAX_PORT, "dnsPort must be from 1 to 65535, or 0 for none: " + dnsPort);
+        require(
+                resolver.isEmpty()
+                        || (resolver.matches("[0-9a-f.:\\[\\]]+")
+                                && ListenAddress.parse(resolver).isPresent()),
+                "resolver must be an address and a port, like 192.0.2.53:53: " + resolver);
+        require(
+                dnsPort == 0 || !nameServers.isEmpty() || !addresses.isEmpty(),
+                "dnsPort needs nameServers: the addresses of routers that the parent domain names as its servers");
+        require(acme.isEmpty() || dnsPort != 0, "acme needs dnsPort: authorities ask the zone's own name servers");
+    }
+
+    /** Of the keys of the zone's ConfigMap. */
+    public static EdgeSettings from(Map<String, String> data) {
+        String dnsPort = data.getOrDefault("dnsPort", "0");
+        require(dnsPort.matches("\\d{1,5}"), "dnsPort must be a number: " + dnsPort);
+        return new EdgeSettings(
+                data.getOrDefault("udpPorts", ""),
+                Integer.parseInt(dnsPort),
+                items(data, "addresses"),
+                items(data, "nameServers"),
+                items(data, "acme"),
+                data.getOrDefault("acmeRoots", ""),
+                items(data, "caa"),
+                data.getOrDefault("resolver", ""),
+                items(data, "proxyFrom"));
+    }
+
+    /** Without what is not set. */
+    public Map<String, String> toData() {
+        Map<String, String> data = new LinkedHashMap<>();
+        data.put("udpPorts", udpPorts);
+        data.put("dnsPort", dnsPort == 0 ? "" : Integer.toString(dnsPort));
+        data.put("addresses", String.join(",", addresses));
+        data.put("nameServers", String.join(",", nameServers));
+        data.put("acme", String.join(",", acme));
+        data.put("acmeRoots", acmeRoots);
+        data.put("caa", String.join(",", caa));
+        data.put("resolver", resolver);
+        data.put("proxyFrom", String.join(",", proxyFrom));
+        data.values().removeIf(String::isEmpty);
+        return data;
+    }
+
+    /** Each of {@link #udpPorts}. */
+    public List<Integer> everyUdpPort() {
+        return ports(udpPorts);
+    }
+
+    public List<String> nameServerAddresses() {
+        return nameServers.isEmpty() ? addresses : nameServers;
+    }
+
+    private static List<Integer> ports(String range) {
+        Matcher ends = RANGE.matcher(range);
+        if (!ends.matches()) {
+            return List.of();
+        }
+        int first = Integer.parseInt(ends.group(1));
+        int last = Integer.parseInt(ends.group(2));
+        return first < FIRST_FREE_PORT || last > MAX_PORT || last - first >= MAX_UDP_PORTS
+                ? List.of()
+                : IntStream.rangeClosed(first, last).boxed().toList();
+    }
+
+    private static List<String> items(Map<String, String> data, String key) {
+        String text = data.getOrDefault(key, "");
+        return text.isEmpty() ? List.of() : List.of(text.split(",", -1));
+    }
+
+    private static boolean isAddress(String text) {
+        return !text.contains("/") && AddressRange.parse(text).isPresent();
+    }
+
+    private static List<String> checked(
+            String key, @Nullable List<String> items, String accepted, Predicate<String> isAccepted) {
+        List<String> all = items == null ? List.of() : List.copyOf(items);
+        all.forEach(item -> require(isAccepted.test(item), key + " must be " + accepted + ": " + item));
+        return all;
+    }
+
+    private static void require(boolean holds, String complaint) {
+        if (!holds) {
+            throw new IllegalArgumentException(complaint);
+        }
+    }
+}

@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.api.route;
+
+import java.net.InetAddress;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+
+/** IPv4 or IPv6 addresses that begin alike: {@code 192.0.2.0/24}, {@code 2001:db8::/32}, or one address. */
+public record AddressRange(InetAddress first, int bits) {
+    /** Empty for any other text; no name is looked up. */
+    public static Optional<AddressRange> parse(String text) {
+        String[] parts = text.split("/", 2);
+        try {
+            InetAddress address = InetAddress.ofLiteral(parts[0]);
+            int all = address.getAddress().length * Byte.SIZE;
+            int bits = parts.length == 1 ? all : Integer.parseInt(parts[1]);
+            // Java also takes 10.1 for an address, as 10.0.0.1
+            boolean isWhole = parts[0].contains(":") || parts[0].equals(address.getHostAddress());
+            return isWhole && bits >= 0 && bits <= all
+                    ? Optional.of(new AddressRange(address, bits))
+                    : Optional.empty();
+        } catch (IllegalArgumentException _) {
+            return Optional.empty();
+        }
+    }
+
+    /** Of texts that were checked. */
+    public static List<AddressRange> of(List<String> texts) {
+        return texts.stream().map(text -> parse(text).orElseThrow()).toList();
+    }
+
+    public static boolean anyHas(List<AddressRange> ranges, InetAddress address) {
+        byte[] bytes = address.getAddress();
+        return ranges.stream().anyMatch(range -> range.has(bytes));
+    }
+
+    private boolean has(byte[] address) {
+        byte[] own = first.getAddress();
+        if (own.length != address.length) {
+            return false;
+        }
+        int at = Arrays.mismatch(own, address);
+        return at < 0 || at * Byte.SIZE + Integer.numberOfLeadingZeros((own[at] ^ address[at]) << 24) >= bits;
+    }
+}

@@ -1,0 +1,77 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.api.route;
+
+import com.fasterxml.jackson.databind.exc.InvalidFormatException;
+import com.fasterxml.jackson.databind.exc.MismatchedInputException;
+import com.fasterxml.jackson.databind.JsonMappingException;
+import java.util.stream.Collectors;
+import java.util.Objects;
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.StreamReadFeature;
+import com.fasterxml.jackson.core.json.JsonReadFeature;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.cfg.MapperConfig;
+import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
+import com.fasterxml.jackson.databind.introspect.Annotated;
+import com.fasterxml.jackson.databind.introspect.JacksonAnnotationIntrospector;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.Optional;
+
+/** Rules as the text of an annotation. */
+public final class RulesJson {
+    /** A misspelt rule must not pass for none: it may be the one that keeps visitors out. */
+    private static final ObjectMapper STRICT = JsonMapper.builder()
+            .annotationIntrospector(new JacksonAnnotationIntrospector() {
+                private static final long serialVersionUID = 1;
+
+                @Override
+                public JsonIgnoreProperties.Value findPropertyIgnoralByName(MapperConfig<?> config, Annotated type) {
+                    return JsonIgnoreProperties.Value.empty();
+                }
+            })
+            .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+            .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+            .enable(JsonReadFeature.ALLOW_SINGLE_QUOTES, JsonReadFeature.ALLOW_UNQUOTED_FIELD_NAMES)
+            .build();
+
+    private RulesJson() {}
+
+    /** IllegalArgumentException says what is wrong. */
+    public static RouteRules read(String json) {
+        try {
+            return Optional.ofNullable(STRICT.readValue(json, RouteRules.class))
+                    .orElseThrow(() -> new IllegalArgumentException("it is no object"));
+        } catch (UnrecognizedPropertyException e) {
+            throw new IllegalArgumentException("there is no rule '" + e.getPropertyName() + "'", e);
+        } catch (MismatchedInputException e) {
+            throw new IllegalArgumentException(mismatch(e), e);
+        } catch (JsonProcessingException e) {
+            throw new IllegalArgumentException(e.getOriginalMessage(), e);
+        }
+    }
+
+    private static String mismatch(MismatchedInputException e) {
+        String rule = e.getPath().stream()
+                .map(JsonMappingException.Reference::getFieldName)
+                .filter(Objects::nonNull)
+                .collect(Collectors.joining("."));
+        if (rule.isEmpty() || e.getTargetType() == null) {
+            return "accepted is one object of JSON";
+        }
+        String accepted = switch (e.getTargetType().getSimpleName()) {
+            case "Integer", "Long" -> "a whole number";
+            case "Boolean" -> "true or false";
+            case "String" -> "a text";
+            case "ArrayList" -> "a list";
+            default -> "an object with its fields";
+        };
+        return rule + (e instanceof InvalidFormatException wrong ? " is '" + wrong.getValue() + "'" : "") + ": accepted is " + accepted;
+    }
+
+    public static ObjectNode tree(RouteRules rules) {
+        return STRICT.valueToTree(rules);
+    }
+}
