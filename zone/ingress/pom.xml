@@ -10,13 +10,19 @@
   </parent>
   <artifactId>ingress</artifactId>
   <name>ingress</name>
-  <description>the HTTPS router</description>
+  <description>the router, and the zone's public name server</description>
 
   <properties>
     <test.jvm/>
   </properties>
 
   <dependencies>
+    <!-- before dnsjava: Java takes the first resolver of names that it finds -->
+    <dependency>
+      <groupId>net.statemesh</groupId>
+      <artifactId>load</artifactId>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>net.statemesh</groupId>
       <artifactId>api</artifactId>
@@ -53,6 +59,26 @@
     </dependency>
     <dependency>
       <groupId>io.netty</groupId>
+      <artifactId>netty-codec-http3</artifactId>
+      <exclusions>
+        <exclusion>
+          <groupId>io.netty</groupId>
+          <artifactId>netty-codec-native-quic</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.netty</groupId>
+      <artifactId>netty-codec-native-quic</artifactId>
+      <classifier>linux-x86_64</classifier>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>net.statemesh</groupId>
+      <artifactId>dns</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.netty</groupId>
       <artifactId>netty-handler</artifactId>
     </dependency>
     <dependency>
@@ -83,11 +109,6 @@
     <dependency>
       <groupId>net.statemesh</groupId>
       <artifactId>kube-embedded</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>net.statemesh</groupId>
-      <artifactId>load</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.ingress;
 
+import io.netty.bootstrap.Bootstrap;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.channel.Channel;
@@ -45,6 +46,15 @@ final class Listeners {
             throw failure(address, bound.cause());
         }
         open.add(bound.channel());
+        return (InetSocketAddress) bound.channel().localAddress();
+    }
+
+    /** A socket for datagrams; it stays until its event loop ends, for requests that are under way. */
+    static InetSocketAddress open(InetSocketAddress address, Bootstrap bootstrap) {
+        ChannelFuture bound = bootstrap.bind(address).awaitUninterruptibly();
+        if (!bound.isSuccess()) {
+            throw failure(address, bound.cause());
+        }
         return (InetSocketAddress) bound.channel().localAddress();
     }
 

@@ -1,37 +1,44 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.ingress;
 
-import io.fabric8.kubernetes.client.Config;
-import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.handler.ssl.SslProvider;
 import io.netty.util.concurrent.EventExecutor;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
+import net.statemesh.api.ZoneSettings;
+import net.statemesh.api.error.StateMeshException;
 import net.statemesh.identity.CertificateAuthority;
-import net.statemesh.identity.PodAccount;
 import net.statemesh.ingress.admin.AdminServer;
+import net.statemesh.ingress.limit.Meter;
+import net.statemesh.ingress.limit.Refusals;
+import net.statemesh.ingress.names.NameServer;
 import net.statemesh.ingress.proxy.AccessLog;
 import net.statemesh.ingress.proxy.ConnectionLimits;
 import net.statemesh.ingress.proxy.FrontInitializer;
+import net.statemesh.ingress.proxy.Http3Listener;
 import net.statemesh.ingress.proxy.ReplicaStates;
 import net.statemesh.ingress.proxy.RouterLoop;
+import net.statemesh.ingress.proxy.UdpPorts;
 import net.statemesh.ingress.route.KubernetesRoutes;
 import net.statemesh.ingress.route.LiveRoutes;
 import net.statemesh.ingress.route.RouteStore;
 import net.statemesh.ingress.tls.HostCertificates;
+import net.statemesh.ingress.tls.IssuedCertificates;
 import net.statemesh.ingress.tls.SniContexts;
 import net.statemesh.machine.Parts;
 import org.jspecify.annotations.Nullable;
@@ -39,12 +46,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The ingress router: HTTPS by host and path to the ready replicas of applications. Serves at once with the routes of its last run,
+ * The ingress router: HTTPS by host and path, TCP by name and UDP by port, to the ready replicas of applications. Serves at once with the routes of its last run,
  * and goes on with the last good ones whenever the API is away.
  */
 public final class Router implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Router.class);
     private static final int MAX_WAITING_HANDSHAKES = 4096;
+    private static final int MAX_WAITING_PASSWORDS = 64;
     private static final int HANDSHAKE_THREADS = 2;
     private static final int CLOSE_GRACE_MILLIS = 5000;
     private static final int CLOSE_POLL_MILLIS = 20;
@@ -61,6 +69,12 @@ public final class Router implements AutoCloseable {
     private final List<InetSocketAddress> httpsAddresses = new ArrayList<>();
     private final List<InetSocketAddress> httpAddresses = new ArrayList<>();
     private final List<InetSocketAddress> plainAddresses = new ArrayList<>();
+    private final List<InetSocketAddress> dnsAddresses = new ArrayList<>();
+    private final List<InetSocketAddress> http3Addresses = new ArrayList<>();
+    private final Meter meter;
+    private final IssuedCertificates issued;
+    private final ThreadPoolExecutor passwordWork = slowThreads("password-", 1, MAX_WAITING_PASSWORDS);
+    private final UdpPorts udpPorts;
     private int tick;
     private volatile boolean listening;
     private @Nullable AdminServer admin;
@@ -71,6 +85,8 @@ public final class Router implements AutoCloseable {
         accessLog = new AccessLog(config.accessLog(), config.limits().accessLogBytes(), environment.clock());
         Natives natives = environment.natives();
         group = new MultiThreadIoEventLoopGroup(config.loopCount(), natives.io());
+        meter = Meter.of(environment.clock(), environment.random().nextLong());
+        issued = new IssuedCertificates(config.stateDirectory().resolve("issued"));
         ReplicaStates replicas = new ReplicaStates();
         for (EventExecutor executor : group) {
             EventLoop loop = (EventLoop) executor;
@@ -83,19 +99,32 @@ public final class Router implements AutoCloseable {
                             routes,
                             replicas,
                             accessLog,
-                            environment.random().nextLong()));
+                            environment.random().nextLong(),
+                            meter,
+                            passwordWork));
         }
-        slowWork = new ThreadPoolExecutor(
-                HANDSHAKE_THREADS,
-                HANDSHAKE_THREADS,
-                1,
-                TimeUnit.MINUTES,
-                new ArrayBlockingQueue<>(MAX_WAITING_HANDSHAKES),
-                Thread.ofPlatform().daemon().name("handshake-", 0).factory());
-        slowWork.allowCoreThreadTimeOut(true);
+        slowWork = slowThreads("handshake-", HANDSHAKE_THREADS, MAX_WAITING_HANDSHAKES);
+        udpPorts = new UdpPorts(
+                List.copyOf(loops.values()),
+                natives.datagramType(),
+                ListenAddress.parse(config.httpsListen().getFirst()).getAddress(),
+                routes);
         listeners = new Listeners(group, natives.frontType());
         routes.onEnded(ended -> loops.values().forEach(loop -> loop.eventLoop().execute(() -> loop.end(ended))));
+        routes.onEnded(_ -> udpPorts.follow());
         keepParts();
+    }
+
+    private static ThreadPoolExecutor slowThreads(String name, int threads, int maxWaiting) {
+        ThreadPoolExecutor executor = new ThreadPoolExecutor(
+                threads,
+                threads,
+                1,
+                TimeUnit.MINUTES,
+                new ArrayBlockingQueue<>(maxWaiting),
+                Thread.ofPlatform().daemon().name(name, 0).factory());
+        executor.allowCoreThreadTimeOut(true);
+        return executor;
     }
 
     /** Closed in the reverse of this order: while requests in flight end, their log and the admin server are still there. */
@@ -108,8 +137,10 @@ public final class Router implements AutoCloseable {
         parts.keep(accessLog);
         parts.keep(store::save);
         parts.keep(slowWork);
+        parts.keep(passwordWork::shutdownNow);
         parts.keep(() -> group.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly());
         parts.keep(this::endRequests);
+        parts.keep(udpPorts);
     }
 
     /** Starts a router; when that fails nothing is left open. */
@@ -136,37 +167,32 @@ public final class Router implements AutoCloseable {
                 authority, config.stateDirectory().resolve("certificates"), maxCertificates, environment.clock());
         SniContexts contexts = new SniContexts(
                 certificates,
+                issued::find,
                 routes,
                 environment.natives().boringSsl() ? SslProvider.OPENSSL : SslProvider.JDK,
                 slowWork,
                 maxCertificates,
                 environment.clock());
-        Stream.of(config.httpsListen(), config.httpListen(), config.plainListen())
+        Stream.of(config.httpsListen(), config.httpListen(), config.plainListen(), config.dnsListen())
                 .flatMap(List::stream)
                 .map(ListenAddress::parse)
                 .forEach(Listeners::requireFree);
         store.restore();
-        KubernetesRoutes watch = environment.watches() ? watch(config.kubeconfig()) : null;
+        issued.restore();
+        ZoneLink zone = environment.watches()
+                ? parts.keep(new ZoneLink(config.kubeconfig(), routes, issued, meter.refusals(), environment))
+                : null;
+        KubernetesRoutes watch = zone == null ? null : zone.routes();
         parts.keep(listeners::close);
         String adminListen = config.adminListen() == null ? "127.0.0.1:0" : config.adminListen();
         admin = AdminServer.start(
                 ListenAddress.parse(adminListen), routes, watch, List.copyOf(loops.values()), () -> listening);
-        if (watch != null) {
-            learn(watch);
+        if (zone != null) {
+            learn(zone);
         }
         ConnectionLimits limits = ConnectionLimits.of(config.limits());
-        for (String address : config.httpsListen()) {
-            FrontInitializer https = FrontInitializer.https(loops, limits.forAnotherListener(), contexts, slowWork);
-            httpsAddresses.add(listeners.open(ListenAddress.parse(address), https));
-        }
-        for (String address : config.httpListen()) {
-            FrontInitializer http = FrontInitializer.redirecting(loops, limits.forAnotherListener());
-            httpAddresses.add(listeners.open(ListenAddress.parse(address), http));
-        }
-        for (String address : config.plainListen()) {
-            FrontInitializer plain = FrontInitializer.plain(loops, limits.forAnotherListener());
-            plainAddresses.add(listeners.open(ListenAddress.parse(address), plain));
-        }
+        listen(config, contexts, limits);
+        serveNames(config, limits, watch == null ? List::of : watch::healthyRouters);
         listening = true;
         if (environment.sweepsItself()) {
             // ends with the group
@@ -175,32 +201,73 @@ public final class Router implements AutoCloseable {
         LOG.info("event=router-started https={} http={} admin={}", httpsAddresses, httpAddresses, admin.address());
     }
 
-    private KubernetesRoutes watch(@Nullable Path kubeconfig) {
-        KubernetesClient client = parts.keep(
-                new KubernetesClientBuilder().withConfig(access(kubeconfig)).build());
-        parts.keep(new TrafficReporter(
-                client,
-                routes.demands(),
-                "router-" + Long.toHexString(environment.random().nextLong())));
-        return parts.keep(new KubernetesRoutes(client, routes));
+    private void listen(RouterConfig config, SniContexts contexts, ConnectionLimits limits) {
+        config.http3Listen().forEach(address -> serveHttp3(ListenAddress.parse(address), contexts, limits));
+        for (String address : config.httpsListen()) {
+            FrontInitializer https = FrontInitializer.https(
+                    loops, limits.forAnotherListener(), contexts, slowWork, !http3Addresses.isEmpty());
+            httpsAddresses.add(listeners.open(ListenAddress.parse(address), https));
+        }
+        for (String address : config.httpListen()) {
+            FrontInitializer http =
+                    FrontInitializer.redirecting(loops, limits.forAnotherListener(), issued::thumbprint);
+            httpAddresses.add(listeners.open(ListenAddress.parse(address), http));
+        }
+        for (String address : config.plainListen()) {
+            FrontInitializer plain = FrontInitializer.plain(loops, limits.forAnotherListener());
+            plainAddresses.add(listeners.open(ListenAddress.parse(address), plain));
+        }
     }
 
-    /** A router that knows nothing of the zone would tell customers that their applications do not exist. */
-    private void learn(KubernetesRoutes zone) {
-        zone.start();
-        if (routes.get().zone() == null && !zone.awaitFirst(environment.patience())) {
+    /** Where it cannot be had, it is not announced, and nobody misses it. */
+    private void serveHttp3(InetSocketAddress address, SniContexts contexts, ConnectionLimits limits) {
+        try {
+            http3Addresses.add(Listeners.open(
+                    address,
+                    Http3Listener.bootstrap(
+                            anyLoop(),
+                            environment.natives().datagramType(),
+                            limits.forAnotherListener(),
+                            contexts,
+                            environment.random())));
+        } catch (StateMeshException | LinkageError e) {
+            LOG.warn("event=no-http3 address={} cause=\"{}\"", address, e.toString());
+        }
+    }
+
+    private void serveNames(RouterConfig config, ConnectionLimits limits, Supplier<List<InetAddress>> routers) {
+        NameServer server = new NameServer(() -> routes.get().zone(), routers, issued::dnsProofs, meter.clients());
+        for (String address : config.dnsListen()) {
+            InetSocketAddress bound = listeners.open(
+                    ListenAddress.parse(address),
+                    FrontInitializer.of(loops, limits.forAnotherListener(), server::overTcp));
+            dnsAddresses.add(Listeners.open(
+                    bound,
+                    new Bootstrap()
+                            .group(group)
+                            .channel(environment.natives().datagramType())
+                            .handler(server.overUdp())));
+        }
+    }
+
+    private RouterLoop anyLoop() {
+        return loops.values().iterator().next();
+    }
+
+    /** A router that knows nothing of the zone would tell customers that their applications do not exist, under a certificate that they do not trust. */
+    private void learn(ZoneLink zone) {
+        boolean isNew = routes.get().zone() == null;
+        CompletableFuture<?> certificates = zone.start();
+        if (isNew && !zone.routes().awaitFirst(environment.patience())) {
             LOG.warn("event=no-routes-yet waited={}", environment.patience());
         }
-    }
-
-    private static Config access(@Nullable Path kubeconfig) {
-        if (kubeconfig == null) {
-            return PodAccount.access();
+        ZoneSettings settings = routes.get().zone();
+        if (isNew && settings != null && !settings.edge().acme().isEmpty()) {
+            certificates
+                    .orTimeout(environment.patience().toMillis(), TimeUnit.MILLISECONDS)
+                    .handle((_, _) -> "")
+                    .join();
         }
-        Config access = Config.fromKubeconfig(kubeconfig.toFile());
-        // the client takes PKCS #8 keys for RSA unless told
-        access.setClientKeyAlgo("EC");
-        return access;
     }
 
     /** The scheduler would drop a task that throws, and with it every timeout. */
@@ -219,6 +286,7 @@ public final class Router implements AutoCloseable {
     void sweep() {
         int now = ++tick;
         loops.values().forEach(loop -> loop.eventLoop().execute(() -> loop.sweep(now)));
+        udpPorts.follow();
         if (store.isStale() && slowWork.getQueue().isEmpty()) {
             slowWork.execute(store::save);
         }
@@ -231,6 +299,22 @@ public final class Router implements AutoCloseable {
 
     LiveRoutes routes() {
         return routes;
+    }
+
+    IssuedCertificates issued() {
+        return issued;
+    }
+
+    Refusals refusals() {
+        return meter.refusals();
+    }
+
+    public List<InetSocketAddress> http3Addresses() {
+        return List.copyOf(http3Addresses);
+    }
+
+    public List<InetSocketAddress> dnsAddresses() {
+        return List.copyOf(dnsAddresses);
     }
 
     /** Where HTTPS is answered, in the order of the configuration. */

@@ -30,6 +30,8 @@ import org.jspecify.annotations.Nullable;
  * @param accessLog a file, or {@code -} for standard output; absent: none
  * @param loops event loops; 0: as many as processors, at most {@value #MAX_DEFAULT_LOOPS}
  * @param limits absent: the defaults
+ * @param http3Listen {@code address:port} for HTTP/3, over UDP; clients are told the zone's HTTPS port
+ * @param dnsListen {@code address:port} where questions for the zone's names are answered, over UDP and TCP
  */
 @JsonInclude(JsonInclude.Include.NON_DEFAULT)
 public record RouterConfig(
@@ -43,7 +45,9 @@ public record RouterConfig(
         Path stateDirectory,
         @Nullable Path accessLog,
         int loops,
-        Limits limits) {
+        Limits limits,
+        List<String> http3Listen,
+        List<String> dnsListen) {
     static final int MAX_DEFAULT_LOOPS = 4;
 
     private static final ObjectMapper JSON = JsonMapper.builder()
@@ -59,6 +63,10 @@ public record RouterConfig(
         httpsListen = httpsListen == null ? List.of() : List.copyOf(httpsListen);
         httpListen = httpListen == null ? List.of() : List.copyOf(httpListen);
         plainListen = plainListen == null ? List.of() : List.copyOf(plainListen);
+        dnsListen = dnsListen == null ? List.of() : List.copyOf(dnsListen);
+        http3Listen = http3Listen == null ? List.of() : List.copyOf(http3Listen);
+        http3Listen.forEach(ListenAddress::parse);
+        dnsListen.forEach(ListenAddress::parse);
         limits = limits == null ? Limits.DEFAULTS : limits;
         if (httpsListen.isEmpty()) {
             throw wrong("httpsListen is empty; accepted is a list of address:port, for example 127.0.0.1:8443");
@@ -75,6 +83,35 @@ public record RouterConfig(
             throw wrong(
                     "adminListen is '%s'; accepted is a loopback address such as 127.0.0.1:0".formatted(adminListen));
         }
+    }
+
+    /** Without HTTP/3 and DNS. */
+    public RouterConfig(
+            @Nullable Path kubeconfig,
+            List<String> httpsListen,
+            List<String> httpListen,
+            List<String> plainListen,
+            @Nullable String adminListen,
+            Path publicCaCertificate,
+            Path publicCaKey,
+            Path stateDirectory,
+            @Nullable Path accessLog,
+            int loops,
+            Limits limits) {
+        this(
+                kubeconfig,
+                httpsListen,
+                httpListen,
+                plainListen,
+                adminListen,
+                publicCaCertificate,
+                publicCaKey,
+                stateDirectory,
+                accessLog,
+                loops,
+                limits,
+                List.of(),
+                List.of());
     }
 
     /** Reads a file; {@code SM-INGRESS-001} names what is wrong in it. */

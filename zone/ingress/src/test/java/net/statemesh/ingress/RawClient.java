@@ -10,6 +10,8 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.net.ssl.SNIHostName;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
@@ -44,8 +46,9 @@ final class RawClient implements AutoCloseable {
             parameters.setServerNames(List.of(new SNIHostName(serverName)));
             parameters.setApplicationProtocols(new String[] {"http/1.1"});
             socket.setSSLParameters(parameters);
+            RawClient client = new RawClient(socket);
             socket.startHandshake();
-            return new RawClient(socket);
+            return client;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -64,6 +67,13 @@ final class RawClient implements AutoCloseable {
     /** A request without a body. */
     RawClient get(String path) {
         return send("GET %s HTTP/1.1\r\nHost: %s\r\n\r\n".formatted(path, RouterFixture.SHOP));
+    }
+
+    /** A request with these header lines, and its answer. */
+    Answer ask(String method, String path, String... lines) {
+        String headers = Stream.of(lines).map(line -> line + "\r\n").collect(Collectors.joining());
+        return send("%s %s HTTP/1.1\r\nHost: %s\r\n%s\r\n".formatted(method, path, RouterFixture.SHOP, headers))
+                .read(method);
     }
 
     /** An answer as it came, the body without chunk framing. */

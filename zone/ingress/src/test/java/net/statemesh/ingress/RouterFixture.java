@@ -9,21 +9,34 @@ import java.net.InetSocketAddress;
 import java.net.http.HttpClient;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.SecureRandom;
+import java.security.cert.X509Certificate;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.TrustManager;
+import net.statemesh.api.EdgeSettings;
 import net.statemesh.api.ZoneSettings;
+import net.statemesh.api.application.Entrypoint;
+import net.statemesh.api.route.RulesJson;
 import net.statemesh.identity.CertificateAuthority;
+import net.statemesh.identity.Identity;
+import net.statemesh.identity.Trust;
 import net.statemesh.ingress.route.ApplicationRoutes;
 import net.statemesh.ingress.route.Balancing;
 import net.statemesh.ingress.route.Endpoint;
+import net.statemesh.ingress.route.Handling;
 import net.statemesh.ingress.route.Scaled;
+import org.jspecify.annotations.Nullable;
 
 /** A router on loopback whose routes and time a test controls; everything else is real. */
 final class RouterFixture implements AutoCloseable {
@@ -38,6 +51,7 @@ final class RouterFixture implements AutoCloseable {
     private final Natives natives;
     private final List<AutoCloseable> resources = new ArrayList<>();
     private Router router;
+    private ZoneSettings zone = ZONE;
 
     RouterFixture(Path folder) {
         this(folder, Limits.DEFAULTS);
@@ -48,16 +62,23 @@ final class RouterFixture implements AutoCloseable {
     }
 
     RouterFixture(Path folder, Limits limits, Natives natives) {
-        this(folder, limits, folder.resolve("no-kubeconfig"), false, natives);
+        this(folder, limits, folder.resolve("no-kubeconfig"), false, natives, false);
         router.routes().apply(ZONE, List.of(), List.of());
     }
 
     /** A router whose routes come from a real API. */
     static RouterFixture watching(Path folder, Path kubeconfig) {
-        return new RouterFixture(folder, Limits.DEFAULTS, kubeconfig, true, Natives.found());
+        return new RouterFixture(folder, Limits.DEFAULTS, kubeconfig, true, Natives.found(), false);
     }
 
-    private RouterFixture(Path folder, Limits limits, Path kubeconfig, boolean watches, Natives natives) {
+    /** With HTTP/3 and a name server. */
+    static RouterFixture ofThePublic(Path folder) {
+        return new RouterFixture(
+                folder, Limits.DEFAULTS, folder.resolve("no-kubeconfig"), false, Natives.found(), true);
+    }
+
+    private RouterFixture(
+            Path folder, Limits limits, Path kubeconfig, boolean watches, Natives natives, boolean isPublic) {
         this.natives = natives;
         this.watches = watches;
         Path certificate = folder.resolve("ca.crt");
@@ -81,7 +102,9 @@ final class RouterFixture implements AutoCloseable {
                 folder.resolve("state"),
                 folder.resolve("access.log"),
                 LOOPS,
-                limits);
+                limits,
+                isPublic ? List.of("127.0.0.1:0") : List.of(),
+                isPublic ? List.of("127.0.0.1:0") : List.of());
         start();
     }
 
@@ -155,7 +178,52 @@ final class RouterFixture implements AutoCloseable {
     }
 
     void apply(ApplicationRoutes... routes) {
-        router.routes().apply(ZONE, List.of(routes), List.of());
+        router.routes().apply(zone, List.of(routes), List.of());
+    }
+
+    /** Keys and values of the zone's {@link EdgeSettings}. */
+    void edge(Map<String, String> settings) {
+        zone = new ZoneSettings(
+                ZONE.name(), ZONE.domain(), ZONE.httpsPort(), ZONE.httpPort(), "", "", "", EdgeSettings.from(settings));
+        apply();
+    }
+
+    /** All paths of {@link #SHOP}, under these rules. */
+    void rule(String rules, int... backendPorts) {
+        serve(claim(SHOP, "/", Handling.of(Entrypoint.Protocol.HTTP, null, RulesJson.read(rules)), backendPorts));
+    }
+
+    static ApplicationRoutes.PathClaim claim(String host, String path, Handling handling, int... backendPorts) {
+        return new ApplicationRoutes.PathClaim(
+                host, path, false, 80, Balancing.ROUND_ROBIN, endpoints(backendPorts), null, handling);
+    }
+
+    /** All that the application {@code shop} has. */
+    void serve(ApplicationRoutes.PathClaim... claims) {
+        apply(new ApplicationRoutes(
+                "default",
+                "shop",
+                1,
+                List.of(claims),
+                Stream.of(claims)
+                        .flatMap(claim -> claim.endpoints().stream())
+                        .distinct()
+                        .toList()));
+    }
+
+    /** Since the last call, each as {@code client: why}. */
+    Map<String, Long> refusals() {
+        return router.refusals().take().entrySet().stream()
+                .collect(Collectors.toMap(
+                        each -> each.getKey().client() + ": " + each.getKey().why(), Map.Entry::getValue));
+    }
+
+    /** Plain HTTP from this address, as a balancer on loopback says it. */
+    RawClient from(String address) {
+        edge(Map.of("proxyFrom", "127.0.0.1"));
+        RawClient client = RawClient.plain(plainPort());
+        resources.add(client);
+        return client.send("PROXY TCP%d %2$s %2$s 1 80\r\n".formatted(address.contains(":") ? 6 : 4, address));
     }
 
     /** The node of one replica of {@link #SHOP} is dead; the others stay. */
@@ -217,16 +285,24 @@ final class RouterFixture implements AutoCloseable {
     }
 
     SSLContext sslContext() {
+        return sslContext(null);
+    }
+
+    /** Trusts the test's CA, and shows this identity. */
+    SSLContext sslContext(@Nullable Identity own) {
         try {
-            KeyStore trusted = KeyStore.getInstance(KeyStore.getDefaultType());
-            trusted.load(null, null);
-            trusted.setCertificateEntry("ca", authority.certificate());
-            TrustManagerFactory factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-            factory.init(trusted);
+            KeyStore keys = KeyStore.getInstance(KeyStore.getDefaultType());
+            keys.load(null, null);
+            if (own != null) {
+                keys.setKeyEntry("own", own.key(), new char[0], own.chain().toArray(X509Certificate[]::new));
+            }
+            KeyManagerFactory factory = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+            factory.init(keys, new char[0]);
             SSLContext context = SSLContext.getInstance("TLS");
-            context.init(null, factory.getTrustManagers(), null);
+            context.init(
+                    factory.getKeyManagers(), new TrustManager[] {Trust.in(List.of(authority.certificate()))}, null);
             return context;
-        } catch (Exception e) {
+        } catch (GeneralSecurityException | IOException e) {
             throw new IllegalStateException(e);
         }
     }

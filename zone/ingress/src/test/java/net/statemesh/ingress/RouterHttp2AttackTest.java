@@ -72,8 +72,17 @@ class RouterHttp2AttackTest {
         flood(stream ->
                 client.headers(stream, false, unfinished).frame(RawHttp2.WINDOW_UPDATE, 0, stream, new byte[4]));
 
-        assertThat(client.end()).isIn(ENHANCE_YOUR_CALM, -1);
+        assertThat(client.end()).isIn(PROTOCOL_ERROR, -1);
         assertThat(backend.requests.get()).isLessThan(MANY / 2);
+    }
+
+    /** The same by a mistake that ends one stream only. */
+    @Test
+    void streamsThatAreMalformedEndTheConnection() {
+        flood(stream -> client.headers(stream, true, RawHttp2.request("GET", "/", "connection", "close")));
+
+        assertThat(client.end()).isIn(ENHANCE_YOUR_CALM, -1);
+        assertThat(backend.requests.get()).isZero();
     }
 
     /** CVE-2024-27316: a head that never ends. */

@@ -55,6 +55,16 @@ public final class Ascii {
         return value == ' ' || value == '\t';
     }
 
+    /** Whether {@code bytes[from, to)} has nothing that could end a line of HTTP/1. */
+    public static boolean isOneLine(byte[] bytes, int from, int to) {
+        for (int at = ControlScan.next(bytes, from, to); at < to; at = ControlScan.next(bytes, at + 1, to)) {
+            if (bytes[at] == '\r' || bytes[at] == '\n' || bytes[at] == 0) {
+                return false;
+            }
+        }
+        return true;
+    }
+
     /** Whether {@code bytes[from, to)} is {@code expected} (given in lower case), ignoring case. */
     public static boolean equalsIgnoreCase(byte[] bytes, int from, int to, byte[] expected) {
         if (to - from != expected.length) {

@@ -77,6 +77,18 @@ public enum FieldName {
         return of(bytes, 0, bytes.length, hash);
     }
 
+    /** The header called {@code bytes[from, to)}; null where that is no name in lower case, as HTTP/2 wants them. */
+    public static @Nullable FieldName ofLowerCase(byte[] bytes, int from, int to) {
+        int hash = 0;
+        for (int at = from; at < to; at++) {
+            if (!Ascii.isToken(bytes[at]) || Ascii.lower(bytes[at]) != bytes[at]) {
+                return null;
+            }
+            hash = hash(hash, Ascii.folded(bytes[at]));
+        }
+        return from == to ? null : of(bytes, from, to, hash);
+    }
+
     /** Next state of the hash that {@link #of} wants, one folded byte at a time, starting at 0. */
     static int hash(int state, byte folded) {
         return state * 31 + folded;
@@ -96,7 +108,7 @@ public enum FieldName {
         return matches(bytes, from, to, FORWARDED_PREFIX, false) ? X_FORWARDED : OTHER;
     }
 
-    private static boolean matches(byte[] bytes, int from, int to, byte[] name, boolean whole) {
+    static boolean matches(byte[] bytes, int from, int to, byte[] name, boolean whole) {
         if (whole ? to - from != name.length : to - from < name.length) {
             return false;
         }

@@ -173,6 +173,27 @@ public sealed class Fields permits MessageHead {
         return text(valueStart[field], valueEnd[field]);
     }
 
+    /** The values of all lines of a name, given in lower case, with commas between them; empty where there is none. */
+    public final String value(String name) {
+        String all = "";
+        for (int field = 0; field < count; field++) {
+            if (nameEnd[field] - nameStart[field] == name.length() && name.equalsIgnoreCase(nameText(field))) {
+                all = all.isEmpty() ? valueText(field) : all + ", " + valueText(field);
+            }
+        }
+        return all;
+    }
+
+    /** Whether a line has this name, which is given in lower case; {@code _} counts as {@code -}. */
+    public final boolean isNamed(int field, byte[] name) {
+        return FieldName.matches(bytes, nameStart[field], nameEnd[field], name, true);
+    }
+
+    /** The same for the beginning of its name. */
+    public final boolean beginsWith(int field, byte[] name) {
+        return FieldName.matches(bytes, nameStart[field], nameEnd[field], name, false);
+    }
+
     public final String text(int from, int to) {
         return new String(bytes, from, to - from, StandardCharsets.ISO_8859_1);
     }

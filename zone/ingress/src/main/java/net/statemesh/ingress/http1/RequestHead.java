@@ -2,6 +2,8 @@
 package net.statemesh.ingress.http1;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import java.nio.charset.StandardCharsets;
 
 /** Head of a request (RFC 9112, 3). */
 public final class RequestHead extends MessageHead {
@@ -282,6 +284,15 @@ public final class RequestHead extends MessageHead {
         int pathEnd = pathEnd();
         write(pathStart, pathEnd, out);
         write(hasNoPath ? authorityEnd : pathEnd, targetEnd, out);
+    }
+
+    /** What {@link #writeTarget} writes, without the first bytes of the path. */
+    public String target(int skippedBytes) {
+        ByteBuf out = Unpooled.buffer(targetEnd - start);
+        int pathEnd = pathEnd();
+        write(Math.min(pathStart + skippedBytes, pathEnd), pathEnd, out);
+        write(hasNoPath ? authorityEnd : pathEnd, targetEnd, out);
+        return out.toString(StandardCharsets.ISO_8859_1);
     }
 
     private void write(int from, int to, ByteBuf out) {

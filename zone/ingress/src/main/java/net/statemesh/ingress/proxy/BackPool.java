@@ -186,6 +186,10 @@ final class BackPool {
         return state.inFlight();
     }
 
+    InetSocketAddress address() {
+        return address;
+    }
+
     Endpoint endpoint() {
         return endpoint;
     }

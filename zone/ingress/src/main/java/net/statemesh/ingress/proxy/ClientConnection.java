@@ -4,39 +4,56 @@ package net.statemesh.ingress.proxy;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
+import java.security.cert.X509Certificate;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import net.statemesh.ingress.http1.Ascii;
+import net.statemesh.ingress.route.HostRoutes;
+import net.statemesh.ingress.rules.ClientAuthority;
 
 /** What is the same for all requests of one client connection. */
 final class ClientConnection {
+    private static final int ANNOUNCED_SECONDS = 86_400;
+    /** Of which a connection remembers its verdict: rules change while it lasts. */
+    private static final int MAX_AUTHORITIES = 8;
+
+    private final InetAddress ip;
     private final byte[] address;
-    private final String scheme;
+    private final boolean secure;
     private final byte[] headers;
     private final byte[] usualPort;
+    private String askingHost = "";
+    private List<X509Certificate> certificates = List.of();
+    private Map<ClientAuthority, Optional<String>> subjects = Map.of();
+    private String announcement = "";
 
     ClientConnection(InetSocketAddress client, boolean secure) {
-        String literal = literal(client.getAddress());
-        address = Ascii.bytes(literal);
-        scheme = secure ? "https" : "http";
-        headers = Ascii.bytes("X-Forwarded-For: %s\r\nX-Forwarded-Proto: %s\r\n".formatted(literal, scheme));
+        this.secure = secure;
+        ip = plain(client.getAddress());
+        address = Ascii.bytes(ip.getHostAddress());
+        headers = Ascii.bytes("X-Forwarded-For: " + ip.getHostAddress() + "\r\nX-Forwarded-Proto: "
+                + (secure ? "https" : "http") + "\r\n");
         usualPort = Ascii.bytes(secure ? "443" : "80");
     }
 
     /** An IPv4 client of a socket for both families shows as IPv4. */
-    private static String literal(InetAddress address) {
+    private static InetAddress plain(InetAddress address) {
         try {
-            return InetAddress.getByAddress(address.getAddress()).getHostAddress();
+            return InetAddress.getByAddress(address.getAddress());
         } catch (UnknownHostException e) {
             throw new IllegalArgumentException("an address of an impossible length", e);
         }
     }
 
+    InetAddress ip() {
+        return ip;
+    }
+
     /** For the access log. */
     byte[] address() {
         return address;
-    }
-
-    String scheme() {
-        return scheme;
     }
 
     /** {@code X-Forwarded-For} and {@code -Proto}. */
@@ -47,5 +64,38 @@ final class ClientConnection {
     /** The port that a URL means that names none. */
     byte[] usualPort() {
         return usualPort;
+    }
+
+    /** The client was asked for a certificate, and has the key of this chain; it may be empty. */
+    void showed(String host, List<X509Certificate> chain) {
+        askingHost = host;
+        certificates = chain;
+        subjects = new HashMap<>();
+    }
+
+    /** Whether another connection would do better. */
+    boolean wasNotAskedForACertificate(HostRoutes host) {
+        return secure && !askingHost.equals(host.host());
+    }
+
+    Optional<String> subjectBy(ClientAuthority authority) {
+        if (certificates.isEmpty()) {
+            return Optional.empty();
+        }
+        if (subjects.size() > MAX_AUTHORITIES) {
+            subjects.clear();
+        }
+        return subjects.computeIfAbsent(authority, _ -> authority.subjectOf(certificates));
+    }
+
+    void announceHttp3(int port) {
+        announcement = "Alt-Svc: h3=\":" + port + "\"; ma=" + ANNOUNCED_SECONDS + "\r\n";
+    }
+
+    /** A line for the first answer; empty from then on. */
+    String takeAnnouncement() {
+        String line = announcement;
+        announcement = "";
+        return line;
     }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.ingress.proxy;
 
+import io.netty.channel.Channel;
 import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -13,6 +14,8 @@ import net.statemesh.ingress.Limits;
 /** Counts client connections, in all of a listener and per client address. */
 public final class ConnectionLimits {
     private static final int NETWORK_BYTES = 8;
+    /** The last quarter of a listener is for clients with no more connections than this: else sixteen addresses could fill it. */
+    private static final int FEW = 16;
 
     private final Limits limits;
     private final AtomicInteger all = new AtomicInteger();
@@ -32,13 +35,32 @@ public final class ConnectionLimits {
         return new ConnectionLimits(limits, byAddress);
     }
 
+    /** Counts a connection for as long as it lasts, or closes it. */
+    boolean admit(Channel channel, RouterLoop loop, InetAddress client) {
+        if (loop.isStopping() || !loop.meter().clients().mayConnect(client) || !enter(client)) {
+            loop.metrics().connectionsRefused++;
+            var _ = channel.close();
+            return false;
+        }
+        loop.metrics().connectionsOpened++;
+        loop.metrics().openConnections++;
+        channel.closeFuture().addListener(closed -> {
+            loop.metrics().openConnections--;
+            leave(client);
+        });
+        return true;
+    }
+
     /** Whether one more is accepted from there; then {@link #leave} must follow. */
-    boolean enter(InetAddress address) {
-        if (all.incrementAndGet() > limits.maxConnections()) {
+    private boolean enter(InetAddress address) {
+        int open = all.incrementAndGet();
+        if (open > limits.maxConnections()) {
             all.decrementAndGet();
             return false;
         }
-        if (byAddress.merge(network(address), 1, Integer::sum) > limits.maxConnectionsPerAddress()) {
+        boolean isCrowded = open > limits.maxConnections() / 4 * 3 && !address.isLoopbackAddress();
+        int most = isCrowded ? Math.min(FEW, limits.maxConnectionsPerAddress()) : limits.maxConnectionsPerAddress();
+        if (byAddress.merge(network(address), 1, Integer::sum) > most) {
             leave(address);
             return false;
         }
@@ -59,7 +81,7 @@ public final class ConnectionLimits {
         }
     }
 
-    void leave(InetAddress address) {
+    private void leave(InetAddress address) {
         all.decrementAndGet();
         byAddress.computeIfPresent(network(address), (any, count) -> count == 1 ? null : count - 1);
     }

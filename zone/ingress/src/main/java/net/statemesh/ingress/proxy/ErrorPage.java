@@ -4,9 +4,7 @@ package net.statemesh.ingress.proxy;
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import io.netty.buffer.ByteBuf;
 import java.nio.charset.StandardCharsets;
-import java.util.LinkedHashMap;
 import java.util.Locale;
-import java.util.Map;
 import net.statemesh.ingress.http1.Refusal;
 
 /** The body of an answer that the router gives itself: a small page for people, JSON for programs that ask for it. */
@@ -32,21 +30,13 @@ final class ErrorPage {
                 .anyMatch(ErrorPage::wantsJson);
     }
 
-    /** Headers of the answer, named as HTTP/1 writes them. */
-    static Map<String, String> headers(Failure failure, String requestId, boolean json, int bodyBytes) {
-        Map<String, String> headers = new LinkedHashMap<>();
-        headers.put("Content-Type", json ? JSON_TYPE : HTML_TYPE);
-        headers.put("Content-Length", Integer.toString(bodyBytes));
-        headers.put("Cache-Control", "no-store");
-        headers.put("Server", "statemesh");
-        headers.put("X-Request-Id", requestId);
-        if (failure.isPassing()) {
-            headers.put("Retry-After", "1");
-        }
-        if (failure.status() == Refusal.METHOD_NOT_ALLOWED.status()) {
-            headers.put("Allow", Refusal.ALLOWED_METHODS);
-        }
-        return headers;
+    /** What the head of its answer says about the page, each line with its end. */
+    static String lines(Failure failure, boolean json) {
+        return "Content-Type: " + (json ? JSON_TYPE : HTML_TYPE) + "\r\nCache-Control: no-store\r\n"
+                + (failure.isPassing() ? "Retry-After: 1\r\n" : "")
+                + (failure.status() == Refusal.METHOD_NOT_ALLOWED.status()
+                        ? "Allow: " + Refusal.ALLOWED_METHODS + "\r\n"
+                        : "");
     }
 
     static byte[] render(Failure failure, String requestId, boolean json) {

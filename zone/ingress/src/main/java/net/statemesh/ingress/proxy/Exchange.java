@@ -3,12 +3,13 @@ package net.statemesh.ingress.proxy;
 
 import io.netty.buffer.ByteBuf;
 import java.util.ArrayDeque;
+import java.util.Objects;
 import net.statemesh.ingress.http1.Fields;
 import net.statemesh.ingress.http1.RequestHead;
 import net.statemesh.ingress.http1.ResponseHead;
 import net.statemesh.ingress.route.Demand;
-import net.statemesh.ingress.route.HostRoutes;
 import net.statemesh.ingress.route.PathRoute;
+import net.statemesh.ingress.rules.Rules;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,10 +28,14 @@ final class Exchange {
     private static final int CONTINUE_SECONDS = 2;
 
     private final RouterLoop loop;
-    private final Front front;
+    private final Front ownFront;
+    private final ClientConnection client;
     private final Tries tries;
     private final ArrayDeque<ByteBuf> waitingBody = new ArrayDeque<>(0);
     private final RequestRecord record = new RequestRecord();
+
+    /** The client's, or what stands before it for the rules of this request. */
+    private Front front;
 
     private @Nullable PathRoute route;
     private @Nullable ByteBuf head;
@@ -38,6 +43,8 @@ final class Exchange {
     private @Nullable Http1Back back;
     private @Nullable Hold hold;
     private boolean active;
+    private boolean admitted;
+    private int number;
     private boolean idempotent;
     private boolean awaitsContinue;
     private boolean saidContinue;
@@ -49,21 +56,25 @@ final class Exchange {
     private int waitingSinceTick;
     private int stuckSinceTick = NOT_STUCK;
 
-    Exchange(RouterLoop loop, Front front) {
+    /** @param protocol for the access log */
+    Exchange(RouterLoop loop, Front front, ClientConnection client, String protocol) {
         this.loop = loop;
+        this.ownFront = front;
         this.front = front;
+        this.client = client;
         this.tries = new Tries(loop);
+        record.client(client.address(), protocol);
     }
 
-    /**
-     * Starts with a request.
-     *
-     * @param forwarded the head as the replica gets it; taken over
-     */
-    void begin(HostRoutes host, PathRoute path, RequestHead request, ByteBuf forwarded, boolean hasBody) {
-        record.begin(host, path);
+    /** Starts with a request; its head is not needed afterwards. */
+    void begin(PathRoute path, RequestHead request, boolean hasBody) {
+        Rules rules = path.rules();
+        RuledRequest ruled = rules == null ? null : new RuledRequest(loop, path, rules, request, client);
+        front = rules == null ? ownFront : new RuledAnswer(loop, ownFront, this, path, rules, request, client.ip());
+        record.request(ForwardedHead.requestIdLength(request), request.isUpgrade());
+        record.begin(path);
         route = path;
-        head = forwarded;
+        head = ForwardedHead.request(request, client, loop.requestIds(), ruled);
         idempotent = request.isIdempotent();
         awaitsContinue = request.expectsContinue();
         saidContinue = false;
@@ -74,6 +85,27 @@ final class Exchange {
         answered = false;
         resent = false;
         stuckSinceTick = NOT_STUCK;
+        admitted = false;
+        int own = ++number;
+        if (ruled == null && loop.shares().mayBegin(path.owner(), loop.tick())) {
+            enter(path);
+        } else {
+            loop.admit(path, ruled, refusal -> decided(own, path, refusal));
+        }
+    }
+
+    /** Perhaps later: the client may be gone, or at its next request. */
+    private void decided(int request, PathRoute path, @Nullable OwnAnswer refusal) {
+        if (active && request == number && refusal != null) {
+            answer(refusal);
+        } else if (active && request == number) {
+            unconnectedSinceTick = loop.tick();
+            enter(Objects.requireNonNullElse(loop.routes().table().current(path), path));
+        }
+    }
+
+    private void enter(PathRoute path) {
+        admitted = true;
         Demand demand = path.demand();
         hold = demand == null ? null : Hold.begin(loop, demand, this::retry);
         next(path);
@@ -81,7 +113,7 @@ final class Exchange {
 
     /** Once more, by the routes of this moment: replicas may have come and gone since the request began. */
     private void retry() {
-        PathRoute before = java.util.Objects.requireNonNull(route, "begin comes first");
+        PathRoute before = Objects.requireNonNull(route, "begin comes first");
         PathRoute current = loop.routes().table().current(before);
         if (current == null) {
             fail(Failure.NO_READY_REPLICA);
@@ -92,7 +124,7 @@ final class Exchange {
     }
 
     private void next(PathRoute target) {
-        BackPool chosen = tries.next(target);
+        BackPool chosen = tries.next(target, front instanceof RuledAnswer ruled ? ruled.accustomed(target) : null);
         if (chosen == null) {
             Failure failure = hold == null ? tries.lastFailure(target) : hold.park(target, tries);
             unconnectedSinceTick = loop.tick();
@@ -144,7 +176,7 @@ final class Exchange {
         if (hold != null) {
             hold.release();
         }
-        ByteBuf bytes = java.util.Objects.requireNonNull(head, "begin comes first");
+        ByteBuf bytes = Objects.requireNonNull(head, "begin comes first");
         connection.start(this, bytes.retainedSlice(), record.isHead(bytes));
         while (!waitingBody.isEmpty()) {
             bodySent = true;
@@ -190,7 +222,7 @@ final class Exchange {
     /** The client takes more of the answer again, or not for now. */
     void frontWritable(boolean writable) {
         if (back != null) {
-            back.readResponse(writable);
+            back.readResponse(writable && front.isWritable());
         }
     }
 
@@ -217,7 +249,11 @@ final class Exchange {
     void responseHead(ResponseHead response, boolean hasBody, int bytesAtHand) {
         answered = true;
         record.status(response.status());
-        front.responseHead(response, hasBody, bytesAtHand);
+        String announcement = client.takeAnnouncement();
+        front.responseHead(
+                announcement.isEmpty() ? response : loop.edits().edit(response, _ -> false, announcement),
+                hasBody,
+                bytesAtHand);
     }
 
     boolean takesChunks() {
@@ -262,12 +298,16 @@ final class Exchange {
     }
 
     private void fail(Failure failure) {
-        record.status(failure.status());
-        ByteBuf bytes = java.util.Objects.requireNonNull(head, "begin comes first");
+        answer(OwnAnswer.of(failure));
+    }
+
+    private void answer(OwnAnswer own) {
+        record.status(own.status());
+        ByteBuf bytes = Objects.requireNonNull(head, "begin comes first");
         String requestId = record.requestId(bytes);
         boolean json = ErrorPage.wantsJson(bytes);
         finish();
-        front.refuse(failure, requestId, json);
+        own.send(front, loop, requestId, json);
     }
 
     /** The client is gone, or will not be answered by the replica any more. */
@@ -279,6 +319,9 @@ final class Exchange {
                 abandoned.abandon();
             }
             finish();
+            if (front instanceof RuledAnswer ruled) {
+                ruled.release();
+            }
         }
     }
 
@@ -316,6 +359,7 @@ final class Exchange {
         }
         int quietSeconds = tick - waitingSinceTick;
         if (active
+                && admitted
                 && back == null
                 && tick - unconnectedSinceTick >= loop.limits().reachSeconds()) {
             fail(tries.outOfTime());
@@ -331,23 +375,27 @@ final class Exchange {
         if (back.pool().isDrainOver(tick)) {
             giveUp(Failure.CLOSED_WITHOUT_ANSWER);
         } else if (back.isTunnel()) {
-            if (quietSeconds >= loop.limits().tunnelIdleSeconds()) {
+            if (quietSeconds >= timeoutSeconds(loop.limits().tunnelIdleSeconds())) {
                 giveUp(Failure.CLOSED_WITHOUT_ANSWER);
             }
         } else if (answered) {
-            if (quietSeconds >= loop.limits().responseIdleSeconds()) {
+            if (quietSeconds >= timeoutSeconds(loop.limits().responseIdleSeconds())) {
                 giveUp(Failure.CLOSED_WITHOUT_ANSWER);
             }
         } else if (isUnanswered(tick, quietSeconds)) {
             // the next requests go elsewhere first
             back.pool().unresponsive();
-            giveUp(Failure.NO_ANSWER_IN_TIME.with(loop.limits().responseSeconds()));
+            giveUp(Failure.NO_ANSWER_IN_TIME.with(timeoutSeconds(loop.limits().responseSeconds())));
         }
+    }
+
+    private int timeoutSeconds(int otherwise) {
+        return route == null ? otherwise : route.timeoutSeconds(otherwise);
     }
 
     /** The replica has all of the request and says nothing, or takes no more of it. */
     private boolean isUnanswered(int tick, int quietSeconds) {
-        int limitSeconds = loop.limits().responseSeconds();
+        int limitSeconds = timeoutSeconds(loop.limits().responseSeconds());
         boolean stuck = stuckSinceTick != NOT_STUCK && tick - stuckSinceTick >= limitSeconds;
         return stuck || (requestComplete && quietSeconds >= limitSeconds);
     }
@@ -370,7 +418,7 @@ final class Exchange {
     }
 
     private void giveUp(Failure failure) {
-        Http1Back abandoned = java.util.Objects.requireNonNull(back, "waits for a replica");
+        Http1Back abandoned = Objects.requireNonNull(back, "waits for a replica");
         back = null;
         abandoned.abandon();
         if (answered) {

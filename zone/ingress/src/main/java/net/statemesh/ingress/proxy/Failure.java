@@ -100,6 +100,45 @@ public record Failure(ErrorCode code, int status, String title, String sentence,
     static final Failure TOO_SLOW = platform(
             "111", 408, "Too slow", "The request did not arrive in time.", "Send it again over a faster connection.");
 
+    static final Failure MAINTENANCE =
+            platform("115", 503, "Maintenance", "This application is closed for maintenance.", "Try again later.");
+    static final Failure TOO_MANY_REQUESTS = platform(
+            "116",
+            429,
+            "Too many requests",
+            "This application takes no more requests from you for now.",
+            "Wait as long as Retry-After says. Its owner sees the limit with: statemesh apps traffic");
+    static final Failure NOT_ALLOWED = platform(
+            "117",
+            403,
+            "Not allowed",
+            "This application is not open to your address.",
+            "Its owner sees that address with: statemesh apps traffic");
+    static final Failure PASSWORD_NEEDED = platform(
+            "118",
+            401,
+            "Password needed",
+            "This application wants a user name and its password.",
+            "Ask its owner for them.");
+    static final Failure CERTIFICATE_NEEDED = platform(
+            "119",
+            403,
+            "Certificate needed",
+            "This application wants a valid client certificate of its owner's authority.",
+            "Ask its owner for one, and connect anew.");
+    static final Failure MISDIRECTED = platform(
+            "120",
+            421,
+            "Misdirected",
+            "This name is not served over this connection.",
+            "Open a connection of its own for it, over TCP, with the name in TLS.");
+    static final Failure AMBIGUOUS_PATH = platform(
+            "121",
+            400,
+            "Unclear path",
+            "The path can be read as another one, for which other rules hold.",
+            "Write it plainly: without dot elements, doubled slashes, needless escapes or capitals.");
+
     private static Failure platform(String number, int status, String title, String sentence, String next) {
         return new Failure(
                 new ErrorCode("SM-INGRESS-" + number, status < 500 ? ErrorKind.USER : ErrorKind.PLATFORM),

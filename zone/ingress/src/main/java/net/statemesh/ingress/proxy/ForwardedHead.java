@@ -3,18 +3,22 @@ package net.statemesh.ingress.proxy;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
+import io.netty.buffer.PooledByteBufAllocator;
+import java.nio.charset.StandardCharsets;
 import net.statemesh.ingress.http1.Ascii;
 import net.statemesh.ingress.http1.FieldName;
 import net.statemesh.ingress.http1.MessageHead;
 import net.statemesh.ingress.http1.RequestHead;
 import net.statemesh.ingress.http1.ResponseHead;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes heads for the other side: whole runs of lines are copied, hop-by-hop and forged headers are left out, ours are added. No
  * {@code Via}: gateways rarely send it, and some servers stop compressing when they see it.
  */
 final class ForwardedHead {
-    private static final byte[] HTTP_1_1 = Ascii.bytes(" HTTP/1.1\r\nHost: ");
+    private static final byte[] HTTP_1_1 = Ascii.bytes(" HTTP/1.1\r\n");
+    private static final byte[] HOST = Ascii.bytes("Host: ");
     private static final byte[] STATUS_LINE = Ascii.bytes("HTTP/1.1");
     private static final byte[] CRLF = Ascii.bytes("\r\n");
     private static final byte[] FORWARDED_PORT = Ascii.bytes("X-Forwarded-Port: ");
@@ -33,23 +37,21 @@ final class ForwardedHead {
     private ForwardedHead() {}
 
     /** The request as the replica gets it; the id stands in its last {@link #requestIdLength} bytes before the end. */
-    static ByteBuf request(RequestHead head, ClientConnection client, RequestIds ids, ByteBufAllocator allocator) {
+    static ByteBuf request(RequestHead head, ClientConnection client, RequestIds ids, @Nullable RuledRequest ruled) {
         byte[] bytes = head.bytes();
         int length = head.lineStart(head.count()) - head.start();
         byte[] clientHeaders = client.headers();
-        ByteBuf out = allocator.directBuffer(
+        ByteBuf out = PooledByteBufAllocator.DEFAULT.directBuffer(
                 length + clientHeaders.length + ROOM_FOR_OURS + head.authorityEnd() - head.hostStart());
-        int from = head.requestLineEnd();
-        if (head.isWrittenAnew()) {
-            out.writeBytes(bytes, head.start(), head.methodEnd() + 1 - head.start());
-            head.writeTarget(out);
-            out.writeBytes(HTTP_1_1);
-            out.writeBytes(bytes, head.hostStart(), head.authorityEnd() - head.hostStart());
-            out.writeBytes(CRLF);
-        } else {
-            from = head.start();
+        String target = ruled == null ? null : ruled.target(head);
+        boolean anew = target != null || head.isWrittenAnew();
+        if (anew) {
+            writeRequestLine(head, target, ruled == null || !ruled.setsHost(), out);
         }
-        copyFields(head, from, out, true);
+        copyFields(head, anew ? head.requestLineEnd() : head.start(), out, true, anew, ruled);
+        if (ruled != null) {
+            out.writeCharSequence(ruled.lines(), StandardCharsets.ISO_8859_1);
+        }
         if (head.isUpgrade()) {
             out.writeBytes(UPGRADE);
         }
@@ -70,6 +72,21 @@ final class ForwardedHead {
             ids.write(out);
         }
         return out.writeBytes(END);
+    }
+
+    private static void writeRequestLine(RequestHead head, @Nullable String target, boolean withHost, ByteBuf out) {
+        out.writeBytes(head.bytes(), head.start(), head.methodEnd() + 1 - head.start());
+        if (target == null) {
+            head.writeTarget(out);
+        } else {
+            out.writeCharSequence(target, StandardCharsets.ISO_8859_1);
+        }
+        out.writeBytes(HTTP_1_1);
+        if (withHost) {
+            out.writeBytes(HOST)
+                    .writeBytes(head.bytes(), head.hostStart(), head.authorityEnd() - head.hostStart())
+                    .writeBytes(CRLF);
+        }
     }
 
     /** Number of characters of the request id that {@link #request} wrote. */
@@ -111,7 +128,7 @@ final class ForwardedHead {
             out.writeBytes(STATUS_LINE);
             from += STATUS_LINE.length;
         }
-        copyFields(head, from, out, chunks == Chunks.KEPT);
+        copyFields(head, from, out, chunks == Chunks.KEPT, false, null);
         if (chunks == Chunks.MADE) {
             out.writeBytes(CHUNKED);
         }
@@ -125,10 +142,15 @@ final class ForwardedHead {
     }
 
     /** Copies from {@code from} to the last header line, in runs between lines that are left out. */
-    private static void copyFields(MessageHead head, int from, ByteBuf out, boolean keepsChunks) {
+    private static void copyFields(
+            MessageHead head,
+            int from,
+            ByteBuf out,
+            boolean keepsChunks,
+            boolean ownHost,
+            @Nullable RuledRequest ruled) {
         byte[] bytes = head.bytes();
         boolean request = head instanceof RequestHead;
-        boolean ownHost = head instanceof RequestHead parsed && parsed.isWrittenAnew();
         int run = from;
         for (int field = 0; field < head.count(); field++) {
             FieldName name = head.name(field);
@@ -136,7 +158,8 @@ final class ForwardedHead {
                     || (name == FieldName.OTHER && head.isNamedByConnection(field))
                     || (name == FieldName.TRANSFER_ENCODING && !keepsChunks)
                     || (name == FieldName.HOST && ownHost)
-                    || (request && isForgery(name));
+                    || (request && isForgery(name))
+                    || (ruled != null && ruled.drops(head, field));
             if (dropped) {
                 out.writeBytes(bytes, run, head.lineStart(field) - run);
                 run = head.lineStart(field + 1);
@@ -146,7 +169,7 @@ final class ForwardedHead {
     }
 
     /** What only the edge may say about a client. */
-    static boolean isForgery(FieldName name) {
+    private static boolean isForgery(FieldName name) {
         return name == FieldName.X_FORWARDED
                 || name == FieldName.X_REQUEST_ID
                 || name == FieldName.X_REAL_IP

@@ -6,7 +6,7 @@ import net.statemesh.ingress.http1.Fields;
 import net.statemesh.ingress.http1.ResponseHead;
 import org.jspecify.annotations.Nullable;
 
-/** The client's side of one {@link Exchange}: a connection of HTTP/1 or a stream of HTTP/2. */
+/** The client's side of one {@link Exchange}: a connection of HTTP/1 or a stream. */
 interface Front {
     /** Whether chunks are wanted with their framing; else their content only. */
     boolean takesChunks();
@@ -37,12 +37,8 @@ interface Front {
     /** No more for now: send what was given. */
     void responseFlush();
 
-    /**
-     * The router answers itself; nothing of an answer was sent yet.
-     *
-     * @param json whether the client wants JSON rather than HTML
-     */
-    void refuse(Failure failure, String requestId, boolean json);
+    /** Whether the answer has no body, whatever its head says. */
+    boolean isHeadRequest();
 
     /** The answer cannot be completed and its beginning was sent: the client must notice. */
     void abort();

@@ -2,44 +2,68 @@
 package net.statemesh.ingress.proxy;
 
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.EventLoop;
 import java.net.InetSocketAddress;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Executor;
+import java.util.function.BiFunction;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import net.statemesh.api.ZoneSettings;
+import net.statemesh.api.route.AddressRange;
+import net.statemesh.ingress.opening.ProxyHeader;
 import net.statemesh.ingress.tls.SniContexts;
 
 /** Prepares the connections of one listener. */
 public final class FrontInitializer extends ChannelInitializer<Channel> {
     private final Map<EventLoop, RouterLoop> loops;
     private final ConnectionLimits connectionLimits;
-    private final Protocol protocol;
+    private final BiFunction<RouterLoop, ProxyHeader, ChannelHandler> protocol;
 
-    /** Adds to an accepted connection what speaks with its client. */
-    private interface Protocol {
-        void begin(Channel channel, RouterLoop loop, InetSocketAddress client);
-    }
-
-    private FrontInitializer(Map<EventLoop, RouterLoop> loops, ConnectionLimits connectionLimits, Protocol protocol) {
+    private FrontInitializer(
+            Map<EventLoop, RouterLoop> loops,
+            ConnectionLimits connectionLimits,
+            BiFunction<RouterLoop, ProxyHeader, ChannelHandler> protocol) {
         this.loops = loops;
         this.connectionLimits = connectionLimits;
         this.protocol = protocol;
     }
 
+    /** Without a word of HTTP/3. */
     public static FrontInitializer https(
             Map<EventLoop, RouterLoop> loops, ConnectionLimits limits, SniContexts contexts, Executor handshakes) {
-        return new FrontInitializer(
-                loops,
-                limits,
-                (channel, loop, client) -> channel.pipeline()
-                        .addLast(HttpsFront.sniHandler(contexts, handshakes))
-                        .addLast(new HttpsFront(loop, new ClientConnection(client, true))));
+        return https(loops, limits, contexts, handshakes, false);
+    }
+
+    public static FrontInitializer https(
+            Map<EventLoop, RouterLoop> loops,
+            ConnectionLimits limits,
+            SniContexts contexts,
+            Executor slowWork,
+            boolean announcesHttp3) {
+        Handshakes handshakes = new Handshakes(contexts, slowWork, announcesHttp3);
+        return new FrontInitializer(loops, limits, (loop, addresses) -> new TlsOpening(loop, addresses, handshakes));
     }
 
     /** Redirects to HTTPS. */
     public static FrontInitializer redirecting(Map<EventLoop, RouterLoop> loops, ConnectionLimits limits) {
-        return new FrontInitializer(
-                loops, limits, (channel, loop, client) -> channel.pipeline().addLast(new RedirectFront(loop)));
+        return redirecting(loops, limits, _ -> "");
+    }
+
+    /** The same; {@code thumbprints} gives what proves a host to a certificate authority, or an empty text. */
+    public static FrontInitializer redirecting(
+            Map<EventLoop, RouterLoop> loops, ConnectionLimits limits, UnaryOperator<String> thumbprints) {
+        return new FrontInitializer(loops, limits, (loop, _) -> new RedirectFront(loop, thumbprints));
+    }
+
+    /** For another protocol, within the same limits. */
+    public static FrontInitializer of(
+            Map<EventLoop, RouterLoop> loops, ConnectionLimits limits, Supplier<ChannelHandler> protocol) {
+        return new FrontInitializer(loops, limits, (_, _) -> protocol.get());
     }
 
     /** Answers over HTTP/1 without TLS. */
@@ -47,25 +71,27 @@ public final class FrontInitializer extends ChannelInitializer<Channel> {
         return new FrontInitializer(
                 loops,
                 limits,
-                (channel, loop, client) ->
-                        channel.pipeline().addLast(new Http1Front(loop, new ClientConnection(client, false))));
+                (loop, addresses) -> new Http1Front(loop, new ClientConnection(addresses.client(), false)));
     }
 
     @Override
     protected void initChannel(Channel channel) {
-        RouterLoop loop = java.util.Objects.requireNonNull(loops.get(channel.eventLoop()), "a loop of this router");
-        InetSocketAddress client = (InetSocketAddress) channel.remoteAddress();
-        if (loop.isStopping() || !connectionLimits.enter(client.getAddress())) {
-            loop.metrics().connectionsRefused++;
-            channel.unsafe().closeForcibly();
-            return;
+        RouterLoop loop = Objects.requireNonNull(loops.get(channel.eventLoop()), "a loop of this router");
+        ProxyHeader own = new ProxyHeader(
+                (InetSocketAddress) channel.remoteAddress(), (InetSocketAddress) channel.localAddress());
+        ZoneSettings zone = loop.routes().zone();
+        List<String> balancers = zone == null ? List.of() : zone.edge().proxyFrom();
+        if (!balancers.isEmpty()
+                && AddressRange.anyHas(AddressRange.of(balancers), own.client().getAddress())) {
+            channel.pipeline().addLast(new ProxyOpening(loop, own, said -> admit(channel, loop, said)));
+        } else {
+            admit(channel, loop, own);
         }
-        loop.metrics().connectionsOpened++;
-        loop.metrics().openConnections++;
-        channel.closeFuture().addListener(closed -> {
-            loop.metrics().openConnections--;
-            connectionLimits.leave(client.getAddress());
-        });
-        protocol.begin(channel, loop, client);
+    }
+
+    private void admit(Channel channel, RouterLoop loop, ProxyHeader addresses) {
+        if (connectionLimits.admit(channel, loop, addresses.client().getAddress())) {
+            channel.pipeline().addLast(protocol.apply(loop, addresses));
+        }
     }
 }

@@ -18,9 +18,13 @@ import io.netty.util.ReferenceCountUtil;
 import io.netty.util.concurrent.Future;
 import java.nio.channels.ClosedChannelException;
 import java.util.ArrayDeque;
+import java.util.Map;
+import java.util.Objects;
+import net.statemesh.api.route.RouteRules;
 import net.statemesh.ingress.http1.RequestHead;
 import net.statemesh.ingress.route.Demand;
 import net.statemesh.ingress.route.PathRoute;
+import net.statemesh.ingress.rules.Rules;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,8 +34,10 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("FutureReturnValueIgnored") // a write that fails ends in channelInactive, where it is dealt with
 final class GrpcRelay {
     private static final String GRPC = "application/grpc";
-    private static final String GRPC_WEB = "application/grpc-web";
     private static final String UNAVAILABLE = "14";
+    /** By the status of HTTP; else {@link #UNAVAILABLE}, which clients try again. */
+    private static final Map<Integer, String> CODES = Map.of(401, "16", 403, "7", 413, "8", 429, "8");
+
     private static final int MAX_WAITING_FRAMES = 64;
     private static final int MAX_TIMES_TURNED_DOWN = 3;
     private static final int OK_STATUS = 200;
@@ -40,8 +46,8 @@ final class GrpcRelay {
     private static final int CANCELLED_STATUS = 499;
 
     private final RouterLoop loop;
-    private final Swept front;
-    private final String requestId;
+    private final StreamFront front;
+    private String requestId = "-";
     private final long startNanos = System.nanoTime();
     private final ArrayDeque<Object> waiting = new ArrayDeque<>();
     private final SentFrames sent = new SentFrames();
@@ -61,29 +67,37 @@ final class GrpcRelay {
     private boolean over;
 
     /** @param front the client's stream */
-    GrpcRelay(RouterLoop loop, Swept front) {
+    GrpcRelay(RouterLoop loop, StreamFront front) {
         this.loop = loop;
         this.front = front;
         this.tries = new Tries(loop);
-        this.requestId = loop.requestIds().next();
         this.quietSinceTick = loop.tick();
         this.beganTick = quietSinceTick;
     }
 
-    static boolean isGrpc(Http2Headers headers) {
-        CharSequence type = headers.get("content-type");
-        return type != null
-                && type.toString().startsWith(GRPC)
-                && !type.toString().startsWith(GRPC_WEB);
+    /** Starts a call; its head is not needed afterwards. */
+    void begin(PathRoute path, RequestHead head, boolean endOfStream, ClientConnection client) {
+        route = path;
+        call = head.text(head.pathStart(), head.pathEnd());
+        host = head.text(head.hostStart(), head.authorityEnd());
+        clientAddress = client.address();
+        Rules rules = path.rules();
+        RuledRequest ruled = rules == null ? null : new RuledRequest(loop, path, rules, head, client);
+        Http2Headers forwarded = StreamHeads.call(
+                ForwardedHead.request(head, client, loop.requestIds(), ruled),
+                loop.limits().maxHeaders() + 2 * RouteRules.MAX_ITEMS);
+        requestId = String.valueOf(forwarded.get("x-request-id"));
+        waiting.add(new DefaultHttp2HeadersFrame(forwarded, endOfStream));
+        loop.admit(path, ruled, refusal -> {
+            if (refusal != null) {
+                refuse(Objects.requireNonNullElse(refusal.failure(), Failure.NO_SUCH_PATH));
+            } else if (!over) {
+                enter(path);
+            }
+        });
     }
 
-    /** Starts a call. */
-    void begin(PathRoute path, Http2Headers headers, RequestHead head, boolean endOfStream, ClientConnection client) {
-        route = path;
-        call = String.valueOf(headers.path());
-        host = String.valueOf(headers.authority());
-        clientAddress = client.address();
-        waiting.add(new DefaultHttp2HeadersFrame(Http2Heads.forwarded(headers, head, client, requestId), endOfStream));
+    private void enter(PathRoute path) {
         Demand demand = path.demand();
         hold = demand == null ? null : Hold.begin(loop, demand, () -> resume(path));
         next(path);
@@ -213,7 +227,7 @@ final class GrpcRelay {
     }
 
     private void readRequest(boolean wanted) {
-        front.context().channel().config().setAutoRead(wanted);
+        front.readRequest(wanted);
     }
 
     /** The client takes more of the answer, or not for now. */
@@ -235,7 +249,7 @@ final class GrpcRelay {
 
     private void stop(Http2Error error) {
         cancel();
-        front.writeAndFlush(new DefaultHttp2ResetFrame(error));
+        front.reset(error);
     }
 
     /** Looks at the deadlines. */
@@ -244,7 +258,8 @@ final class GrpcRelay {
             replicaLost(pool);
             return;
         }
-        boolean quiet = tick - quietSinceTick >= loop.limits().tunnelIdleSeconds();
+        boolean quiet = tick - quietSinceTick
+                >= (route == null ? 0 : route.timeoutSeconds(loop.limits().tunnelIdleSeconds()));
         if (!over && back == null && tick - beganTick >= loop.limits().reachSeconds()) {
             refuse(tries.outOfTime());
         } else if (!over && (quiet || (pool != null && pool.isDrainOver(tick)))) {
@@ -308,9 +323,9 @@ final class GrpcRelay {
             Http2Headers trailers = new DefaultHttp2Headers(false)
                     .status("200")
                     .add("content-type", GRPC)
-                    .add("grpc-status", UNAVAILABLE)
+                    .add("grpc-status", CODES.getOrDefault(failure.status(), UNAVAILABLE))
                     .add("grpc-message", failure.code() + " " + failure.sentence());
-            front.writeAndFlush(new DefaultHttp2HeadersFrame(trailers, true));
+            front.sendFields(trailers, true);
         }
     }
 
@@ -326,21 +341,28 @@ final class GrpcRelay {
             }
             answered = true;
             sent.forget();
-            boolean last = Http2Front.endsStream(frame);
             quietSinceTick = loop.tick();
-            sentBytes += frame instanceof Http2DataFrame data ? data.content().readableBytes() : 0;
-            front.write(SentFrames.forOtherStream(frame));
-            if (last) {
-                front.flushChannel();
-                end(OK_STATUS);
-            } else if (!front.context().channel().isWritable()) {
+            if (frame instanceof Http2DataFrame data) {
+                sentBytes += data.content().readableBytes();
+                front.sendData(data.content());
+                if (data.isEndStream()) {
+                    end(OK_STATUS);
+                    front.sendEnd();
+                }
+            } else if (frame instanceof Http2HeadersFrame headers) {
+                if (headers.isEndStream()) {
+                    end(OK_STATUS);
+                }
+                front.sendFields(headers.headers(), headers.isEndStream());
+            }
+            if (!over && !front.isWritable()) {
                 ctx.channel().config().setAutoRead(false);
             }
         }
 
         @Override
         public void channelReadComplete(ChannelHandlerContext ctx) {
-            front.flushChannel();
+            front.responseFlush();
         }
 
         @Override
@@ -358,7 +380,8 @@ final class GrpcRelay {
             left |= !left && unseen && turnedDown();
             if (event instanceof Http2ResetFrame reset && !over && !left) {
                 end(BAD_GATEWAY_STATUS);
-                front.writeAndFlush(new DefaultHttp2ResetFrame(reset.errorCode()));
+                front.reset(
+                        Objects.requireNonNullElse(Http2Error.valueOf(reset.errorCode()), Http2Error.INTERNAL_ERROR));
             }
             ctx.fireUserEventTriggered(event);
         }
@@ -370,7 +393,7 @@ final class GrpcRelay {
             }
             if (!over && answered) {
                 end(BAD_GATEWAY_STATUS);
-                front.writeAndFlush(new DefaultHttp2ResetFrame(Http2Error.INTERNAL_ERROR));
+                front.abort();
             } else {
                 refuse(Failure.CLOSED_WITHOUT_ANSWER);
             }

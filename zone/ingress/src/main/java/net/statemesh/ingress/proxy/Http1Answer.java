@@ -7,7 +7,6 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPromise;
 import io.netty.channel.socket.DuplexChannel;
 import io.netty.handler.ssl.SslHandler;
-import java.nio.charset.StandardCharsets;
 import net.statemesh.ingress.http1.Ascii;
 import net.statemesh.ingress.http1.MessageHead;
 import net.statemesh.ingress.http1.RequestHead;
@@ -167,29 +166,8 @@ final class Http1Answer {
         return !persistent;
     }
 
-    void page(Failure failure, String requestId, boolean json) {
-        persistent &= !loop.isStopping();
-        byte[] body = ErrorPage.render(failure, requestId, json);
-        StringBuilder head = new StringBuilder(256)
-                .append("HTTP/1.1 ")
-                .append(failure.status())
-                .append(' ')
-                .append(failure.title());
-        ErrorPage.headers(failure, requestId, json, body.length)
-                .forEach((name, value) ->
-                        head.append("\r\n").append(name).append(": ").append(value));
-        if (!persistent) {
-            head.append("\r\nConnection: close");
-        } else if (http10) {
-            head.append("\r\nConnection: keep-alive");
-        }
-        head.append("\r\n\r\n");
-        ByteBuf page = channel.context().alloc().directBuffer(head.length() + body.length);
-        page.writeCharSequence(head, StandardCharsets.ISO_8859_1);
-        if (!headRequest) {
-            page.writeBytes(body);
-        }
-        write(page);
+    boolean isHeadRequest() {
+        return headRequest;
     }
 
     /** Tells the client that nothing more comes, once everything is out; the connection stays readable. */

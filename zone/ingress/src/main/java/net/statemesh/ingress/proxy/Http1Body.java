@@ -17,6 +17,7 @@ final class Http1Body {
     private final ChunkedBody chunks = new ChunkedBody();
     private boolean chunked;
     private long remainingBytes;
+    private long mostBytes;
     private @Nullable Failure failure;
 
     Http1Body(Limits limits) {
@@ -33,6 +34,10 @@ final class Http1Body {
         remainingBytes = head.contentLength() == MessageHead.NO_LENGTH ? 0 : head.contentLength();
     }
 
+    void limitTo(long bytes) {
+        mostBytes = bytes;
+    }
+
     /** How many of the readable bytes belong to the body, or {@link #REFUSED}; call {@link #received} with what was taken. */
     int next(ByteBuf in) {
         if (!chunked) {
@@ -43,8 +48,8 @@ final class Http1Body {
             failure = Failure.of(chunks.refusal());
             return REFUSED;
         }
-        if (pace.bytes() + count > limits.maxRequestBodyBytes()) {
-            failure = Failure.BODY_TOO_LARGE.with(limits.maxRequestBodyBytes());
+        if (pace.bytes() + count > mostBytes) {
+            failure = Failure.BODY_TOO_LARGE.with(mostBytes);
             return REFUSED;
         }
         return count;

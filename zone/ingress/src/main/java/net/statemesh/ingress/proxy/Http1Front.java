@@ -8,7 +8,6 @@ import net.statemesh.ingress.http1.Fields;
 import net.statemesh.ingress.http1.Refusal;
 import net.statemesh.ingress.http1.RequestHead;
 import net.statemesh.ingress.http1.ResponseHead;
-import net.statemesh.ingress.route.HostRoutes;
 import net.statemesh.ingress.route.PathRoute;
 import org.jspecify.annotations.Nullable;
 
@@ -45,10 +44,9 @@ final class Http1Front extends Swept implements Front {
     Http1Front(RouterLoop loop, ClientConnection client) {
         this.loop = loop;
         this.client = client;
-        this.exchange = new Exchange(loop, this);
+        this.exchange = new Exchange(loop, this, client, "http/1");
         this.body = new Http1Body(loop.limits());
         this.answer = new Http1Answer(loop, this);
-        exchange.record().client(client.address(), "http/1");
     }
 
     @Override
@@ -147,17 +145,10 @@ final class Http1Front extends Swept implements Front {
         body.begin(head, loop.tick());
         state = body.isComplete() ? State.ANSWER : State.BODY;
         sinceTick = loop.tick();
-        HostRoutes host = loop.routes().table().find(head.bytes(), head.hostStart(), head.hostEnd());
-        PathRoute path = host == null ? null : host.find(head.bytes(), head.pathStart(), head.pathEnd());
-        if (host == null || path == null) {
-            refuseHere(host == null ? Failure.NO_SUCH_HOST : Failure.NO_SUCH_PATH, head);
-        } else if (head.contentLength() > loop.limits().maxRequestBodyBytes()) {
-            refuseHere(Failure.BODY_TOO_LARGE.with(loop.limits().maxRequestBodyBytes()), head);
-        } else {
-            exchange.record().request(ForwardedHead.requestIdLength(head), head.isUpgrade());
-            ByteBuf forwarded = ForwardedHead.request(
-                    head, client, loop.requestIds(), context().alloc());
-            exchange.begin(host, path, head, forwarded, head.hasBody());
+        PathRoute path = Routing.routeOrRefuse(loop, this, head, client, exchange.record());
+        if (path != null) {
+            body.limitTo(path.maxBodyBytes(loop.limits().maxRequestBodyBytes()));
+            exchange.begin(path, head, head.hasBody());
         }
     }
 
@@ -213,7 +204,7 @@ final class Http1Front extends Swept implements Front {
         if (answered) {
             abort();
         } else {
-            refuse(failure, loop.requestIds().next(), false);
+            refuse(failure);
         }
     }
 
@@ -221,27 +212,16 @@ final class Http1Front extends Swept implements Front {
         loop.metrics().requestsRefused++;
         answer.beginUnread();
         state = State.ANSWER;
-        refuse(Failure.of(why), loop.requestIds().next(), false);
+        refuse(Failure.of(why));
     }
 
-    private void refuseHere(Failure failure, RequestHead head) {
-        int accept = head.acceptField();
-        boolean json = accept >= 0 && ErrorPage.wantsJson(head.valueText(accept));
-        int id = head.requestIdField();
-        String requestId = id >= 0 && RequestIds.isSane(head.bytes(), head.valueStart(id), head.valueEnd(id))
-                ? head.valueText(id)
-                : loop.requestIds().next();
-        exchange.record().refusedAtOnce(head, requestId, failure, loop);
-        refuse(failure, requestId, json);
+    private void refuse(Failure failure) {
+        OwnAnswer.of(failure).send(this, loop, loop.requestIds().next(), false);
     }
 
     @Override
-    public void refuse(Failure failure, String requestId, boolean json) {
-        if (state == State.BODY) {
-            answer.closeAfterwards();
-        }
-        answer.page(failure, requestId, json);
-        next();
+    public boolean isHeadRequest() {
+        return answer.isHeadRequest();
     }
 
     @Override
@@ -361,7 +341,7 @@ final class Http1Front extends Swept implements Front {
                 } else if (headStarted && seconds >= loop.limits().headSeconds()) {
                     headStarted = false;
                     answer.beginUnread();
-                    refuse(Failure.TOO_SLOW, loop.requestIds().next(), false);
+                    refuse(Failure.TOO_SLOW);
                 }
             }
             case BODY -> {

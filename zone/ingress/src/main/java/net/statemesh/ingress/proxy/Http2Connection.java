@@ -1,66 +1,77 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.ingress.proxy;
 
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelPipeline;
-import io.netty.handler.codec.http2.DefaultHttp2GoAwayFrame;
+import io.netty.handler.codec.ByteToMessageDecoder;
+import io.netty.handler.codec.http2.DefaultHttp2FrameReader;
+import io.netty.handler.codec.http2.DefaultHttp2HeadersDecoder;
 import io.netty.handler.codec.http2.Http2CodecUtil;
 import io.netty.handler.codec.http2.Http2Error;
-import io.netty.handler.codec.http2.Http2FrameCodecBuilder;
-import io.netty.handler.codec.http2.Http2MultiplexHandler;
+import io.netty.handler.codec.http2.Http2Exception;
+import io.netty.handler.codec.http2.Http2Flags;
+import io.netty.handler.codec.http2.Http2FrameAdapter;
+import io.netty.handler.codec.http2.Http2FrameListener;
+import io.netty.handler.codec.http2.Http2FrameReader;
+import io.netty.handler.codec.http2.Http2FrameTypes;
+import io.netty.handler.codec.http2.Http2Headers;
 import io.netty.handler.codec.http2.Http2Settings;
-import io.netty.handler.flush.FlushConsolidationHandler;
-import io.netty.util.ReferenceCountUtil;
-import java.util.function.IntConsumer;
+import io.netty.util.collection.IntObjectHashMap;
+import io.netty.util.collection.IntObjectMap;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
-/** A client's connection of HTTP/2 (RFC 9113): bounds on what its streams may cost, and the end of an idle connection. */
+/**
+ * A client's connection of HTTP/2 (RFC 9113): its streams, its windows, and bounds on what they may cost. Netty reads frames and HPACK; its
+ * codec above that, with a channel for each stream, took a third of the router's time.
+ */
 final class Http2Connection extends Swept {
-    private static final int MAX_RESETS = 200;
-    private static final int RESET_WINDOW_SECONDS = 30;
-    private static final int MAX_EMPTY_FRAMES = 2;
-    private static final int MAX_QUEUED_CONTROL_FRAMES = 1000;
-    private static final int MAX_FLUSHES_TOGETHER = 64;
-    private static final int STREAM_WINDOW_BYTES = 256 << 10;
-    private static final int MAX_FRAME_BYTES = 16 << 10;
-    /** The codec ends the whole connection for headers that are larger than this; those in between get an answer. */
+    private static final int WINDOW_BYTES = 2 * Http2Stream.WINDOW_BYTES;
+    /** Larger heads end the whole connection; those between this and {@code maxHeadBytes} get an answer. */
     private static final int MAX_HEADER_LIST_BYTES = 256 << 10;
 
+    private static final ByteBuf PREFACE = Http2CodecUtil.connectionPrefaceBuf();
+    private static final int SETTING_BYTES = 6;
+    private static final int TYPE_AT = 3;
+
     private final RouterLoop loop;
-    private int openStreams;
+    private final ClientConnection client;
+    private final Http2Output output = new Http2Output(this);
+    private final Http2Abuse abuse = new Http2Abuse();
+    private final Http2StreamIds ids = new Http2StreamIds();
+    private final IntObjectMap<Http2Stream> streams = new IntObjectHashMap<>();
+    private final Http2FrameListener frames = new Frames();
+    private final Http2FrameReader reader;
+    private ByteBuf pending = Unpooled.EMPTY_BUFFER;
+    private long sendWindow = Http2CodecUtil.DEFAULT_WINDOW_SIZE;
+    private int streamSendWindow = Http2CodecUtil.DEFAULT_WINDOW_SIZE;
+    private int receiveWindow = WINDOW_BYTES;
+    private int uncreditedBytes;
     private int idleSinceTick;
+    private int turn;
+    private boolean isGreeted;
+    private boolean hasBlocked;
     private boolean goingAway;
-    private boolean used;
+    private boolean isOver;
 
-    private Http2Connection(RouterLoop loop) {
+    Http2Connection(RouterLoop loop, ClientConnection client) {
         this.loop = loop;
+        this.client = client;
+        reader = new DefaultHttp2FrameReader(new DefaultHttp2HeadersDecoder(false, maxHeaderListBytes(loop)) {
+            @Override
+            protected Http2Headers newHeaders() {
+                return loop.requestFields().emptied();
+            }
+        });
     }
 
-    static void install(ChannelPipeline pipeline, RouterLoop loop, ClientConnection client) {
-        Http2Connection connection = new Http2Connection(loop);
-        // answers of many streams come from replicas one by one: those of one turn of the loop leave in one piece
-        pipeline.addLast(new FlushConsolidationHandler(MAX_FLUSHES_TOGETHER, true));
-        pipeline.addLast(Http2FrameCodecBuilder.forServer()
-                .initialSettings(Http2Settings.defaultSettings()
-                        .maxConcurrentStreams(loop.limits().maxStreams())
-                        .initialWindowSize(STREAM_WINDOW_BYTES)
-                        .maxFrameSize(MAX_FRAME_BYTES)
-                        .maxHeaderListSize(
-                                Math.max(MAX_HEADER_LIST_BYTES, loop.limits().maxHeadBytes())))
-                // resets in a row are an attack (CVE-2023-44487), and so are frames without content
-                .decoderEnforceMaxRstFramesPerWindow(MAX_RESETS, RESET_WINDOW_SECONDS)
-                .decoderEnforceMaxConsecutiveEmptyDataFrames(MAX_EMPTY_FRAMES)
-                .encoderEnforceMaxQueuedControlFrames(MAX_QUEUED_CONTROL_FRAMES)
-                .validateHeaders(true)
-                .build());
-        IntConsumer streams = connection::streamsChanged;
-        pipeline.addLast(new Http2MultiplexHandler(new Http2StreamInitializer(loop, client, streams)));
-        pipeline.addLast(connection);
-    }
-
-    private void streamsChanged(int difference) {
-        openStreams += difference;
-        used = true;
-        idleSinceTick = loop.tick();
+    private static int maxHeaderListBytes(RouterLoop loop) {
+        return Math.max(MAX_HEADER_LIST_BYTES, loop.limits().maxHeadBytes());
     }
 
     @Override
@@ -68,38 +79,274 @@ final class Http2Connection extends Swept {
         super.handlerAdded(added);
         idleSinceTick = loop.tick();
         loop.roster().add(this);
+        output.frame(3 * SETTING_BYTES, Http2FrameTypes.SETTINGS, 0, 0)
+                .writeShort(Http2CodecUtil.SETTINGS_MAX_CONCURRENT_STREAMS)
+                .writeInt(loop.limits().maxStreams())
+                .writeShort(Http2CodecUtil.SETTINGS_INITIAL_WINDOW_SIZE)
+                .writeInt(Http2Stream.WINDOW_BYTES)
+                .writeShort(Http2CodecUtil.SETTINGS_MAX_HEADER_LIST_SIZE)
+                .writeInt(maxHeaderListBytes(loop));
+        output.credit(0, WINDOW_BYTES - Http2CodecUtil.DEFAULT_WINDOW_SIZE);
     }
 
     @Override
-    public void channelRead(ChannelHandlerContext ctx, Object frame) {
-        // settings, pings and the like, which the codec has dealt with
-        ReferenceCountUtil.release(frame);
+    public void channelRead(ChannelHandlerContext ctx, Object message) {
+        ByteBuf in = ByteToMessageDecoder.MERGE_CUMULATOR.cumulate(ctx.alloc(), pending, (ByteBuf) message);
+        pending = Unpooled.EMPTY_BUFFER;
+        try {
+            if (!isOver && (isGreeted || greet(in))) {
+                reader.readFrame(ctx, in, frames);
+            }
+        } catch (Http2Exception e) {
+            // also for a mistake in one stream, as RFC 9113, 5.4.1 allows: HPACK's table may be out of step
+            fail(e.error());
+        } finally {
+            if (in.isReadable() && !isOver) {
+                pending = in.refCnt() == 1 ? in.discardSomeReadBytes() : in;
+            } else {
+                in.release();
+            }
+        }
     }
 
-    /** What the codec objects to it answers itself, with GOAWAY and the reason; closing here would come before that. */
+    /** The preface, and the beginning of the settings behind it. */
+    private boolean greet(ByteBuf in) throws Http2Exception {
+        int length = PREFACE.readableBytes();
+        isGreeted = in.readableBytes() > length + TYPE_AT;
+        require(
+                ByteBufUtil.equals(in, in.readerIndex(), PREFACE, 0, Math.min(length, in.readableBytes()))
+                        && (!isGreeted
+                                || in.skipBytes(length).getByte(in.readerIndex() + TYPE_AT)
+                                        == Http2FrameTypes.SETTINGS),
+                Http2Error.PROTOCOL_ERROR);
+        return isGreeted;
+    }
+
+    private void require(boolean holds, Http2Error error) throws Http2Exception {
+        if (!holds || isOver) {
+            throw new Http2Exception(error);
+        }
+    }
+
+    Http2Output output() {
+        return output;
+    }
+
+    /** How many of the bytes that a stream wants to send it may now; it is told when there is room again. */
+    int take(int wantedBytes) {
+        int bytes = context().channel().isWritable() ? (int) Math.max(0, Math.min(wantedBytes, sendWindow)) : 0;
+        sendWindow -= bytes;
+        hasBlocked |= bytes == 0;
+        return bytes;
+    }
+
+    /** Another stream goes first each time, so that one large answer does not keep the others waiting. */
+    private void resume() {
+        if (hasBlocked && !streams.isEmpty()) {
+            hasBlocked = false;
+            List<Http2Stream> all = new ArrayList<>(streams.values());
+            Collections.rotate(all, turn++);
+            all.forEach(Http2Stream::responseFlush);
+        }
+    }
+
+    /** So many bytes of requests are out of the way. */
+    void credit(int bytes) {
+        uncreditedBytes += bytes;
+        if (uncreditedBytes >= WINDOW_BYTES / 4 && !isOver) {
+            output.credit(0, uncreditedBytes);
+            receiveWindow += uncreditedBytes;
+            uncreditedBytes = 0;
+        }
+    }
+
+    void reset(int id, Http2Error error) {
+        if (isOver) {
+            return;
+        }
+        ids.wasReset(id);
+        output.reset(id, error);
+        // a client can make the router do its resets for it (CVE-2025-8671)
+        boolean isClients = error != Http2Error.NO_ERROR && error != Http2Error.INTERNAL_ERROR;
+        if (isClients && !abuse.mayReset(loop.tick())) {
+            fail(Http2Error.ENHANCE_YOUR_CALM);
+        }
+    }
+
+    void forget(Http2Stream stream) {
+        streams.remove(stream.id);
+        idleSinceTick = loop.tick();
+    }
+
+    private void fail(Http2Error error) {
+        if (!isOver) {
+            output.goAway(ids.last(), error);
+            end();
+            output.flushNow();
+            closeChannel();
+        }
+    }
+
+    private void end() {
+        isOver = true;
+        List.copyOf(streams.values()).forEach(Http2Stream::close);
+    }
+
     @Override
-    public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
-        if (Http2CodecUtil.getEmbeddedHttp2Exception(cause) == null) {
-            super.exceptionCaught(ctx, cause);
+    public void channelWritabilityChanged(ChannelHandlerContext ctx) {
+        if (ctx.channel().isWritable()) {
+            abuse.clientReads();
+            ctx.executor().execute(this::resume);
         }
     }
 
     @Override
     public void channelInactive(ChannelHandlerContext ctx) {
         loop.roster().remove(this);
-        ctx.fireChannelInactive();
+        end();
+        reader.close();
+        pending.release();
+        pending = Unpooled.EMPTY_BUFFER;
     }
 
     @Override
     void sweep(int tick) {
-        boolean idle = openStreams == 0;
-        if (idle) {
-            if (tick - idleSinceTick >= loop.patience(used)) {
-                closeChannel();
-            }
-        } else if (loop.isStopping() && !goingAway) {
+        if (streams.isEmpty() && tick - idleSinceTick >= loop.patience(ids.last() > 0)) {
+            fail(Http2Error.NO_ERROR);
+        } else if (loop.isStopping() && !goingAway && !streams.isEmpty()) {
             goingAway = true;
-            writeAndFlush(new DefaultHttp2GoAwayFrame(Http2Error.NO_ERROR));
+            output.goAway(ids.last(), Http2Error.NO_ERROR);
+        }
+        for (Http2Stream stream : List.copyOf(streams.values())) {
+            stream.sweep(tick);
+            stream.sweepSending(tick);
+        }
+    }
+
+    /** What each frame means in the state of its stream (RFC 9113, 5.1). */
+    private final class Frames extends Http2FrameAdapter {
+        @Override
+        public void onHeadersRead(
+                ChannelHandlerContext ctx,
+                int id,
+                Http2Headers fields,
+                int parent,
+                short weight,
+                boolean exclusive,
+                int padding,
+                boolean last)
+                throws Http2Exception {
+            onHeadersRead(ctx, id, fields, padding, last);
+        }
+
+        @Override
+        public void onHeadersRead(ChannelHandlerContext ctx, int id, Http2Headers fields, int padding, boolean last)
+                throws Http2Exception {
+            require(!ids.wasSkipped(id), Http2Error.PROTOCOL_ERROR);
+            Http2Stream known = streams.get(id);
+            if (id > ids.last()) {
+                ids.opened(id);
+                open(id, (RequestFields) fields, last);
+            } else if (known == null) {
+                require(ids.isRecentlyReset(id), Http2Error.STREAM_CLOSED);
+            } else {
+                String lines = last ? ((RequestFields) fields).trailerLines() : null;
+                if (known.hasClientEnded() || lines == null) {
+                    known.reset(known.hasClientEnded() ? Http2Error.STREAM_CLOSED : Http2Error.PROTOCOL_ERROR);
+                } else {
+                    known.receivedTrailers(lines);
+                }
+            }
+        }
+
+        private void open(int id, RequestFields fields, boolean last) throws Http2Exception {
+            expectReading();
+            if (goingAway || streams.size() >= loop.limits().maxStreams()) {
+                reset(id, Http2Error.REFUSED_STREAM);
+                return;
+            }
+            Http2Stream stream = new Http2Stream(loop, client, Http2Connection.this, id, streamSendWindow, last);
+            streams.put(id, stream);
+            stream.begin(fields, last);
+        }
+
+        /** Null for one that was, and is no more. */
+        private @Nullable Http2Stream begun(int id) throws Http2Exception {
+            require(id % 2 == 1 && id <= ids.last(), Http2Error.PROTOCOL_ERROR);
+            return streams.get(id);
+        }
+
+        @Override
+        public int onDataRead(ChannelHandlerContext ctx, int id, ByteBuf data, int padding, boolean last)
+                throws Http2Exception {
+            Http2Stream stream = begun(id);
+            receiveWindow -= data.readableBytes() + padding;
+            require(receiveWindow >= 0, Http2Error.FLOW_CONTROL_ERROR);
+            require(abuse.maySend(data.isReadable() || last), Http2Error.ENHANCE_YOUR_CALM);
+            credit(padding);
+            if (stream != null && !stream.hasClientEnded()) {
+                stream.received(data, padding, last);
+                return 0;
+            }
+            credit(data.readableBytes());
+            if (stream != null) {
+                stream.reset(Http2Error.STREAM_CLOSED);
+            } else if (!ids.isRecentlyReset(id)) {
+                reset(id, Http2Error.STREAM_CLOSED);
+            }
+            return 0;
+        }
+
+        @Override
+        public void onRstStreamRead(ChannelHandlerContext ctx, int id, long errorCode) throws Http2Exception {
+            Http2Stream stream = begun(id);
+            if (stream != null) {
+                stream.close();
+                require(abuse.mayReset(loop.tick()), Http2Error.ENHANCE_YOUR_CALM);
+            }
+        }
+
+        @Override
+        public void onWindowUpdateRead(ChannelHandlerContext ctx, int id, int bytes) throws Http2Exception {
+            Http2Stream stream = id == 0 ? null : begun(id);
+            if (id == 0) {
+                sendWindow += bytes;
+                require(sendWindow <= Integer.MAX_VALUE, Http2Error.FLOW_CONTROL_ERROR);
+                resume();
+            } else if (stream != null && stream.widen(bytes)) {
+                stream.responseFlush();
+            } else if (stream != null) {
+                stream.reset(Http2Error.FLOW_CONTROL_ERROR);
+            }
+        }
+
+        @Override
+        public void onSettingsRead(ChannelHandlerContext ctx, Http2Settings settings) throws Http2Exception {
+            expectReading();
+            int window = Objects.requireNonNullElse(settings.initialWindowSize(), streamSendWindow);
+            for (Http2Stream stream : streams.values()) {
+                require(stream.widen(window - streamSendWindow), Http2Error.FLOW_CONTROL_ERROR);
+            }
+            streamSendWindow = window;
+            output.frame(0, Http2FrameTypes.SETTINGS, Http2Flags.ACK, 0);
+            resume();
+        }
+
+        @Override
+        public void onPingRead(ChannelHandlerContext ctx, long data) throws Http2Exception {
+            expectReading();
+            output.frame(Long.BYTES, Http2FrameTypes.PING, Http2Flags.ACK, 0).writeLong(data);
+        }
+
+        /** What is answered whatever the windows say would fill the router's memory. */
+        private void expectReading() throws Http2Exception {
+            require(context().channel().isWritable() || abuse.mayLeaveUnread(), Http2Error.ENHANCE_YOUR_CALM);
+        }
+
+        @Override
+        public void onPushPromiseRead(ChannelHandlerContext ctx, int id, int promised, Http2Headers fields, int padding)
+                throws Http2Exception {
+            throw new Http2Exception(Http2Error.PROTOCOL_ERROR);
         }
     }
 }

@@ -1,40 +1,44 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.ingress.proxy;
 
-import io.netty.buffer.ByteBufAllocator;
+import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.ssl.ApplicationProtocolNames;
-import io.netty.handler.ssl.SniHandler;
-import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
-import java.util.concurrent.Executor;
-import net.statemesh.ingress.tls.SniContexts;
+import java.security.cert.X509Certificate;
+import java.util.List;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLPeerUnverifiedException;
+import net.statemesh.api.ZoneSettings;
+import net.statemesh.ingress.opening.ProxyHeader;
+import net.statemesh.ingress.route.PathRoute;
+import net.statemesh.ingress.rules.ClientAuthority;
+import net.statemesh.ingress.rules.Rules;
+import org.jspecify.annotations.Nullable;
 
-/** Waits for the TLS handshake and then makes room for the protocol that was agreed on (ALPN, RFC 7301). */
+/** Waits for the TLS handshake and then makes room for the protocol that was agreed on (ALPN, RFC 7301), or for a relay. */
 final class HttpsFront extends Swept {
     private final RouterLoop loop;
-    private final ClientConnection client;
+    private final ProxyHeader addresses;
+    private final String askingHost;
+    private final @Nullable PathRoute relayed;
+    private final boolean announcesHttp3;
     private int sinceTick;
 
-    HttpsFront(RouterLoop loop, ClientConnection client) {
+    /** @param askingHost for which the client is asked for a certificate; empty: it is not */
+    HttpsFront(
+            RouterLoop loop,
+            ProxyHeader addresses,
+            String askingHost,
+            @Nullable PathRoute relayed,
+            boolean announcesHttp3) {
         this.loop = loop;
-        this.client = client;
-    }
-
-    /** @param handshakes runs handshakes where they are too slow for an event loop */
-    static SniHandler sniHandler(SniContexts contexts, Executor handshakes) {
-        return new SniHandler(contexts) {
-            @Override
-            protected SslHandler newSslHandler(SslContext context, ByteBufAllocator allocator) {
-                SslHandler handler = contexts.usesBoringSsl()
-                        ? context.newHandler(allocator)
-                        : context.newHandler(allocator, handshakes);
-                // the sweep watches the time
-                handler.setHandshakeTimeoutMillis(0);
-                return handler;
-            }
-        };
+        this.addresses = addresses;
+        this.askingHost = askingHost;
+        this.relayed = relayed;
+        this.announcesHttp3 = announcesHttp3;
     }
 
     @Override
@@ -50,27 +54,53 @@ final class HttpsFront extends Swept {
     }
 
     @Override
-    public void channelInactive(ChannelHandlerContext ctx) {
-        loop.roster().remove(this);
-        ctx.fireChannelInactive();
-    }
-
-    @Override
     public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
         if (!(event instanceof SslHandshakeCompletionEvent handshake)) {
             ctx.fireUserEventTriggered(event);
         } else if (handshake.isSuccess()) {
             SslHandler tls = ctx.pipeline().get(SslHandler.class);
-            boolean http2 = tls != null && ApplicationProtocolNames.HTTP_2.equals(tls.applicationProtocol());
-            if (http2) {
-                Http2Connection.install(ctx.pipeline(), loop, client);
-            } else {
-                ctx.pipeline().addLast(new Http1Front(loop, client));
-            }
+            ctx.pipeline().addLast(next(tls, client(tls)));
             ctx.pipeline().remove(this);
         } else {
             closeChannel();
         }
+    }
+
+    private ClientConnection client(SslHandler tls) {
+        ClientConnection client = new ClientConnection(addresses.client(), true);
+        ZoneSettings zone = loop.routes().zone();
+        if (!askingHost.isEmpty()) {
+            client.showed(askingHost, certificates(tls));
+        } else if (announcesHttp3 && zone != null) {
+            client.announceHttp3(zone.httpsPort());
+        }
+        return client;
+    }
+
+    private static List<X509Certificate> certificates(SslHandler tls) {
+        try {
+            return Stream.of(tls.engine().getSession().getPeerCertificates())
+                    .map(X509Certificate.class::cast)
+                    .toList();
+        } catch (SSLPeerUnverifiedException _) {
+            return List.of();
+        }
+    }
+
+    private ChannelHandler next(SslHandler tls, ClientConnection client) {
+        if (relayed == null) {
+            return ApplicationProtocolNames.HTTP_2.equals(tls.applicationProtocol())
+                    ? new Http2Connection(loop, client)
+                    : new Http1Front(loop, client);
+        }
+        Rules rules = relayed.rules();
+        ClientAuthority authority = rules == null ? null : rules.authority();
+        if (rules != null && authority != null && client.subjectBy(authority).isEmpty()) {
+            rules.gate().refused(loop.meter(), client.ip(), "no certificate of clientAuthority");
+            closeChannel();
+            return new ChannelInboundHandlerAdapter();
+        }
+        return new TcpRelay(loop, relayed, addresses, false);
     }
 
     @Override

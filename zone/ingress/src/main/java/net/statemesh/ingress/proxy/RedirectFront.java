@@ -6,23 +6,32 @@ import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageDecoder;
 import java.nio.charset.StandardCharsets;
+import java.util.Locale;
+import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import net.statemesh.api.ZoneSettings;
 import net.statemesh.ingress.http1.Fields;
 import net.statemesh.ingress.http1.Refusal;
 import net.statemesh.ingress.http1.RequestHead;
 import org.jspecify.annotations.Nullable;
 
-/** Answers plain HTTP with a redirect to HTTPS that keeps method and body (308, RFC 9110, 15.4.9), and nothing else. */
+/** Answers plain HTTP with a redirect to HTTPS that keeps method and body (308, RFC 9110, 15.4.9), and the questions of certificate authorities. */
 final class RedirectFront extends Swept {
     private static final int DEFAULT_HTTPS_PORT = 443;
 
+    /** HTTP-01 (RFC 8555, 8.3). The answer is the token and the account, so any router can give it without having heard of the order. */
+    private static final Pattern CHALLENGE = Pattern.compile("/\\.well-known/acme-challenge/([-\\w]{22,128})");
+
     private final RouterLoop loop;
+    private final UnaryOperator<String> thumbprints;
     private @Nullable ByteBuf pending;
     private int scannedBytes;
     private int sinceTick;
     private boolean answered;
 
-    RedirectFront(RouterLoop loop) {
+    RedirectFront(RouterLoop loop, UnaryOperator<String> thumbprints) {
+        this.thumbprints = thumbprints;
         this.loop = loop;
     }
 
@@ -53,11 +62,18 @@ final class RedirectFront extends Swept {
         RequestHead head = loop.requestHead();
         int end = head.parse(scratch, 0, length);
         if (end > 0) {
-            redirect(ctx, head);
+            Matcher challenge = CHALLENGE.matcher(head.text(head.pathStart(), head.pathEnd()));
+            String thumbprint = thumbprints.apply(
+                    head.text(head.hostStart(), head.hostEnd()).toLowerCase(Locale.ROOT));
+            if (challenge.matches() && !thumbprint.isEmpty()) {
+                answer(ctx, "HTTP/1.1 200 OK", "Content-Type: text/plain\r\n", challenge.group(1) + "." + thumbprint);
+            } else {
+                redirect(ctx, head);
+            }
         } else if (end == Fields.REFUSED || length == scratch.length) {
             Refusal why = end == Fields.REFUSED ? head.refusal() : Refusal.HEAD_TOO_LARGE;
             String allow = why == Refusal.METHOD_NOT_ALLOWED ? "Allow: " + Refusal.ALLOWED_METHODS + "\r\n" : "";
-            answer(ctx, "HTTP/1.1 %d Not understood".formatted(why.status()), allow);
+            answer(ctx, "HTTP/1.1 %d Not understood".formatted(why.status()), allow, "");
         }
     }
 
@@ -72,12 +88,13 @@ final class RedirectFront extends Swept {
                         port == DEFAULT_HTTPS_PORT ? "" : ":" + port,
                         target.toString(StandardCharsets.ISO_8859_1));
         target.release();
-        answer(ctx, "HTTP/1.1 308 Permanent Redirect", "Location: " + location + "\r\n");
+        answer(ctx, "HTTP/1.1 308 Permanent Redirect", "Location: " + location + "\r\n", "");
     }
 
-    private void answer(ChannelHandlerContext ctx, String statusLine, String header) {
+    private void answer(ChannelHandlerContext ctx, String statusLine, String header, String body) {
         answered = true;
-        String head = statusLine + "\r\n" + header + "Content-Length: 0\r\nConnection: close\r\n\r\n";
+        String head = statusLine + "\r\n" + header + "Content-Length: " + body.length()
+                + "\r\nConnection: close\r\n\r\n" + body;
         ByteBuf bytes = ctx.alloc().directBuffer(head.length());
         bytes.writeCharSequence(head, StandardCharsets.ISO_8859_1);
         ctx.writeAndFlush(bytes).addListener(ChannelFutureListener.CLOSE);

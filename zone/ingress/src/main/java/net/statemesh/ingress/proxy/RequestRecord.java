@@ -5,7 +5,6 @@ import io.netty.buffer.ByteBuf;
 import net.statemesh.ingress.http1.Ascii;
 import net.statemesh.ingress.http1.RequestHead;
 import net.statemesh.ingress.route.Endpoint;
-import net.statemesh.ingress.route.HostRoutes;
 import net.statemesh.ingress.route.PathRoute;
 import org.jspecify.annotations.Nullable;
 
@@ -16,7 +15,6 @@ final class RequestRecord {
 
     private byte[] client = new byte[0];
     private String protocol = "";
-    private @Nullable HostRoutes host;
     private @Nullable PathRoute path;
     private @Nullable Endpoint endpoint;
     private long startNanos;
@@ -38,8 +36,7 @@ final class RequestRecord {
         upgrade = isUpgrade;
     }
 
-    void begin(HostRoutes requestHost, PathRoute requestPath) {
-        host = requestHost;
+    void begin(PathRoute requestPath) {
         path = requestPath;
         endpoint = null;
         startNanos = System.nanoTime();
@@ -55,6 +52,12 @@ final class RequestRecord {
 
     void status(int responseStatus) {
         status = responseStatus;
+    }
+
+    /** That was tried last. */
+    @Nullable
+    Endpoint endpoint() {
+        return endpoint;
     }
 
     int status() {
@@ -99,7 +102,7 @@ final class RequestRecord {
         log.bytes(" client=", client);
         log.text(" protocol=", protocol);
         log.bytes(" method=", head, head.readerIndex(), method - head.readerIndex());
-        log.text(" host=", host == null ? "-" : host.host());
+        log.text(" host=", path == null ? "-" : path.host());
         log.bytes(" path=", head, method + 1, pathEnd - method - 1);
         log.number(" status=", status);
         log.number(" sentBytes=", responseBytes);

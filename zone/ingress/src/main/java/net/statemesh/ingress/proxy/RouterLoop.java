@@ -4,16 +4,25 @@ package net.statemesh.ingress.proxy;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import net.statemesh.ingress.Limits;
 import net.statemesh.ingress.http1.RequestHead;
 import net.statemesh.ingress.http1.ResponseHead;
+import net.statemesh.ingress.limit.Meter;
 import net.statemesh.ingress.route.Endpoint;
+import net.statemesh.ingress.route.PathRoute;
 import net.statemesh.ingress.route.Routes;
+import net.statemesh.ingress.rules.Gzip;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Everything one event loop owns: scratch space for parsing, connections to replicas, counters, deadlines. Touched by its own thread
@@ -37,9 +46,17 @@ public final class RouterLoop {
     private final byte[] scratch;
     private final RequestHead requestHead;
     private final ResponseHead responseHead;
+    private final Meter meter;
+    private final Executor passwordWork;
+    private final AnswerEdits edits;
+    private final RequestFields requestFields = new RequestFields();
+    private final Gzip.Pool compressors = new Gzip.Pool();
+    private final FairShares shares = new FairShares(next -> later(0, next));
+    private byte[] fieldBlock = new byte[0];
     private int tick;
     private boolean stopping;
 
+    /** One that counts for itself alone. */
     public RouterLoop(
             EventLoop eventLoop,
             Class<? extends Channel> channelType,
@@ -48,6 +65,31 @@ public final class RouterLoop {
             ReplicaStates replicas,
             AccessLog accessLog,
             long seed) {
+        this(
+                eventLoop,
+                channelType,
+                limits,
+                routes,
+                replicas,
+                accessLog,
+                seed,
+                Meter.of(InstantSource.system(), seed),
+                ForkJoinPool.commonPool());
+    }
+
+    public RouterLoop(
+            EventLoop eventLoop,
+            Class<? extends Channel> channelType,
+            Limits limits,
+            Supplier<Routes> routes,
+            ReplicaStates replicas,
+            AccessLog accessLog,
+            long seed,
+            Meter meter,
+            Executor passwordWork) {
+        this.meter = meter;
+        this.passwordWork = passwordWork;
+        this.edits = new AnswerEdits(limits);
         this.eventLoop = eventLoop;
         this.limits = limits;
         this.routes = routes;
@@ -86,6 +128,21 @@ public final class RouterLoop {
             roster.sweep(tick);
         }
         parked.resume(route -> !route.equals(routes().table().current(route)));
+    }
+
+    /** Tells the router's answer to a request, or null when it may begin: once its application has its turn, and its rules have decided. */
+    void admit(PathRoute path, @Nullable RuledRequest ruled, Consumer<@Nullable OwnAnswer> decided) {
+        Runnable decide = ruled == null ? () -> decided.accept(null) : () -> ruled.decide(decided);
+        if (shares.mayBegin(path.owner(), tick)) {
+            decide.run();
+        } else {
+            shares.await(path.owner(), decide);
+        }
+    }
+
+    /** After the sockets have had their turn, at the earliest. */
+    void later(long nanos, Runnable task) {
+        var _ = eventLoop.schedule(task, nanos, TimeUnit.NANOSECONDS);
     }
 
     /** Whether the replica's node is dead. */
@@ -168,6 +225,38 @@ public final class RouterLoop {
 
     byte[] scratch() {
         return scratch;
+    }
+
+    /** Holds any head of an answer in HPACK, which is hardly longer than its lines. */
+    byte[] fieldBlock() {
+        if (fieldBlock.length == 0) {
+            fieldBlock = new byte[2 * edits.maxBytes()];
+        }
+        return fieldBlock;
+    }
+
+    Meter meter() {
+        return meter;
+    }
+
+    Executor passwordWork() {
+        return passwordWork;
+    }
+
+    AnswerEdits edits() {
+        return edits;
+    }
+
+    RequestFields requestFields() {
+        return requestFields;
+    }
+
+    Gzip.Pool compressors() {
+        return compressors;
+    }
+
+    FairShares shares() {
+        return shares;
     }
 
     RequestHead requestHead() {

@@ -2,6 +2,7 @@
 package net.statemesh.ingress.proxy;
 
 import io.netty.channel.ConnectTimeoutException;
+import net.statemesh.ingress.route.Endpoint;
 import net.statemesh.ingress.route.PathRoute;
 import org.jspecify.annotations.Nullable;
 
@@ -34,7 +35,20 @@ final class Tries {
     /** Null when nobody is left; then {@link #lastFailure} says why. */
     @Nullable
     BackPool next(PathRoute target) {
-        BackPool chosen = choose(target);
+        return next(target, null);
+    }
+
+    /** The same; the first try goes to the replica that the client is used to, else to those of one release. */
+    @Nullable
+    BackPool next(PathRoute target, @Nullable Endpoint accustomed) {
+        if (count == 0 && accustomed != null && !loop.isLost(accustomed)) {
+            return loop.pool(accustomed);
+        }
+        PathRoute share = count == 0 ? target.nextShare() : target;
+        BackPool chosen = choose(share);
+        if (chosen == null && !share.equals(target)) {
+            chosen = choose(target);
+        }
         if (chosen == null && worthAnotherRound) {
             worthAnotherRound = false;
             count = 0;

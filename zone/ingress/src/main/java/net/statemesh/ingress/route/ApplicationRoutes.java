@@ -3,12 +3,15 @@ package net.statemesh.ingress.route;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import net.statemesh.api.Hostnames;
+import net.statemesh.api.Labels;
 import net.statemesh.api.ZoneSettings;
 import net.statemesh.api.application.Application;
 import net.statemesh.api.application.ApplicationSpec;
@@ -24,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param paths in the order of the entrypoints
  * @param alive endpoints of every replica that has not ended, ready or not: what leaves this list is drained
  * @param stopped whether no replicas are wanted
+ * @param aliasOf of a {@link DomainRoutes domain}, whose name stands in {@code application}: its application
  */
 public record ApplicationRoutes(
         String project,
@@ -31,7 +35,8 @@ public record ApplicationRoutes(
         long createdMillis,
         List<PathClaim> paths,
         List<Endpoint> alive,
-        boolean stopped) {
+        boolean stopped,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String aliasOf) {
     /** Applications before Ingresses, then older first; names decide between applications of one moment, so that every router decides alike. */
     public static final Comparator<ApplicationRoutes> OLDEST_FIRST = Comparator.<ApplicationRoutes, Boolean>comparing(
                     routes -> routes.application.startsWith(IngressRoutes.PREFIX))
@@ -44,6 +49,17 @@ public record ApplicationRoutes(
         alive = List.copyOf(alive);
     }
 
+    /** Of an application or an Ingress. */
+    public ApplicationRoutes(
+            String project,
+            String application,
+            long createdMillis,
+            List<PathClaim> paths,
+            List<Endpoint> alive,
+            boolean stopped) {
+        this(project, application, createdMillis, paths, alive, stopped, null);
+    }
+
     /** Of an application that runs. */
     public ApplicationRoutes(
             String project, String application, long createdMillis, List<PathClaim> paths, List<Endpoint> alive) {
@@ -53,9 +69,10 @@ public record ApplicationRoutes(
     /**
      * One path of one host.
      *
-     * @param host lower case
+     * @param host lower case; for UDP what {@link RouteTable#udpHost} makes of the zone's port
      * @param endpoints ready replicas only
      * @param scaled whose requests these are, where they are counted
+     * @param handling null for plain HTTP
      */
     public record PathClaim(
             String host,
@@ -66,9 +83,25 @@ public record ApplicationRoutes(
             List<Endpoint> endpoints,
 
             @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
-            Scaled scaled) {
+            Scaled scaled,
+
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+            Handling handling) {
         public PathClaim {
             endpoints = List.copyOf(endpoints);
+            handling = Handling.PLAIN.equals(handling) ? null : handling;
+        }
+
+        /** Of plain HTTP. */
+        public PathClaim(
+                String host,
+                String path,
+                boolean exact,
+                int port,
+                Balancing balancing,
+                List<Endpoint> endpoints,
+                @Nullable Scaled scaled) {
+            this(host, path, exact, port, balancing, endpoints, scaled, null);
         }
 
         /** Whose requests are not counted. */
@@ -115,7 +148,8 @@ public record ApplicationRoutes(
                             entrypoint.port(),
                             balancing,
                             Replicas.endpoints(ready, entrypoint),
-                            Scaled.of(application)));
+                            Scaled.of(application),
+                            handling(application, entrypoint, ready)));
                     alive.addAll(Replicas.endpoints(replicas, entrypoint));
                 }
             }
@@ -129,11 +163,30 @@ public record ApplicationRoutes(
                 stopped);
     }
 
+    private static Handling handling(Application application, Entrypoint entrypoint, List<Pod> ready) {
+        Handling handling = Handling.of(entrypoint.speaks(), entrypoint.proxyProtocol(), entrypoint.rules());
+        ApplicationStatus status = application.getStatus();
+        return status.canaryPercent() == null
+                ? handling
+                : handling.withCanary(
+                        ready.stream()
+                                .map(Pod::getMetadata)
+                                .filter(pod -> Objects.equals(
+                                        status.revision(), pod.getLabels().get(Labels.REVISION)))
+                                .map(ObjectMeta::getName)
+                                .toList(),
+                        status.canaryPercent());
+    }
+
     /** The entrypoint's host, when the master has given it to this application. */
     private static @Nullable String heldHost(Application application, Entrypoint entrypoint, ZoneSettings zone) {
         ApplicationStatus status = application.getStatus();
         if (status == null || status.id() == null) {
             return null;
+        }
+        if (entrypoint.speaks() == Entrypoint.Protocol.UDP) {
+            Integer port = status.udpPorts().get(String.valueOf(entrypoint.port()));
+            return port == null ? null : RouteTable.udpHost(port);
         }
         String host = entrypoint.host() != null
                 ? entrypoint.host()

@@ -1,12 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.ingress.route;
 
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
+import net.statemesh.api.application.Entrypoint;
 import net.statemesh.ingress.http1.Ascii;
+import net.statemesh.ingress.rules.PlainPath;
+import net.statemesh.ingress.rules.Rules;
 import org.jspecify.annotations.Nullable;
 
 /** Everything behind one host: exact paths first, then prefixes, longest first, then an Ingress's default backend. */
@@ -15,16 +22,24 @@ public final class HostRoutes {
     private final byte[] hostBytes;
     private final int hash;
     private final PathRoute[] routes;
+    private final boolean isHttp;
+    private final boolean hasRules;
+    private final boolean asksForCertificates;
 
     private HostRoutes(String host, List<PathRoute> routes) {
         this.host = host;
         this.hostBytes = Ascii.bytes(host);
         this.hash = hash(hostBytes, 0, hostBytes.length);
         this.routes = routes.toArray(PathRoute[]::new);
+        isHttp = routes.stream().allMatch(route -> route.handling().protocol() == Entrypoint.Protocol.HTTP);
+        List<Rules> rules =
+                routes.stream().map(PathRoute::rules).filter(Objects::nonNull).toList();
+        hasRules = !rules.isEmpty();
+        asksForCertificates = rules.stream().anyMatch(each -> each.authority() != null);
     }
 
     /**
-     * Decides who answers for a host: the project that claimed it first, and in it for each path the older application.
+     * Decides who answers for a host: the project that claimed it first, and in it for each path the older application. A host that is not one of HTTP has one route.
      *
      * @param claimants in the order of {@link ApplicationRoutes#OLDEST_FIRST}; at least one
      * @param previous routes of this host so far, whose unchanged parts are kept
@@ -38,7 +53,10 @@ public final class HostRoutes {
             owner = owner == null ? claimant.project() : owner;
             for (ApplicationRoutes.PathClaim claim : claimant.paths()) {
                 boolean wanted = claim.host().equals(host) && owner.equals(claimant.project());
-                if (wanted && taken.add(claim.exact() + claim.path())) {
+                boolean fits = routes.isEmpty()
+                        || (speaksHttp(claim.handling())
+                                && speaksHttp(routes.getFirst().handling()));
+                if (wanted && fits && taken.add(claim.exact() + claim.path())) {
                     routes.add(kept(previous, claimant, claim, demands));
                 }
             }
@@ -55,27 +73,71 @@ public final class HostRoutes {
             ApplicationRoutes claimant,
             ApplicationRoutes.PathClaim claim,
             Demands demands) {
-        if (previous != null) {
-            for (PathRoute route : previous.routes) {
-                if (route.sameAs(claimant, claim)) {
-                    return route;
-                }
-            }
-        }
-        return new PathRoute(
-                claimant,
-                claim,
-                claim.scaled() == null ? null : demands.of(claim.scaled().application()));
+        PathRoute before = Stream.ofNullable(previous)
+                .flatMap(host -> Stream.of(host.routes))
+                .filter(route -> route.isPlaceOf(claimant, claim))
+                .findFirst()
+                .orElse(null);
+        return before != null && before.sameAs(claimant, claim)
+                ? before
+                : new PathRoute(
+                        claimant,
+                        claim,
+                        claim.scaled() == null
+                                ? null
+                                : demands.of(claim.scaled().application()),
+                        before);
+    }
+
+    private static boolean speaksHttp(@Nullable Handling handling) {
+        return handling == null || handling.protocol() == Entrypoint.Protocol.HTTP;
     }
 
     /** The route for the path {@code bytes[from, to)}, without query; null when none fits. */
     public @Nullable PathRoute find(byte[] bytes, int from, int to) {
         for (PathRoute route : routes) {
-            if (route.matches(bytes, from, to)) {
+            if (isHttp && route.matches(bytes, from, to)) {
                 return route;
             }
         }
         return null;
+    }
+
+    /**
+     * Whether a replica could read the path, for which {@link #find} gave this route, as one that other rules guard: {@code /x/../admin},
+     * {@code /%61dmin}, {@code /ADMIN}. Or whether it climbs out of what it is rewritten to.
+     */
+    public boolean isAmbiguous(PathRoute found, byte[] bytes, int from, int to) {
+        if (!hasRules) {
+            return false;
+        }
+        Rules rules = found.rules();
+        String path = new String(bytes, from, to - from, StandardCharsets.ISO_8859_1);
+        boolean isPlain = PlainPath.isPlain(bytes, from, to);
+        if (!isPlain && rules != null && rules.written().rewritePath() != null && PlainPath.climbs(path)) {
+            return true;
+        }
+        String plain = isPlain ? path : PlainPath.of(path);
+        return routes.length > 1
+                && (isGuardedElsewhere(found, plain) || isGuardedElsewhere(found, plain.toLowerCase(Locale.ROOT)));
+    }
+
+    private boolean isGuardedElsewhere(PathRoute found, String path) {
+        PathRoute other = find(Ascii.bytes(path), 0, path.length());
+        Rules rules = other == null || other.equals(found) ? null : other.rules();
+        return rules != null
+                && rules.guards()
+                && !rules.written().equals(found.handling().rules());
+    }
+
+    /** The route of whole TCP connections; null for any other host. */
+    public @Nullable PathRoute ofConnections() {
+        return isHttp || routes[0].handling().protocol() == Entrypoint.Protocol.UDP ? null : routes[0];
+    }
+
+    /** Whether a route wants certificates of its clients. */
+    public boolean asksForCertificates() {
+        return asksForCertificates;
     }
 
     public String host() {

@@ -16,6 +16,7 @@ import java.util.function.Function;
 import net.statemesh.api.Labels;
 import net.statemesh.api.ZoneSettings;
 import net.statemesh.api.application.Application;
+import net.statemesh.api.application.Entrypoint;
 import net.statemesh.api.ingress.IngressClasses;
 import net.statemesh.api.ingress.IngressNames;
 import net.statemesh.api.ingress.IngressPath;
@@ -56,6 +57,8 @@ record IngressRoutes(
     /** A path whose Service is missing stays, without replicas: its requests must not go to a shorter path. */
     ApplicationRoutes of(Ingress ingress, List<IngressPath> paths) {
         Balancing balancing = Balancing.of(ingress.getMetadata().getAnnotations());
+        Handling handling = Handling.of(
+                Entrypoint.Protocol.HTTP, null, IngressRules.rulesOf(ingress).orElse(null));
         List<ApplicationRoutes.PathClaim> claims = new ArrayList<>();
         Set<Endpoint> alive = new LinkedHashSet<>();
         for (IngressPath path : paths) {
@@ -63,7 +66,7 @@ record IngressRoutes(
             ServicePort port = service == null ? null : path.portOf(service).orElse(null);
             if (service == null || port == null) {
                 claims.add(new ApplicationRoutes.PathClaim(
-                        path.host(), path.path(), path.exact(), 0, balancing, List.of()));
+                        path.host(), path.path(), path.exact(), 0, balancing, List.of(), null, handling));
                 continue;
             }
             boolean unreadyToo = Boolean.TRUE.equals(service.getSpec().getPublishNotReadyAddresses());
@@ -77,7 +80,14 @@ record IngressRoutes(
                 });
             }
             claims.add(new ApplicationRoutes.PathClaim(
-                    path.host(), path.path(), path.exact(), port.getPort(), balancing, ready, scaled(service)));
+                    path.host(),
+                    path.path(),
+                    path.exact(),
+                    port.getPort(),
+                    balancing,
+                    ready,
+                    scaled(service),
+                    handling));
         }
         return new ApplicationRoutes(
                 ingress.getMetadata().getNamespace(),

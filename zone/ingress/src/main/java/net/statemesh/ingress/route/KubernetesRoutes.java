@@ -10,6 +10,7 @@ import io.fabric8.kubernetes.client.dsl.Informable;
 import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import io.fabric8.kubernetes.client.informers.cache.Cache;
+import java.net.InetAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -53,7 +54,10 @@ public final class KubernetesRoutes implements AutoCloseable {
     private final SharedIndexInformer<Pod> pods;
     private final SharedIndexInformer<Node> nodes;
     private final SharedIndexInformer<ConfigMap> settings;
+    private final SharedIndexInformer<Pod> routers;
     private final IngressWatch ingresses;
+    private final DomainWatch domains;
+    private volatile List<InetAddress> healthyRouters = List.of();
     private final Set<String> deadNodes = ConcurrentHashMap.newKeySet();
     private final Set<String> changed = new LinkedHashSet<>();
     private @Nullable Daemon worker;
@@ -77,6 +81,23 @@ public final class KubernetesRoutes implements AutoCloseable {
         nodes.addEventHandler(new DeadNodes(deadNodes, this::noteNode));
         settings.addEventHandler(onChange(any -> ""));
         ingresses = new IngressWatch(client, applications, pods, this::noteChange);
+        domains = new DomainWatch(client, this::noteChange);
+        routers = informer(
+                client.pods()
+                        .inNamespace(SystemNames.NAMESPACE)
+                        .withLabel("app.kubernetes.io/name", SystemNames.ROUTER),
+                RoutedParts.ofOtherPods());
+        routers.addEventHandler(new Changes<>(_ -> noteRouters()));
+        nodes.addEventHandler(new Changes<>(_ -> noteRouters()));
+    }
+
+    private synchronized void noteRouters() {
+        healthyRouters = HealthyRouters.of(routers.getStore().list(), nodes.getStore()::getByKey);
+    }
+
+    /** Where the public reaches the routers that are pods, and well. */
+    public List<InetAddress> healthyRouters() {
+        return healthyRouters;
     }
 
     static <T extends HasMetadata> SharedIndexInformer<T> informer(Informable<T> objects, RoutedParts<T> kept) {
@@ -98,7 +119,9 @@ public final class KubernetesRoutes implements AutoCloseable {
     /** Starts watching; returns at once, also when the API cannot be reached yet. */
     public void start() {
         List.of(applications, pods, nodes, settings).forEach(informer -> start(informer, this::noteChange));
+        start(routers, _ -> noteRouters());
         ingresses.start();
+        domains.start();
         worker = Daemon.start("routes", Set.of(), this::applyChanges);
     }
 
@@ -177,8 +200,18 @@ public final class KubernetesRoutes implements AutoCloseable {
         }
         List<ApplicationRoutes> wanted = new ArrayList<>();
         List<String> removed = new ArrayList<>();
-        Map<Boolean, List<String>> ofIngresses =
-                (keys.isEmpty() ? everyKey() : keys).stream().collect(Collectors.partitioningBy(IngressWatch::isKey));
+        Collection<String> touched = keys.isEmpty() ? everyKey() : keys;
+        for (String key : domains.isKnown() ? domains.touchedBy(touched) : Set.<String>of()) {
+            domains.routes(
+                            key,
+                            zone,
+                            name -> Optional.ofNullable(applications.getStore().getByKey(name))
+                                    .flatMap(application -> routesOf(name, application, zone)))
+                    .ifPresentOrElse(wanted::add, () -> removed.add(key));
+        }
+        Map<Boolean, List<String>> ofIngresses = touched.stream()
+                .filter(key -> !DomainRoutes.isKey(key))
+                .collect(Collectors.partitioningBy(IngressWatch::isKey));
         for (String key : ofIngresses.getOrDefault(false, List.of())) {
             Application application = applications.getStore().getByKey(key);
             if (application == null) {
@@ -194,7 +227,7 @@ public final class KubernetesRoutes implements AutoCloseable {
                     .ifPresentOrElse(wanted::add, () -> removed.add(key));
         }
         routes.apply(zone, wanted, removed, lost(zone));
-        if (whole && keys.isEmpty()) {
+        if (whole && keys.isEmpty() && domains.isSettled()) {
             first.complete(null);
         }
     }
@@ -219,6 +252,12 @@ public final class KubernetesRoutes implements AutoCloseable {
     private static Optional<ApplicationRoutes> understood(String key, Supplier<Optional<ApplicationRoutes>> reading) {
         try {
             return reading.get();
+        } catch (IllegalArgumentException e) {
+            LOG.warn(
+                    "event=application-not-understood application={} cause=\"{}\"",
+                    key,
+                    String.valueOf(e.getMessage()).replaceAll("\\p{Cntrl}", " "));
+            return Optional.empty();
         } catch (RuntimeException e) {
             LOG.error("event=application-not-understood application={}", key, e);
             return Optional.empty();
@@ -290,6 +329,8 @@ public final class KubernetesRoutes implements AutoCloseable {
             worker.close();
         }
         ingresses.close();
+        domains.close();
+        routers.stop();
         applications.stop();
         pods.stop();
         nodes.stop();

@@ -2,11 +2,16 @@
 package net.statemesh.ingress.route;
 
 import java.util.List;
+import java.util.Objects;
+import net.statemesh.api.route.RouteRules;
 import net.statemesh.ingress.http1.Ascii;
+import net.statemesh.ingress.rules.Rules;
 import org.jspecify.annotations.Nullable;
 
 /** One path of one host and the replicas that answer for it. Immutable but for the turn of the round robin. */
 public final class PathRoute {
+    private static final int PERCENT = 100;
+
     private final String project;
     private final String application;
     private final ApplicationRoutes.PathClaim claim;
@@ -14,17 +19,71 @@ public final class PathRoute {
     private final Endpoint[] endpoints;
     private final boolean stopped;
     private final @Nullable Demand demand;
+    private final Handling handling;
+    private final @Nullable Rules rules;
+    private final String owner;
+    /** The replicas of the canary, and the others; empty unless there are both. */
+    private final List<PathRoute> shares;
     // a lost update between loops only shifts a turn
     private int turn;
+    private int sharesTaken;
 
-    PathRoute(ApplicationRoutes owner, ApplicationRoutes.PathClaim claim, @Nullable Demand demand) {
+    /** @param before in the same place: its rules go on where they are the same */
+    PathRoute(
+            ApplicationRoutes owner,
+            ApplicationRoutes.PathClaim claim,
+            @Nullable Demand demand,
+            @Nullable PathRoute before) {
         this.demand = demand;
         this.project = owner.project();
-        this.application = owner.application();
+        this.application = nameOf(owner);
+        this.owner = ApplicationRoutes.key(project, application);
         this.stopped = owner.stopped();
         this.claim = claim;
         this.path = Ascii.bytes(claim.exact() ? claim.path() : withoutTrailingSlash(claim.path()));
         this.endpoints = claim.endpoints().toArray(Endpoint[]::new);
+        handling = Objects.requireNonNullElse(claim.handling(), Handling.PLAIN);
+        RouteRules written = handling.rules();
+        if (written == null || (before != null && written.equals(before.handling.rules()))) {
+            rules = written == null || before == null ? null : before.rules;
+        } else {
+            // without the host: who is refused at the generated one gains nothing by a domain
+            rules = new Rules(written, project, application, handling.protocol() + " " + claim.port() + claim.path());
+        }
+        long canaries = claim.endpoints().stream().filter(this::isCanary).count();
+        shares = canaries == 0 || canaries == endpoints.length
+                ? List.of()
+                : List.of(share(owner, true), share(owner, false));
+    }
+
+    private static String nameOf(ApplicationRoutes owner) {
+        return Objects.requireNonNullElse(owner.aliasOf(), owner.application());
+    }
+
+    private boolean isCanary(Endpoint endpoint) {
+        return handling.canary().contains(endpoint.replica());
+    }
+
+    private PathRoute share(ApplicationRoutes of, boolean canary) {
+        List<Endpoint> own = claim.endpoints().stream()
+                .filter(each -> isCanary(each) == canary)
+                .toList();
+        return new PathRoute(
+                of,
+                new ApplicationRoutes.PathClaim(
+                        claim.host(), claim.path(), claim.exact(), claim.port(), claim.balancing(), own),
+                null,
+                null);
+    }
+
+    /** The replicas among which the next request is balanced: beside a canary those of one release, spread evenly over a hundred requests. */
+    public PathRoute nextShare() {
+        if (shares.isEmpty()) {
+            return this;
+        }
+        int position = sharesTaken;
+        sharesTaken = (position + handling.canaryPercent()) % PERCENT;
+        return shares.get(position + handling.canaryPercent() >= PERCENT ? 0 : 1);
     }
 
     private static String withoutTrailingSlash(String path) {
@@ -48,7 +107,7 @@ public final class PathRoute {
 
     boolean sameAs(ApplicationRoutes owner, ApplicationRoutes.PathClaim otherClaim) {
         return project.equals(owner.project())
-                && application.equals(owner.application())
+                && application.equals(nameOf(owner))
                 && stopped == owner.stopped()
                 && claim.equals(otherClaim);
     }
@@ -58,14 +117,46 @@ public final class PathRoute {
         return project.equals(other.project)
                 && application.equals(other.application)
                 && claim.path().equals(other.claim.path())
-                && claim.exact() == other.claim.exact();
+                && claim.exact() == other.claim.exact()
+                && handling.protocol() == other.handling.protocol();
+    }
+
+    boolean isPlaceOf(ApplicationRoutes other, ApplicationRoutes.PathClaim otherClaim) {
+        return project.equals(other.project())
+                && application.equals(nameOf(other))
+                && claim.path().equals(otherClaim.path())
+                && claim.exact() == otherClaim.exact();
+    }
+
+    public Handling handling() {
+        return handling;
+    }
+
+    public @Nullable Rules rules() {
+        return rules;
+    }
+
+    public int timeoutSeconds(int otherwise) {
+        Integer own = rules == null ? null : rules.written().timeoutSeconds();
+        return own == null ? otherwise : own;
+    }
+
+    public long maxBodyBytes(long otherwise) {
+        Long own = rules == null ? null : rules.written().maxBodyBytes();
+        return own == null ? otherwise : own;
+    }
+
+    /** {@code project/application}. */
+    public String owner() {
+        return owner;
     }
 
     boolean isExact() {
         return claim.exact();
     }
 
-    int pathLength() {
+    /** Of what the paths of its requests begin with. */
+    public int pathLength() {
         return path.length;
     }
 
@@ -115,7 +206,7 @@ public final class PathRoute {
         return application;
     }
 
-    String host() {
+    public String host() {
         return claim.host();
     }
 

@@ -49,6 +49,16 @@ public final class RouteTable {
         return find(bytes, 0, bytes.length);
     }
 
+    /** Under which the route of one of the zone's UDP ports is kept; no request can name it. */
+    public static String udpHost(int port) {
+        return "udp/" + port;
+    }
+
+    public @Nullable PathRoute ofUdp(int port) {
+        HostRoutes host = find(udpHost(port));
+        return host == null ? null : host.routes().getFirst();
+    }
+
     /** What stands in the place of a route of before: the same path of the same application; null when it has none any more. */
     public @Nullable PathRoute current(PathRoute before) {
         HostRoutes host = find(before.host());

@@ -64,7 +64,7 @@ final class RoutedParts<T extends HasMetadata> implements ItemStore<T> {
                 whole -> new Ingress(null, null, reduced(whole.getMetadata()), whole.getSpec(), whole.getStatus()));
     }
 
-    /** Metadata, entrypoints, whether replicas are wanted, id and hosts. */
+    /** Metadata, entrypoints, whether replicas are wanted, id, hosts, ports and canary. */
     static Application reduced(Application whole) {
         Application parts = new Application();
         parts.setMetadata(reduced(whole.getMetadata()));
@@ -83,7 +83,7 @@ final class RoutedParts<T extends HasMetadata> implements ItemStore<T> {
                     none.phase(),
                     status.id(),
                     none.observedGeneration(),
-                    none.revision(),
+                    status.revision(),
                     none.release(),
                     none.replicas(),
                     none.readyReplicas(),
@@ -92,7 +92,10 @@ final class RoutedParts<T extends HasMetadata> implements ItemStore<T> {
                     status.hosts(),
                     none.urls(),
                     none.replicaStatuses(),
-                    none.conditions()));
+                    none.conditions(),
+                    null,
+                    status.udpPorts(),
+                    status.canaryPercent()));
         }
         return parts;
     }

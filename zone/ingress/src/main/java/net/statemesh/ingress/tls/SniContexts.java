@@ -1,59 +1,79 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.ingress.tls;
 
-import io.netty.handler.codec.http2.Http2SecurityUtil;
-import io.netty.handler.ssl.ApplicationProtocolConfig;
-import io.netty.handler.ssl.ApplicationProtocolNames;
+import io.netty.handler.codec.quic.QuicSslContext;
 import io.netty.handler.ssl.SslContext;
-import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
-import io.netty.handler.ssl.SupportedCipherSuiteFilter;
 import io.netty.util.AsyncMapping;
 import io.netty.util.concurrent.Future;
 import io.netty.util.concurrent.Promise;
 import java.time.InstantSource;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Function;
 import java.util.function.Supplier;
-import javax.net.ssl.SSLException;
 import net.statemesh.api.Hostnames;
 import net.statemesh.api.ZoneSettings;
 import net.statemesh.identity.Identity;
 import net.statemesh.ingress.route.Routes;
+import net.statemesh.machine.DnsNames;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * The TLS context for a server name. All names directly below the zone, names without a route, and no name at all get the zone's
- * wildcard certificate: tens of thousands of generated names cost one key, and a name that a client makes up costs none. Certificates are made and renewed away from the event loops.
+ * wildcard certificate: tens of thousands of generated names cost one key, and a name that a client makes up costs none. What a public authority has
+ * issued comes first; else the zone's own makes one, away from the event loops.
  */
 public final class SniContexts implements AsyncMapping<String, SslContext> {
     private static final Logger LOG = LoggerFactory.getLogger(SniContexts.class);
     /** Served until the zone is known; no client accepts it. */
     private static final String NO_ZONE = "zone-not-known-yet.invalid";
 
-    private static final ApplicationProtocolConfig ALPN = new ApplicationProtocolConfig(
-            ApplicationProtocolConfig.Protocol.ALPN,
-            ApplicationProtocolConfig.SelectorFailureBehavior.NO_ADVERTISE,
-            ApplicationProtocolConfig.SelectedListenerFailureBehavior.ACCEPT,
-            ApplicationProtocolNames.HTTP_2,
-            ApplicationProtocolNames.HTTP_1_1);
+    /** What a context is for. */
+    public enum Use {
+        HTTP,
+        HTTP_WITH_CLIENT_CERTIFICATES,
+        TCP,
+        TCP_WITH_CLIENT_CERTIFICATES,
+        QUIC;
 
-    private record HostContext(SslContext context, Identity identity) {}
+        public static Use of(boolean isHttp, boolean asksForCertificates) {
+            if (isHttp) {
+                return asksForCertificates ? HTTP_WITH_CLIENT_CERTIFICATES : HTTP;
+            }
+            return asksForCertificates ? TCP_WITH_CLIENT_CERTIFICATES : TCP;
+        }
+    }
+
+    private record Key(List<String> names, Use use) {
+        /** Under which an authority's certificate is kept. */
+        String domain() {
+            return names.getLast();
+        }
+    }
+
+    /** @param issued whether the identity is a public authority's */
+    private record HostContext(SslContext context, Identity identity, boolean issued) {}
 
     private final HostCertificates certificates;
+    private final Function<String, @Nullable Identity> issued;
     private final Supplier<Routes> routes;
     private final SslProvider provider;
     private final Executor executor;
     private final InstantSource clock;
-    private final Map<String, HostContext> entries;
+    private final Map<Key, HostContext> entries;
+    private final Map<Key, CompletableFuture<HostContext>> underWay = new ConcurrentHashMap<>();
 
-    /** @param executor for work that takes milliseconds; bounded */
+    /** With the zone's own authority alone. */
     public SniContexts(
             HostCertificates certificates,
             Supplier<Routes> routes,
@@ -61,44 +81,79 @@ public final class SniContexts implements AsyncMapping<String, SslContext> {
             Executor executor,
             int maxContexts,
             InstantSource clock) {
+        this(certificates, _ -> null, routes, provider, executor, maxContexts, clock);
+    }
+
+    /** {@code issued} goes by domain, the zone's for its wildcard; {@code executor} is bounded, and for work that takes milliseconds. */
+    public SniContexts(
+            HostCertificates certificates,
+            Function<String, @Nullable Identity> issued,
+            Supplier<Routes> routes,
+            SslProvider provider,
+            Executor executor,
+            int maxContexts,
+            InstantSource clock) {
         this.certificates = certificates;
+        this.issued = issued;
         this.routes = routes;
         this.provider = provider;
         this.executor = executor;
         this.clock = clock;
-        this.entries = new LinkedHashMap<>(16, 0.75f, true) {
+        this.entries = Collections.synchronizedMap(new LinkedHashMap<>(16, 0.75f, true) {
             private static final long serialVersionUID = 1;
 
             @Override
-            protected boolean removeEldestEntry(Map.Entry<String, HostContext> eldest) {
+            protected boolean removeEldestEntry(Map.Entry<Key, HostContext> eldest) {
                 return size() > maxContexts;
             }
-        };
+        });
     }
 
     @Override
     public Future<SslContext> map(@Nullable String serverName, Promise<SslContext> promise) {
-        List<String> names = names(serverName);
-        HostContext entry = cached(names.getFirst());
-        if (entry != null && isValid(entry)) {
-            if (entry.identity.expiresSoon(clock.instant())) {
-                renewLater(names);
-            }
-            return promise.setSuccess(entry.context);
+        return map(serverName, Use.HTTP, promise);
+    }
+
+    public Future<SslContext> map(@Nullable String serverName, Use use, Promise<SslContext> promise) {
+        var _ = find(new Key(names(serverName), use))
+                .handle((found, failure) ->
+                        failure == null ? promise.trySuccess(found.context) : promise.tryFailure(failure));
+        return promise;
+    }
+
+    /** QUIC cannot wait for a context, so it is made here; the certificate is there from the connection that has announced HTTP/3. */
+    public QuicSslContext forQuic(@Nullable String serverName) {
+        Key key = new Key(names(serverName), Use.QUIC);
+        HostContext entry = entries.get(key);
+        return (QuicSslContext) (entry != null && isCurrent(key, entry) ? entry : make(key)).context;
+    }
+
+    /** One that is to be replaced serves meanwhile, unless it has run out or an authority's has come in place of the zone's. */
+    private CompletableFuture<HostContext> find(Key key) {
+        HostContext entry = entries.get(key);
+        if (entry != null && isCurrent(key, entry)) {
+            return CompletableFuture.completedFuture(entry);
         }
+        CompletableFuture<HostContext> next = makeLater(key);
+        boolean serves = entry != null && isValid(entry.identity) && (entry.issued || validIssued(key) == null);
+        return serves ? CompletableFuture.completedFuture(entry) : next;
+    }
+
+    private CompletableFuture<HostContext> makeLater(Key key) {
         try {
-            executor.execute(() -> {
-                try {
-                    promise.setSuccess(make(names).context);
-                } catch (RuntimeException | SSLException e) {
-                    LOG.error("event=certificate-not-made host={} cause=\"{}\"", names.getFirst(), e.toString());
-                    promise.tryFailure(e);
+            CompletableFuture<HostContext> made =
+                    underWay.computeIfAbsent(key, _ -> CompletableFuture.supplyAsync(() -> make(key), executor));
+            return made.whenComplete((_, failure) -> {
+                if (underWay.remove(key, made) && failure != null) {
+                    LOG.error(
+                            "event=certificate-not-made host={} cause=\"{}\"",
+                            key.names.getFirst(),
+                            failure.toString());
                 }
             });
         } catch (RejectedExecutionException e) {
-            promise.setFailure(e);
+            return CompletableFuture.failedFuture(e);
         }
-        return promise;
     }
 
     /** Names of the certificate for what a client asked for. */
@@ -106,7 +161,7 @@ public final class SniContexts implements AsyncMapping<String, SslContext> {
         Routes now = routes.get();
         ZoneSettings zone = now.zone();
         String host = serverName == null ? "" : serverName.toLowerCase(Locale.ROOT);
-        if (!host.isEmpty() && !isUnderWildcard(host, zone) && now.table().find(host) != null) {
+        if (!isUnderWildcard(host, zone) && now.table().find(host) != null && DnsNames.isName(host)) {
             return List.of(host);
         }
         return zone == null ? List.of(NO_ZONE) : List.of("*." + Hostnames.suffix(zone), Hostnames.suffix(zone));
@@ -119,52 +174,28 @@ public final class SniContexts implements AsyncMapping<String, SslContext> {
                 && host.indexOf('.') == host.length() - Hostnames.suffix(zone).length() - 1;
     }
 
-    private @Nullable HostContext cached(String name) {
-        synchronized (entries) {
-            return entries.get(name);
-        }
+    private @Nullable Identity validIssued(Key key) {
+        Identity found = issued.apply(key.domain());
+        return found != null && isValid(found) ? found : null;
     }
 
-    private boolean isValid(HostContext entry) {
-        return clock.instant()
-                .isBefore(entry.identity.certificate().getNotAfter().toInstant());
+    private boolean isCurrent(Key key, HostContext entry) {
+        Identity wanted = validIssued(key);
+        return wanted == null
+                ? !entry.issued && !entry.identity.expiresSoon(clock.instant())
+                : wanted.equals(entry.identity);
     }
 
-    private void renewLater(List<String> names) {
-        try {
-            executor.execute(() -> {
-                try {
-                    make(names);
-                } catch (RuntimeException | SSLException e) {
-                    LOG.error("event=certificate-not-renewed host={} cause=\"{}\"", names.getFirst(), e.toString());
-                }
-            });
-        } catch (RejectedExecutionException e) {
-            LOG.debug("event=renewal-put-off host={}", names.getFirst(), e);
-        }
+    private boolean isValid(Identity identity) {
+        return clock.instant().isBefore(identity.certificate().getNotAfter().toInstant());
     }
 
-    /** One at a time: whoever waited finds what the other made. */
-    private synchronized HostContext make(List<String> names) throws SSLException {
-        HostContext existing = cached(names.getFirst());
-        if (existing != null && !existing.identity.expiresSoon(clock.instant())) {
-            return existing;
-        }
-        Identity identity = certificates.get(names);
-        HostContext made = new HostContext(context(identity), identity);
-        synchronized (entries) {
-            entries.put(names.getFirst(), made);
-        }
+    private HostContext make(Key key) {
+        Identity wanted = validIssued(key);
+        Identity identity = wanted == null ? certificates.get(key.names) : wanted;
+        HostContext made = new HostContext(TlsContexts.of(identity, key.use, provider), identity, wanted != null);
+        entries.put(key, made);
         return made;
-    }
-
-    private SslContext context(Identity identity) throws SSLException {
-        return SslContextBuilder.forServer(identity.key(), identity.chain())
-                .sslProvider(provider)
-                .ciphers(Http2SecurityUtil.CIPHERS, SupportedCipherSuiteFilter.INSTANCE)
-                .protocols("TLSv1.3", "TLSv1.2")
-                .applicationProtocolConfig(ALPN)
-                .build();
     }
 
     /** Whether handshakes are cheap enough for an event loop; else they run on an executor. */

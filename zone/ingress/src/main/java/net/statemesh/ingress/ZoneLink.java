@@ -1,0 +1,73 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.ingress;
+
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
+import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
+import net.statemesh.api.domain.CertificateSecrets;
+import net.statemesh.identity.PodAccount;
+import net.statemesh.ingress.limit.Refusals;
+import net.statemesh.ingress.route.KubernetesRoutes;
+import net.statemesh.ingress.route.LiveRoutes;
+import net.statemesh.ingress.tls.IssuedCertificates;
+import net.statemesh.machine.Parts;
+import org.jspecify.annotations.Nullable;
+
+/** All that a router has to do with the zone's API. */
+final class ZoneLink implements AutoCloseable {
+    private final Parts parts = new Parts();
+    private final KubernetesRoutes routes;
+    private final SharedIndexInformer<Secret> secrets;
+    private final IssuedCertificates issued;
+
+    /** @param kubeconfig absent: the account of the pod */
+    ZoneLink(
+            @Nullable Path kubeconfig,
+            LiveRoutes live,
+            IssuedCertificates issued,
+            Refusals refusals,
+            RouterEnvironment environment) {
+        this.issued = issued;
+        KubernetesClient client = parts.keep(
+                new KubernetesClientBuilder().withConfig(access(kubeconfig)).build());
+        String name = "router-" + Long.toHexString(environment.random().nextLong());
+        parts.keep(new TrafficReporter(client, live.demands(), name));
+        parts.keep(new RefusalReporter(client, refusals, name, environment.clock()));
+        routes = parts.keep(new KubernetesRoutes(client, live));
+        secrets = parts.keep(
+                client.secrets().inNamespace(CertificateSecrets.NAMESPACE).runnableInformer(0));
+        secrets.addEventHandler(issued).exceptionHandler((_, _) -> true);
+    }
+
+    private static Config access(@Nullable Path kubeconfig) {
+        if (kubeconfig == null) {
+            return PodAccount.access();
+        }
+        Config access = Config.fromKubeconfig(kubeconfig.toFile());
+        // the client takes PKCS #8 keys for RSA unless told
+        access.setClientKeyAlgo("EC");
+        return access;
+    }
+
+    KubernetesRoutes routes() {
+        return routes;
+    }
+
+    /** Returns at once; what it gives completes when the certificates that are there have been taken. */
+    CompletableFuture<?> start() {
+        routes.start();
+        return secrets.start().toCompletableFuture().thenRun(() -> {
+            secrets.getStore().list().forEach(issued::onAdd);
+            issued.keepOnly(domain -> secrets.getStore().getByKey(CertificateSecrets.NAMESPACE + "/" + domain) != null);
+        });
+    }
+
+    @Override
+    public void close() {
+        parts.close();
+    }
+}

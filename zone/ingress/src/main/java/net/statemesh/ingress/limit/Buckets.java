@@ -1,0 +1,105 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.ingress.limit;
+
+import java.net.Inet4Address;
+import java.net.InetAddress;
+import java.nio.ByteBuffer;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/**
+ * Counts for all limits of a router, in a table of fixed size: of each key only the moment at which its bucket is full again (GCRA). Where there is
+ * no room, the key that is nearest to that moment is forgotten, so a flood from many addresses does not free those who are far over their limit.
+ */
+public final class Buckets {
+    private static final int SETS = 1 << 14;
+    private static final int WAYS = 8;
+    private static final int LOCKS = 64;
+    private static final long NANOS_PER_MILLI = 1_000_000;
+    /** One IPv6 customer may have a /56 or a /48: these get so many times the limit of a /64. */
+    private static final int OF_A_56 = 4;
+
+    private static final int OF_A_48 = 16;
+
+    private final long[] keys = new long[SETS * WAYS];
+    private final long[] fullAtNanos = new long[SETS * WAYS];
+    private final List<Object> locks = Stream.generate(Object::new).limit(LOCKS).toList();
+    private final InstantSource clock;
+    private final long seed;
+
+    /** @param seed secret, so that nobody can aim at another's place in the table */
+    public Buckets(InstantSource clock, long seed) {
+        this.clock = clock;
+        this.seed = seed;
+    }
+
+    /** Tells what is limited from everything else. */
+    public long subject(String name) {
+        long key = seed;
+        for (int i = 0; i < name.length(); i++) {
+            key = mix(key + name.charAt(i));
+        }
+        return key;
+    }
+
+    /** Takes one for a client: 0 when it had one, else the nanoseconds until it has. */
+    public long take(long subject, InetAddress client, Rate rate) {
+        ByteBuffer address = ByteBuffer.wrap(client.getAddress());
+        if (client instanceof Inet4Address) {
+            return take(mix(subject + 1) ^ address.getInt(), rate);
+        }
+        long network = address.getLong();
+        long wait = take(mix(subject + 2) ^ network, rate);
+        wait = wait > 0 ? wait : take(mix(subject + 3) ^ (network >>> Byte.SIZE), rate.times(OF_A_56));
+        return wait > 0 ? wait : take(mix(subject + 4) ^ (network >>> Short.SIZE), rate.times(OF_A_48));
+    }
+
+    /** The same for all clients together. */
+    public long take(long subject, Rate rate) {
+        return count(subject, rate, 1, false);
+    }
+
+    /** Takes what is sent already, also beyond the burst: the nanoseconds until the debt is paid. */
+    public long charge(long subject, Rate rate, long count) {
+        return count(subject, rate, count, true);
+    }
+
+    private long count(long subject, Rate rate, long count, boolean onCredit) {
+        long key = mix(subject);
+        int set = (int) key & (SETS - 1);
+        long now = clock.millis() * NANOS_PER_MILLI;
+        // rounded as what is taken, so that a burst has exactly its count
+        long burstNanos = onCredit ? rate.nanosFor(rate.burst()) : rate.nanosFor(1) * rate.burst();
+        synchronized (locks.get(set % LOCKS)) {
+            int slot = slot(set, key);
+            // more than that is owed only after the clock was set back, or the limit raised
+            long most = burstNanos + (onCredit ? TimeUnit.MINUTES.toNanos(1) : 0);
+            long owed = Math.clamp(fullAtNanos[slot] - now, 0, most);
+            long wait = Math.max(0, owed + rate.nanosFor(count) - burstNanos);
+            fullAtNanos[slot] = now + owed + (wait == 0 || onCredit ? rate.nanosFor(count) : 0);
+            return wait;
+        }
+    }
+
+    private int slot(int set, long key) {
+        int fullest = set * WAYS;
+        for (int slot = set * WAYS; slot < (set + 1) * WAYS; slot++) {
+            if (keys[slot] == key) {
+                return slot;
+            }
+            fullest = fullAtNanos[slot] < fullAtNanos[fullest] ? slot : fullest;
+        }
+        keys[fullest] = key;
+        fullAtNanos[fullest] = 0;
+        return fullest;
+    }
+
+    /** The finaliser of SplitMix64. */
+    private static long mix(long value) {
+        long mixed = (value ^ (value >>> 30)) * 0xbf58476d1ce4e5b9L;
+        mixed = (mixed ^ (mixed >>> 27)) * 0x94d049bb133111ebL;
+        return mixed ^ (mixed >>> 31);
+    }
+}

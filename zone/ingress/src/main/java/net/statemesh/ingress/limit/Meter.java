@@ -1,0 +1,12 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.ingress.limit;
+
+import java.time.InstantSource;
+
+/** What all event loops count in. */
+public record Meter(Buckets buckets, ClientRates clients, Refusals refusals) {
+    public static Meter of(InstantSource clock, long seed) {
+        Buckets buckets = new Buckets(clock, seed);
+        return new Meter(buckets, new ClientRates(buckets), new Refusals());
+    }
+}

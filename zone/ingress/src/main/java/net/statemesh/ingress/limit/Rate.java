@@ -1,0 +1,19 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.ingress.limit;
+
+/**
+ * So many in a second, after a burst.
+ *
+ * @param perSecond may be less than one
+ */
+public record Rate(double perSecond, long burst) {
+    private static final double NANOS_PER_SECOND = 1e9;
+
+    long nanosFor(long count) {
+        return (long) (count * NANOS_PER_SECOND / perSecond);
+    }
+
+    Rate times(int factor) {
+        return new Rate(perSecond * factor, burst * factor);
+    }
+}

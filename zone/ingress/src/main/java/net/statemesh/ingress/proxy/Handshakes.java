@@ -1,0 +1,23 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.ingress.proxy;
+
+import io.netty.buffer.ByteBufAllocator;
+import io.netty.handler.ssl.SslContext;
+import io.netty.handler.ssl.SslHandler;
+import java.util.concurrent.Executor;
+import net.statemesh.ingress.tls.SniContexts;
+
+/**
+ * What the router ends TLS with.
+ *
+ * @param slowWork runs handshakes where they are too slow for an event loop
+ */
+record Handshakes(SniContexts contexts, Executor slowWork, boolean announcesHttp3) {
+    SslHandler handler(SslContext context, ByteBufAllocator allocator) {
+        SslHandler handler =
+                contexts.usesBoringSsl() ? context.newHandler(allocator) : context.newHandler(allocator, slowWork);
+        // the sweep watches the time
+        handler.setHandshakeTimeoutMillis(0);
+        return handler;
+    }
+}

@@ -1,0 +1,258 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.ingress.proxy;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.handler.codec.http2.Http2Error;
+import io.netty.handler.codec.http2.Http2Headers;
+import java.util.ArrayDeque;
+import net.statemesh.ingress.http1.ResponseHead;
+import org.jspecify.annotations.Nullable;
+
+/** One stream of HTTP/2, with its windows both ways (RFC 9113, 5.2). */
+final class Http2Stream extends StreamFront {
+    static final int WINDOW_BYTES = 256 << 10;
+
+    final int id;
+
+    private final Http2Connection connection;
+    private final ArrayDeque<ByteBuf> unsent = new ArrayDeque<>(2);
+    private @Nullable Http2Headers lastFields;
+    private int unsentBytes;
+    private long sendWindow;
+    private boolean ends;
+    private boolean isBlocked;
+    private int blockedSinceTick;
+    private boolean isClosed;
+
+    /** What came while nobody took it; in one buffer, however small its frames were. */
+    private @Nullable ByteBuf unread;
+
+    private @Nullable String unreadEnd;
+    private int uncreditedBytes;
+    private boolean clientEnded;
+    private boolean reading = true;
+
+    Http2Stream(
+            RouterLoop loop,
+            ClientConnection client,
+            Http2Connection connection,
+            int id,
+            int sendWindow,
+            boolean clientEnded) {
+        super(loop, client, "http/2");
+        this.connection = connection;
+        this.id = id;
+        this.sendWindow = sendWindow;
+        this.clientEnded = clientEnded;
+    }
+
+    boolean hasClientEnded() {
+        return clientEnded;
+    }
+
+    /** Does not take over the buffer. */
+    void received(ByteBuf data, int paddingBytes, boolean last) {
+        int bytes = data.readableBytes();
+        uncreditedBytes += bytes + paddingBytes;
+        clientEnded = last;
+        if (uncreditedBytes > WINDOW_BYTES) {
+            connection.credit(bytes);
+            reset(Http2Error.FLOW_CONTROL_ERROR);
+        } else if (reading && unread == null) {
+            connection.credit(bytes);
+            data(data.retainedSlice(), last);
+            credit();
+        } else {
+            unread = (unread == null ? connection.context().alloc().directBuffer(bytes) : unread)
+                    .writeBytes(data, data.readerIndex(), bytes);
+            unreadEnd = last ? "" : null;
+        }
+    }
+
+    void receivedTrailers(String lines) {
+        clientEnded = true;
+        if (unread == null) {
+            trailers(lines);
+        } else {
+            unreadEnd = lines;
+        }
+    }
+
+    @Override
+    public void readRequest(boolean wanted) {
+        boolean resumes = wanted && !reading;
+        reading = wanted;
+        if (resumes) {
+            // not inside whatever has asked for it
+            loop.eventLoop().execute(this::readOn);
+        }
+    }
+
+    private void readOn() {
+        ByteBuf waiting = unread;
+        if (reading && waiting != null) {
+            unread = null;
+            connection.credit(waiting.readableBytes());
+            data(waiting, false);
+            if (unreadEnd != null && !isClosed) {
+                trailers(unreadEnd);
+            }
+        }
+        credit();
+    }
+
+    private void credit() {
+        if (reading && !clientEnded && !isClosed && uncreditedBytes >= WINDOW_BYTES / 2) {
+            connection.output().credit(id, uncreditedBytes);
+            uncreditedBytes = 0;
+        }
+    }
+
+    @Override
+    boolean isReading() {
+        return reading;
+    }
+
+    @Override
+    void sendHead(ResponseHead head, boolean last) {
+        if (!isClosed) {
+            connection.output().head(id, head, last, loop.fieldBlock());
+            if (last) {
+                finish();
+            }
+        }
+    }
+
+    @Override
+    void sendFields(Http2Headers fields, boolean last) {
+        if (last) {
+            lastFields = fields;
+            sendEnd();
+        } else if (!isClosed) {
+            connection.output().fields(id, fields, false);
+        }
+    }
+
+    /** A little is held back until more is known, so that the last frame can say that it is the last. */
+    @Override
+    void sendData(ByteBuf data) {
+        if (isClosed || !data.isReadable()) {
+            data.release();
+            return;
+        }
+        unsent.add(data);
+        unsentBytes += data.readableBytes();
+        if (unsentBytes > Http2Output.MAX_FRAME_BYTES) {
+            responseFlush();
+        }
+    }
+
+    @Override
+    void sendEnd() {
+        ends = true;
+        responseFlush();
+    }
+
+    /** Sends what the windows allow. */
+    @Override
+    public void responseFlush() {
+        while (!unsent.isEmpty()) {
+            ByteBuf data = unsent.element();
+            int length = connection.take(
+                    (int) Math.min(Math.min(sendWindow, data.readableBytes()), Http2Output.MAX_FRAME_BYTES));
+            if (length == 0) {
+                block();
+                return;
+            }
+            sendWindow -= length;
+            unsentBytes -= length;
+            blockedSinceTick = loop.tick();
+            boolean last = ends && lastFields == null && unsentBytes == 0;
+            ByteBuf piece = data.retain();
+            if (length == data.readableBytes()) {
+                unsent.remove().release();
+            }
+            connection.output().data(id, piece, length, last);
+            piece.release();
+            if (last) {
+                finish();
+                return;
+            }
+        }
+        drained();
+    }
+
+    private void block() {
+        if (!isBlocked) {
+            isBlocked = true;
+            blockedSinceTick = loop.tick();
+            writabilityChanged();
+        }
+    }
+
+    private void drained() {
+        if (ends && !isClosed) {
+            if (lastFields == null) {
+                connection.output().data(id, Unpooled.EMPTY_BUFFER, 0, true);
+            } else {
+                connection.output().fields(id, lastFields, true);
+            }
+            finish();
+        } else if (isBlocked) {
+            isBlocked = false;
+            writabilityChanged();
+        }
+    }
+
+    @Override
+    public boolean isWritable() {
+        return !isBlocked;
+    }
+
+    /** The client takes more, or less, than before; false where that is more than a window can be. */
+    boolean widen(int bytes) {
+        sendWindow += bytes;
+        return sendWindow <= Integer.MAX_VALUE;
+    }
+
+    /** An answer that is whole has no exchange any more that would give up on a client that does not take it. */
+    void sweepSending(int tick) {
+        if (isBlocked && ends && tick - blockedSinceTick >= loop.limits().responseIdleSeconds()) {
+            reset(Http2Error.CANCEL);
+        }
+    }
+
+    private void finish() {
+        if (clientEnded) {
+            close();
+        } else {
+            reset(Http2Error.NO_ERROR);
+        }
+    }
+
+    @Override
+    void reset(Http2Error error) {
+        if (!isClosed) {
+            close();
+            connection.reset(id, error);
+        }
+    }
+
+    void close() {
+        if (isClosed) {
+            return;
+        }
+        isClosed = true;
+        connection.forget(this);
+        while (!unsent.isEmpty()) {
+            unsent.remove().release();
+        }
+        if (unread != null) {
+            connection.credit(unread.readableBytes());
+            unread.release();
+            unread = null;
+        }
+        closed();
+    }
+}

@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.ingress.proxy;
+
+import net.statemesh.ingress.http1.RequestHead;
+import net.statemesh.ingress.route.HostRoutes;
+import net.statemesh.ingress.route.PathRoute;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the route of a request, whatever it has come over. */
+final class Routing {
+    private Routing() {}
+
+    /** Null when the request cannot go anywhere: then it has been answered. */
+    static @Nullable PathRoute routeOrRefuse(
+            RouterLoop loop, Front front, RequestHead head, ClientConnection client, RequestRecord record) {
+        HostRoutes host = loop.routes().table().find(head.bytes(), head.hostStart(), head.hostEnd());
+        PathRoute path = host == null ? null : host.find(head.bytes(), head.pathStart(), head.pathEnd());
+        Failure failure = host == null ? Failure.NO_SUCH_HOST : failure(loop, host, path, head, client);
+        if (failure == null) {
+            return path;
+        }
+        int accept = head.acceptField();
+        boolean json = accept >= 0 && ErrorPage.wantsJson(head.valueText(accept));
+        int id = head.requestIdField();
+        String requestId = id >= 0 && RequestIds.isSane(head.bytes(), head.valueStart(id), head.valueEnd(id))
+                ? head.valueText(id)
+                : loop.requestIds().next();
+        record.refusedAtOnce(head, requestId, failure, loop);
+        OwnAnswer.of(failure).send(front, loop, requestId, json);
+        return null;
+    }
+
+    private static @Nullable Failure failure(
+            RouterLoop loop, HostRoutes host, @Nullable PathRoute path, RequestHead head, ClientConnection client) {
+        // browsers send a name's requests over any connection whose certificate fits it
+        if (host.ofConnections() != null || (host.asksForCertificates() && client.wasNotAskedForACertificate(host))) {
+            return Failure.MISDIRECTED;
+        }
+        if (path == null) {
+            return Failure.NO_SUCH_PATH;
+        }
+        if (host.isAmbiguous(path, head.bytes(), head.pathStart(), head.pathEnd())) {
+            return Failure.AMBIGUOUS_PATH;
+        }
+        // with rules, the refusal gets their headers and pages
+        return path.rules() == null && head.contentLength() > loop.limits().maxRequestBodyBytes()
+                ? Failure.BODY_TOO_LARGE.with(loop.limits().maxRequestBodyBytes())
+                : null;
+    }
+}

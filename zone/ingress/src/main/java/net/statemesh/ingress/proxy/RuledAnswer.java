@@ -1,0 +1,205 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.ingress.proxy;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.PooledByteBufAllocator;
+import io.netty.buffer.Unpooled;
+import java.net.InetAddress;
+import java.nio.charset.StandardCharsets;
+import java.util.function.IntPredicate;
+import net.statemesh.api.route.RouteRules;
+import net.statemesh.ingress.http1.Ascii;
+import net.statemesh.ingress.http1.FieldName;
+import net.statemesh.ingress.http1.Fields;
+import net.statemesh.ingress.http1.RequestHead;
+import net.statemesh.ingress.http1.ResponseHead;
+import net.statemesh.ingress.route.Endpoint;
+import net.statemesh.ingress.route.PathRoute;
+import net.statemesh.ingress.rules.CorsPolicy;
+import net.statemesh.ingress.rules.Gzip;
+import net.statemesh.ingress.rules.Rules;
+import org.jspecify.annotations.Nullable;
+
+/** Stands between an exchange and its client, and makes of the answer what the route's rules say. The router's own answers pass here too. */
+final class RuledAnswer implements Front {
+    private static final byte[] ETAG = Ascii.bytes("etag");
+    private static final byte[] RANGES = Ascii.bytes("accept-ranges");
+    private static final byte[] OF_CORS = Ascii.bytes("access-control-");
+    private static final byte[] OF_CONTENT = Ascii.bytes("content-");
+
+    private final RouterLoop loop;
+    private final Front client;
+    private final Exchange exchange;
+    private final Rules rules;
+    private final Throttle throttle;
+    private final @Nullable Stickiness stickiness;
+    private final String corsLines;
+    private final boolean takesGzip;
+    private final boolean takesPages;
+    private @Nullable Gzip gzip;
+    private boolean isReplaced;
+
+    RuledAnswer(
+            RouterLoop loop,
+            Front client,
+            Exchange exchange,
+            PathRoute route,
+            Rules rules,
+            RequestHead request,
+            InetAddress from) {
+        this.loop = loop;
+        this.client = client;
+        this.exchange = exchange;
+        this.rules = rules;
+        RouteRules written = rules.written();
+        CorsPolicy cors = rules.cors();
+        throttle = new Throttle(loop, rules, from, () -> exchange.frontWritable(client.isWritable()));
+        stickiness = Boolean.TRUE.equals(written.sticky()) ? new Stickiness(route, request) : null;
+        corsLines = cors == null ? "" : cors.lines(request.value("origin"));
+        takesGzip = Boolean.TRUE.equals(written.compress()) && Gzip.isAcceptedBy(request);
+        takesPages = !written.pages().isEmpty() && !ErrorPage.wantsJson(request.value("accept"));
+    }
+
+    /** The replica that the client had last time, if it is to stay with it. */
+    @Nullable
+    Endpoint accustomed(PathRoute route) {
+        return stickiness == null ? null : stickiness.among(route);
+    }
+
+    @Override
+    public void responseHead(ResponseHead head, boolean hasBody, int bytesAtHand) {
+        String page = takesPages ? rules.page(head.status()) : null;
+        if (page != null && !head.value("content-type").contains("json")) {
+            replace(head, page.getBytes(StandardCharsets.UTF_8));
+            return;
+        }
+        boolean suitsGzip = Boolean.TRUE.equals(rules.written().compress()) && Gzip.suits(head);
+        gzip = suitsGzip && takesGzip && hasBody ? loop.compressors().take(PooledByteBufAllocator.DEFAULT) : null;
+        String lines = lines() + (suitsGzip ? "Vary: Accept-Encoding\r\n" : "");
+        if (gzip == null) {
+            client.responseHead(loop.edits().edit(head, field -> drops(head, field), lines), hasBody, bytesAtHand);
+            return;
+        }
+        // other bytes must not have the same strong tag (RFC 9110, 8.8.3.3)
+        String tag = head.value("etag");
+        lines += "Content-Encoding: gzip\r\n"
+                + (tag.isEmpty() ? "" : "ETag: " + (tag.startsWith("W/") ? "" : "W/") + tag + "\r\n");
+        IntPredicate drops = field -> drops(head, field) || isOfBody(head, field) || head.isNamed(field, RANGES);
+        client.responseHead(loop.edits().edit(head, drops, lines), true, bytesAtHand);
+    }
+
+    /** What the replica still sends is read and dropped, so that its connection can be used again. */
+    private void replace(ResponseHead head, byte[] page) {
+        isReplaced = true;
+        String lines = lines() + "Content-Type: text/html; charset=utf-8\r\nContent-Length: " + page.length + "\r\n";
+        IntPredicate drops = field -> drops(head, field) || isOfBody(head, field) || head.beginsWith(field, OF_CONTENT);
+        boolean hasBody = !isHeadRequest() && page.length > 0;
+        client.responseHead(loop.edits().edit(head, drops, lines), hasBody, hasBody ? page.length : 0);
+        if (hasBody) {
+            client.responseBody(Unpooled.wrappedBuffer(page));
+        }
+    }
+
+    private String lines() {
+        Endpoint replica = exchange.record().endpoint();
+        String cookie = stickiness == null || replica == null ? "" : stickiness.lineFor(replica);
+        return rules.response().lines() + corsLines + cookie;
+    }
+
+    /** A replica's own headers of CORS go: with two allowed origins, a browser allows none. */
+    private boolean drops(ResponseHead head, int field) {
+        return rules.response().drops(head, field)
+                || (rules.cors() != null && exchange.record().endpoint() != null && head.beginsWith(field, OF_CORS));
+    }
+
+    private static boolean isOfBody(ResponseHead head, int field) {
+        FieldName name = head.name(field);
+        return name == FieldName.CONTENT_LENGTH
+                || name == FieldName.TRANSFER_ENCODING
+                || name == FieldName.TRAILER
+                || head.isNamed(field, ETAG);
+    }
+
+    @Override
+    public void responseBody(ByteBuf data) {
+        if (isReplaced) {
+            data.release();
+        } else if (gzip != null) {
+            gzip.write(data);
+        } else {
+            pass(data);
+        }
+    }
+
+    private void pass(ByteBuf data) {
+        throttle.sent(data.readableBytes());
+        client.responseBody(data);
+    }
+
+    @Override
+    public void responseFlush() {
+        if (gzip != null) {
+            pass(gzip.flush());
+            exchange.frontWritable(client.isWritable());
+        }
+        client.responseFlush();
+    }
+
+    @Override
+    public void responseEnd(@Nullable Fields trailers) {
+        boolean isOther = isReplaced || gzip != null;
+        if (gzip != null) {
+            pass(gzip.finish());
+        }
+        release();
+        client.responseEnd(isOther ? null : trailers);
+    }
+
+    @Override
+    public void abort() {
+        release();
+        client.abort();
+    }
+
+    void release() {
+        if (gzip != null) {
+            gzip.close();
+            gzip = null;
+        }
+    }
+
+    @Override
+    public boolean isWritable() {
+        return client.isWritable() && !throttle.holds();
+    }
+
+    @Override
+    public boolean takesChunks() {
+        return gzip == null && client.takesChunks();
+    }
+
+    @Override
+    public void switched(ResponseHead head) {
+        client.switched(loop.edits().edit(head, field -> drops(head, field), lines()));
+    }
+
+    @Override
+    public boolean isHeadRequest() {
+        return client.isHeadRequest();
+    }
+
+    @Override
+    public void informational(ResponseHead head) {
+        client.informational(head);
+    }
+
+    @Override
+    public void sayContinue() {
+        client.sayContinue();
+    }
+
+    @Override
+    public void readRequest(boolean wanted) {
+        client.readRequest(wanted);
+    }
+}

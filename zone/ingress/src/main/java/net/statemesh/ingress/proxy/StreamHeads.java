@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.ingress.proxy;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.handler.codec.http2.DefaultHttp2Headers;
+import io.netty.handler.codec.http2.Http2Headers;
+import java.util.Locale;
+import java.util.function.IntPredicate;
+import net.statemesh.ingress.http1.FieldName;
+import net.statemesh.ingress.http1.Fields;
+import net.statemesh.ingress.http1.MessageHead;
+import net.statemesh.ingress.http1.RequestHead;
+import net.statemesh.ingress.http1.ResponseHead;
+
+/** Heads of HTTP/1 as the fields of HTTP/2 and HTTP/3 (RFC 9113, 8). */
+final class StreamHeads {
+    private StreamHeads() {}
+
+    /** Whether a line says something about the message, and not about its connection. */
+    static boolean passes(MessageHead head, int field) {
+        FieldName name = head.name(field);
+        return !name.isHopByHop() && name != FieldName.TRANSFER_ENCODING && !head.isNamedByConnection(field);
+    }
+
+    static Http2Headers response(ResponseHead head) {
+        return fields(head, field -> passes(head, field)).status(Integer.toString(head.status()));
+    }
+
+    static Http2Headers trailers(Fields trailers) {
+        return fields(trailers, field -> trailers.name(field) == FieldName.OTHER);
+    }
+
+    /** Of a gRPC call, from the head that a replica of HTTP/1 would get; takes over the buffer. */
+    static Http2Headers call(ByteBuf forwarded, int maxFields) {
+        byte[] bytes = ByteBufUtil.getBytes(forwarded);
+        forwarded.release();
+        RequestHead head = new RequestHead(maxFields);
+        if (head.parse(bytes, 0, bytes.length) <= 0) {
+            throw new IllegalStateException("the router has written a head that it does not accept");
+        }
+        return fields(head, field -> passes(head, field) && head.name(field) != FieldName.HOST)
+                .method(head.text(head.start(), head.methodEnd()))
+                .scheme("http")
+                .authority(head.text(head.hostStart(), head.authorityEnd()))
+                .path(head.target(0))
+                .add("te", "trailers");
+    }
+
+    private static Http2Headers fields(Fields head, IntPredicate passes) {
+        Http2Headers fields = new DefaultHttp2Headers(false, head.count() + 1);
+        for (int field = 0; field < head.count(); field++) {
+            if (passes.test(field)) {
+                fields.add(head.nameText(field).toLowerCase(Locale.ROOT), head.valueText(field));
+            }
+        }
+        return fields;
+    }
+}

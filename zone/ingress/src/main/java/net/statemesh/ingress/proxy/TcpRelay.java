@@ -1,0 +1,295 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.ingress.proxy;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelFutureListener;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.epoll.EpollChannelOption;
+import io.netty.channel.socket.ChannelInputShutdownEvent;
+import io.netty.channel.socket.SocketChannel;
+import io.netty.handler.ssl.SslCloseCompletionEvent;
+import io.netty.handler.ssl.SslHandler;
+import io.netty.util.ReferenceCountUtil;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import net.statemesh.api.application.Entrypoint;
+import net.statemesh.ingress.opening.Postgres;
+import net.statemesh.ingress.opening.ProxyHeader;
+import net.statemesh.ingress.route.Demand;
+import net.statemesh.ingress.route.PathRoute;
+import org.jspecify.annotations.Nullable;
+
+/** One client's connection, byte for byte to a replica and back. Either side may end its half and go on listening. */
+@SuppressWarnings("FutureReturnValueIgnored") // a write that fails ends in channelInactive, where it is dealt with
+final class TcpRelay extends Swept {
+    private static final int OK_STATUS = 200;
+
+    private final RouterLoop loop;
+    private final ProxyHeader addresses;
+    private final Tries tries;
+    private final Throttle throttle;
+    private final Deque<ByteBuf> early = new ArrayDeque<>(1);
+    private final long startNanos = System.nanoTime();
+    private PathRoute route;
+    private @Nullable Hold hold;
+    private @Nullable BackPool pool;
+    private @Nullable SocketChannel back;
+    private boolean awaitsPostgres;
+    private boolean clientEnded;
+    private boolean replicaEnded;
+    private boolean isOver;
+    private int quietSinceTick;
+    private int status = OK_STATUS;
+    private long sentBytes;
+
+    /** @param asksPostgres whether the replica is asked for TLS first, as the client has asked the router */
+    TcpRelay(RouterLoop loop, PathRoute route, ProxyHeader addresses, boolean asksPostgres) {
+        this.loop = loop;
+        this.route = route;
+        this.addresses = addresses;
+        awaitsPostgres = asksPostgres;
+        tries = new Tries(loop);
+        throttle = new Throttle(loop, route.rules(), addresses.client().getAddress(), this::readReplica);
+    }
+
+    @Override
+    public void handlerAdded(ChannelHandlerContext added) {
+        super.handlerAdded(added);
+        loop.roster().add(this);
+        added.channel().config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
+        added.channel().config().setOption(ChannelOption.SO_KEEPALIVE, true);
+        Demand demand = route.demand();
+        hold = demand == null ? null : Hold.begin(loop, demand, this::resume);
+        resume();
+    }
+
+    private void resume() {
+        quietSinceTick = loop.tick();
+        connect();
+    }
+
+    private void connect() {
+        PathRoute current = loop.routes().table().current(route);
+        route = Objects.requireNonNullElse(current, route);
+        BackPool chosen = current == null ? null : tries.next(current);
+        if (chosen == null) {
+            Failure failure = hold == null || current == null ? tries.lastFailure(route) : hold.park(route, tries);
+            if (failure != null) {
+                fail(failure);
+            }
+            return;
+        }
+        pool = chosen;
+        chosen.requestStarted();
+        ChannelFuture connecting = loop.backBootstrap()
+                .option(ChannelOption.ALLOW_HALF_CLOSURE, true)
+                .option(ChannelOption.SO_KEEPALIVE, true)
+                // a database that is busy may leave its window shut for long
+                .option(EpollChannelOption.TCP_USER_TIMEOUT, null)
+                .handler(new Replica())
+                .connect(chosen.address());
+        connecting.addListener(_ -> connected(chosen, connecting));
+    }
+
+    private void connected(BackPool chosen, ChannelFuture connecting) {
+        if (isOver) {
+            connecting.channel().close();
+        } else if (connecting.isSuccess()) {
+            start((SocketChannel) connecting.channel());
+        } else {
+            chosen.markDown();
+            tries.connectFailed(chosen, connecting.cause());
+            leavePool();
+            connect();
+        }
+    }
+
+    private void start(SocketChannel replica) {
+        back = replica;
+        if (hold != null) {
+            hold.release();
+        }
+        Entrypoint.ProxyProtocol version = route.handling().proxyProtocol();
+        if (version != null) {
+            replica.write(version == Entrypoint.ProxyProtocol.V1 ? addresses.v1() : addresses.v2(false));
+        }
+        if (awaitsPostgres) {
+            replica.writeAndFlush(Unpooled.copyLong(Postgres.TLS_REQUEST));
+        } else {
+            passEarly(replica);
+        }
+    }
+
+    private void passEarly(SocketChannel replica) {
+        while (!early.isEmpty()) {
+            replica.write(early.remove());
+        }
+        replica.flush();
+        readClient(replica.isWritable());
+        if (clientEnded) {
+            endHalf(replica);
+        }
+    }
+
+    @Override
+    public void channelRead(ChannelHandlerContext ctx, Object message) {
+        if (isOver) {
+            ReferenceCountUtil.release(message);
+        } else if (back == null || awaitsPostgres) {
+            early.add((ByteBuf) message);
+            readClient(false);
+        } else {
+            quietSinceTick = loop.tick();
+            back.writeAndFlush(message, back.voidPromise());
+            readClient(back.isWritable());
+        }
+    }
+
+    @Override
+    public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
+        if (event instanceof ChannelInputShutdownEvent) {
+            HalfClosed.keepWritable(ctx.channel());
+        }
+        if (!clientEnded && (event instanceof ChannelInputShutdownEvent || event instanceof SslCloseCompletionEvent)) {
+            clientEnded = true;
+            if (back != null && !awaitsPostgres) {
+                endHalf(back);
+            }
+        }
+    }
+
+    /** Behind all that was written. TLS that the router ends has no halves. */
+    private void endHalf(SocketChannel side) {
+        boolean isLast = (clientEnded && replicaEnded) || side.pipeline().get(SslHandler.class) != null;
+        side.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(_ -> {
+            var _ = isLast ? side.close() : side.shutdownOutput();
+        });
+    }
+
+    private void readClient(boolean wanted) {
+        context().channel().config().setAutoRead(wanted);
+    }
+
+    private void readReplica() {
+        if (back != null) {
+            back.config().setAutoRead(context().channel().isWritable() && !throttle.holds());
+        }
+    }
+
+    @Override
+    public void channelWritabilityChanged(ChannelHandlerContext ctx) {
+        if (ctx.channel().isWritable()) {
+            readReplica();
+        }
+    }
+
+    @Override
+    public void channelInactive(ChannelHandlerContext ctx) {
+        isOver = true;
+        loop.roster().remove(this);
+        early.forEach(ByteBuf::release);
+        early.clear();
+        if (back != null) {
+            closeWhenWritten(back);
+        }
+        if (hold != null) {
+            hold.end();
+        }
+        RelayLog.write(
+                loop, route, addresses.client(), pool == null ? null : pool.endpoint(), status, sentBytes, startNanos);
+        leavePool();
+    }
+
+    /** A side that never reads on is not waited for without end. */
+    private void closeWhenWritten(Channel side) {
+        ChannelFuture written = side.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE);
+        if (!written.isDone()) {
+            loop.later(TimeUnit.SECONDS.toNanos(loop.limits().drainSeconds()), side::close);
+        }
+    }
+
+    private void leavePool() {
+        if (pool != null) {
+            pool.requestEnded();
+            pool = null;
+        }
+    }
+
+    private void fail(Failure failure) {
+        status = failure.status();
+        isOver = true;
+        closeChannel();
+    }
+
+    @Override
+    void sweep(int tick) {
+        int patienceSeconds = back == null
+                ? loop.limits().reachSeconds()
+                : route.timeoutSeconds(loop.limits().tunnelIdleSeconds());
+        if (pool != null && (loop.isLost(pool.endpoint()) || pool.isDrainOver(tick))) {
+            fail(Failure.CLOSED_WITHOUT_ANSWER);
+        } else if (tick - quietSinceTick >= patienceSeconds) {
+            fail(back == null ? tries.outOfTime() : Failure.NO_ANSWER_IN_TIME);
+        }
+    }
+
+    private final class Replica extends ChannelInboundHandlerAdapter {
+        @Override
+        public void channelRead(ChannelHandlerContext ctx, Object message) {
+            ByteBuf data = (ByteBuf) message;
+            quietSinceTick = loop.tick();
+            if (awaitsPostgres) {
+                // more than the one byte would reach the client as if TLS had brought it (CVE-2021-23222)
+                boolean agrees = data.readableBytes() == 1 && data.readByte() == Postgres.YES;
+                data.release();
+                awaitsPostgres = !agrees;
+                if (agrees) {
+                    passEarly((SocketChannel) ctx.channel());
+                } else {
+                    fail(Failure.MALFORMED_ANSWER);
+                }
+                return;
+            }
+            sentBytes += data.readableBytes();
+            throttle.sent(data.readableBytes());
+            writeLean(data);
+            flushChannel();
+            readReplica();
+        }
+
+        @Override
+        public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
+            if (event instanceof ChannelInputShutdownEvent) {
+                HalfClosed.keepWritable(ctx.channel());
+                replicaEnded = true;
+                endHalf((SocketChannel) context().channel());
+            }
+        }
+
+        @Override
+        public void channelWritabilityChanged(ChannelHandlerContext ctx) {
+            if (ctx.channel().isWritable()) {
+                readClient(true);
+            }
+        }
+
+        @Override
+        public void channelInactive(ChannelHandlerContext ctx) {
+            if (!isOver) {
+                closeWhenWritten(context().channel());
+            }
+        }
+
+        @Override
+        public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
+            ctx.close();
+        }
+    }
+}

@@ -1,0 +1,37 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.ingress.proxy;
+
+import java.net.InetAddress;
+import net.statemesh.ingress.rules.Rules;
+import org.jspecify.annotations.Nullable;
+
+/** Holds one connection's reading back for as long as its route has sent more than {@code bytesPerSecond}. */
+final class Throttle {
+    private final RouterLoop loop;
+    private final @Nullable Rules rules;
+    private final InetAddress client;
+    private final Runnable resume;
+    private boolean holds;
+
+    Throttle(RouterLoop loop, @Nullable Rules rules, InetAddress client, Runnable resume) {
+        this.loop = loop;
+        this.rules = rules;
+        this.client = client;
+        this.resume = resume;
+    }
+
+    void sent(int bytes) {
+        long pauseNanos = rules == null ? 0 : rules.gate().sent(loop.meter(), client, bytes);
+        if (pauseNanos > 0 && !holds) {
+            holds = true;
+            loop.later(pauseNanos, () -> {
+                holds = false;
+                resume.run();
+            });
+        }
+    }
+
+    boolean holds() {
+        return holds;
+    }
+}

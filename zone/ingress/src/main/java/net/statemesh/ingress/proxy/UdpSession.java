@@ -1,0 +1,161 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.ingress.proxy;
+
+import io.netty.bootstrap.Bootstrap;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.PooledByteBufAllocator;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.FixedRecvByteBufAllocator;
+import io.netty.channel.socket.DatagramChannel;
+import io.netty.channel.socket.DatagramPacket;
+import io.netty.util.ReferenceCountUtil;
+import java.net.InetSocketAddress;
+import java.util.Objects;
+import net.statemesh.ingress.opening.ProxyHeader;
+import net.statemesh.ingress.route.Demand;
+import net.statemesh.ingress.route.PathRoute;
+import net.statemesh.ingress.rules.Rules;
+import org.jspecify.annotations.Nullable;
+
+/** One client's datagrams, over a socket of their own to one replica, and its answers. */
+@SuppressWarnings("FutureReturnValueIgnored") // a datagram may be lost
+final class UdpSession extends ChannelInboundHandlerAdapter {
+    static final int IDLE_SECONDS = 60;
+
+    /** As QUIC has it for an address that may be forged (RFC 9000, 8). */
+    private static final int AMPLIFICATION = 3;
+    /** Of IPv4 and UDP: what a forger pays, and his victim gets, is the whole packet. */
+    private static final int HEAD_BYTES = 28;
+
+    private static final int MAX_DATAGRAM_BYTES = 65_535;
+    private static final int OK_STATUS = 200;
+
+    private final RouterLoop loop;
+    private final BackPool replica;
+    private final Channel front;
+    private final InetSocketAddress client;
+    private final ChannelFuture back;
+    private final Throttle throttle;
+    private final @Nullable Hold hold;
+    private final long startNanos = System.nanoTime();
+    private PathRoute route;
+    private long creditBytes;
+    private long sentBytes;
+    private int quietSinceTick;
+
+    UdpSession(
+            RouterLoop loop,
+            PathRoute route,
+            BackPool replica,
+            Channel front,
+            InetSocketAddress client,
+            Bootstrap sockets) {
+        this.loop = loop;
+        this.route = route;
+        this.replica = replica;
+        this.front = front;
+        this.client = client;
+        Demand demand = route.demand();
+        hold = demand == null ? null : Hold.begin(loop, demand, () -> {});
+        throttle = new Throttle(loop, route.rules(), client.getAddress(), () -> {});
+        replica.requestStarted();
+        back = sockets.clone().handler(this).connect(replica.address());
+    }
+
+    /** Netty would cut datagrams at 2 KiB. */
+    static Bootstrap bootstrap(RouterLoop loop, Class<? extends DatagramChannel> type) {
+        return new Bootstrap()
+                .group(loop.eventLoop())
+                .channel(type)
+                .option(ChannelOption.ALLOCATOR, PooledByteBufAllocator.DEFAULT)
+                .option(ChannelOption.RECVBUF_ALLOCATOR, new FixedRecvByteBufAllocator(MAX_DATAGRAM_BYTES));
+    }
+
+    /** Whether it stays with its replica under the route as that is now. */
+    boolean goesOn(PathRoute now) {
+        boolean stays = now.owner().equals(route.owner())
+                && !replica.hasEnded()
+                && !loop.isLost(replica.endpoint())
+                && !(replica.isDown() && now.endpointCount() > 1)
+                && back.cause() == null;
+        route = stays ? now : route;
+        return stays;
+    }
+
+    /** Takes over the buffer. */
+    void fromClient(ByteBuf data) {
+        quietSinceTick = loop.tick();
+        Rules rules = route.rules();
+        Integer factor = rules == null ? null : rules.written().maxAmplification();
+        creditBytes += (long) Objects.requireNonNullElse(factor, AMPLIFICATION) * (HEAD_BYTES + data.readableBytes());
+        ByteBuf whole = route.handling().proxyProtocol() == null
+                ? data
+                : Unpooled.wrappedBuffer(
+                        new ProxyHeader(client, (InetSocketAddress) front.localAddress()).v2(true), data);
+        back.addListener(_ -> send(back.channel(), whole));
+    }
+
+    @Override
+    public void channelRead(ChannelHandlerContext ctx, Object message) {
+        ByteBuf data = ((DatagramPacket) message).content();
+        int bytes = HEAD_BYTES + data.readableBytes();
+        if (bytes > creditBytes) {
+            loop.meter()
+                    .refusals()
+                    .count(
+                            route.project(),
+                            route.application(),
+                            client.getAddress(),
+                            "an answer over maxAmplification");
+        }
+        if (bytes > creditBytes || throttle.holds()) {
+            data.release();
+            return;
+        }
+        quietSinceTick = loop.tick();
+        creditBytes -= bytes;
+        sentBytes += data.readableBytes();
+        throttle.sent(bytes);
+        send(front, new DatagramPacket(data, client));
+    }
+
+    /** Nothing queues up: late is worse than lost. */
+    private static void send(Channel socket, Object datagram) {
+        if (socket.isWritable()) {
+            socket.writeAndFlush(datagram);
+        } else {
+            ReferenceCountUtil.release(datagram);
+        }
+    }
+
+    /** Nobody listens at the replica's port. */
+    @Override
+    public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
+        loop.metrics().connectFailures++;
+        replica.markDown();
+    }
+
+    int quietSeconds() {
+        return loop.tick() - quietSinceTick;
+    }
+
+    boolean isIdle() {
+        return quietSeconds() >= route.timeoutSeconds(IDLE_SECONDS);
+    }
+
+    /** Once; always true. */
+    boolean close() {
+        back.channel().close();
+        replica.requestEnded();
+        if (hold != null) {
+            hold.end();
+        }
+        RelayLog.write(loop, route, client, replica.endpoint(), OK_STATUS, sentBytes, startNanos);
+        return true;
+    }
+}

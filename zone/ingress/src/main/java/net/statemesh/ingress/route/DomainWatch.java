@@ -1,0 +1,77 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.ingress.route;
+
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import net.statemesh.api.ConsistentIndex;
+import net.statemesh.api.ZoneSettings;
+import net.statemesh.api.domain.CustomDomain;
+
+/** Watches customers' domains. Until it has seen them, the routes that were saved of them stay. */
+final class DomainWatch implements AutoCloseable {
+    private static final String BY_APPLICATION = "application";
+
+    private final SharedIndexInformer<CustomDomain> domains;
+    private final Consumer<String> changed;
+    private volatile boolean hasFailed;
+
+    /** @param changed told the key of routes that may be others now; empty: all */
+    DomainWatch(KubernetesClient client, Consumer<String> changed) {
+        this.changed = changed;
+        domains = client.resources(CustomDomain.class).inAnyNamespace().runnableInformer(0);
+        domains.addIndexers(Map.of(BY_APPLICATION, domain -> List.of(DomainRoutes.applicationKey(domain))));
+        domains.addEventHandler(new Changes<>(domain -> changed.accept(DomainRoutes.key(domain))));
+    }
+
+    void start() {
+        domains.exceptionHandler((_, _) -> {
+            if (!hasFailed) {
+                hasFailed = true;
+                changed.accept("");
+            }
+            return true;
+        });
+        var _ = domains.start().whenComplete((_, _) -> changed.accept(""));
+    }
+
+    /** Known, or not to be had for now, as with the roles of an earlier installation. */
+    boolean isSettled() {
+        return hasFailed || isKnown();
+    }
+
+    boolean isKnown() {
+        return domains.hasSynced();
+    }
+
+    /** These keys of domains, and those of the domains of these applications. */
+    Set<String> touchedBy(Collection<String> keys) {
+        return keys.stream()
+                .flatMap(key -> DomainRoutes.isKey(key)
+                        ? Stream.of(key)
+                        : ConsistentIndex.read(domains.getIndexer(), BY_APPLICATION, key).stream()
+                                .map(DomainRoutes::key))
+                .collect(Collectors.toSet());
+    }
+
+    Optional<ApplicationRoutes> routes(
+            String key, ZoneSettings zone, Function<String, Optional<ApplicationRoutes>> applications) {
+        return Optional.ofNullable(domains.getStore().getByKey(key.replace("/" + DomainRoutes.PREFIX, "/")))
+                .flatMap(domain -> applications
+                        .apply(DomainRoutes.applicationKey(domain))
+                        .flatMap(routes -> DomainRoutes.of(domain, routes, zone)));
+    }
+
+    @Override
+    public void close() {
+        domains.stop();
+    }
+}

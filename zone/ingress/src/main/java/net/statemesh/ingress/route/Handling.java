@@ -1,0 +1,44 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.ingress.route;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import java.util.List;
+import net.statemesh.api.application.Absent;
+import net.statemesh.api.application.Entrypoint;
+import net.statemesh.api.route.RouteRules;
+import net.statemesh.api.validation.RuleValidation;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What an entrypoint asks for beyond plain HTTP.
+ *
+ * @param canary names of the replicas that get {@code canaryPercent} of the requests together
+ */
+@JsonInclude(JsonInclude.Include.NON_DEFAULT)
+public record Handling(
+        Entrypoint.Protocol protocol,
+        Entrypoint.@Nullable ProxyProtocol proxyProtocol,
+        @Nullable RouteRules rules,
+        List<String> canary,
+        int canaryPercent) {
+    public static final Handling PLAIN = of(Entrypoint.Protocol.HTTP, null, null);
+
+    public Handling {
+        canary = Absent.list(canary);
+    }
+
+    /** IllegalArgumentException for rules that the master does not accept either: routers see a spec before it has looked. */
+    public static Handling of(
+            Entrypoint.Protocol protocol,
+            Entrypoint.@Nullable ProxyProtocol proxyProtocol,
+            @Nullable RouteRules rules) {
+        if (rules != null) {
+            RuleValidation.require(rules, protocol);
+        }
+        return new Handling(protocol, proxyProtocol, rules, List.of(), 0);
+    }
+
+    public Handling withCanary(List<String> replicas, int percent) {
+        return new Handling(protocol, proxyProtocol, rules, replicas, percent);
+    }
+}

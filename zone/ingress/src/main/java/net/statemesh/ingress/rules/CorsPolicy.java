@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.ingress.rules;
+
+import net.statemesh.api.route.Cors;
+import net.statemesh.machine.DnsNames;
+
+/** The headers of CORS, as the Fetch standard has them. */
+public final class CorsPolicy {
+    private static final int MAX_ORIGIN_CHARS = 300;
+    /** Chromium keeps no answer for longer. */
+    private static final int MAX_AGE_SECONDS = 7200;
+
+    private final Cors cors;
+    private final boolean isForAll;
+    private final String common;
+
+    CorsPolicy(Cors cors) {
+        this.cors = cors;
+        isForAll = cors.origins().contains("*");
+        common = (Boolean.TRUE.equals(cors.credentials()) ? "Access-Control-Allow-Credentials: true\r\n" : "")
+                + line("Access-Control-Expose-Headers", String.join(", ", cors.exposeHeaders()));
+    }
+
+    /** For every answer. A cache must not give one origin's to another, so that is said to those without one too. */
+    public String lines(String origin) {
+        if (isForAll) {
+            return "Access-Control-Allow-Origin: *\r\n" + common;
+        }
+        return allows(origin)
+                ? "Vary: Origin\r\nAccess-Control-Allow-Origin: " + origin + "\r\n" + common
+                : "Vary: Origin\r\n";
+    }
+
+    /** What the answer to a preflight request has beside {@link #lines}; the browser draws the conclusion. */
+    public String preflightLines(String method, String headers) {
+        return line(
+                        "Access-Control-Allow-Methods",
+                        cors.methods().isEmpty() ? method : String.join(", ", cors.methods()))
+                + line(
+                        "Access-Control-Allow-Headers",
+                        cors.headers().isEmpty() ? headers : String.join(", ", cors.headers()))
+                + "Vary: Access-Control-Request-Method, Access-Control-Request-Headers\r\nAccess-Control-Max-Age: "
+                + MAX_AGE_SECONDS + "\r\n";
+    }
+
+    private boolean allows(String origin) {
+        if (origin.length() > MAX_ORIGIN_CHARS) {
+            return false;
+        }
+        for (String allowed : cors.origins()) {
+            if (allowed.equals(origin) || isBelow(origin, allowed)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static boolean isBelow(String origin, String wildcard) {
+        int star = wildcard.indexOf('*');
+        int end = origin.length() - (wildcard.length() - star - 1);
+        return star > 0
+                && end > star
+                && origin.startsWith(wildcard.substring(0, star))
+                && origin.endsWith(wildcard.substring(star + 1))
+                && DnsNames.isName(origin.substring(star, end));
+    }
+
+    private static String line(String name, String value) {
+        return value.isEmpty() ? "" : name + ": " + value + "\r\n";
+    }
+}

@@ -1,0 +1,96 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.ingress.rules;
+
+import java.net.InetAddress;
+import java.util.List;
+import java.util.Objects;
+import net.statemesh.api.route.AddressRange;
+import net.statemesh.api.route.RouteRules;
+import net.statemesh.api.route.TrafficLimits;
+import net.statemesh.ingress.limit.Meter;
+import net.statemesh.ingress.limit.Rate;
+import org.jspecify.annotations.Nullable;
+
+/** Who is let into a route, and how much: the rules that hold for every protocol. Whoever is not, is counted among the {@link Refusals}. */
+public final class Gate {
+    /** In place of a time to wait. */
+    public static final long NEVER = Long.MAX_VALUE;
+
+    private static final int BURST_SECONDS = 10;
+    private static final double SECONDS_PER_MINUTE = 60;
+    private static final TrafficLimits NO_LIMITS = new TrafficLimits(null, null, null, null, null, null, null);
+
+    private final String project;
+    private final String application;
+    private final String counted;
+    private final List<AddressRange> allowed;
+    private final boolean countsOnly;
+    private final @Nullable Rate ofOne;
+    private final @Nullable Rate ofAll;
+    private final @Nullable Rate ofBytes;
+    private final String limitOfOne;
+    private volatile long subject;
+
+    Gate(RouteRules rules, String project, String application, String place) {
+        TrafficLimits limits = Objects.requireNonNullElse(rules.limits(), NO_LIMITS);
+        this.project = project;
+        this.application = application;
+        counted = project + "/" + application + (Boolean.TRUE.equals(limits.shared()) ? "" : " " + place);
+        allowed = AddressRange.of(rules.allowFrom());
+        countsOnly = Boolean.TRUE.equals(limits.countOnly());
+        ofOne = ofOne(limits);
+        ofAll = limits.totalPerSecond() == null ? null : new Rate(limits.totalPerSecond(), limits.totalPerSecond());
+        ofBytes = limits.bytesPerSecond() == null ? null : new Rate(limits.bytesPerSecond(), limits.bytesPerSecond());
+        limitOfOne = limits.perSecond() == null ? "limits.perMinute" : "limits.perSecond";
+    }
+
+    private static @Nullable Rate ofOne(TrafficLimits limits) {
+        if (limits.perSecond() != null) {
+            return new Rate(
+                    limits.perSecond(), Objects.requireNonNullElse(limits.burst(), limits.perSecond() * BURST_SECONDS));
+        }
+        return limits.perMinute() == null
+                ? null
+                : new Rate(
+                        limits.perMinute() / SECONDS_PER_MINUTE,
+                        Objects.requireNonNullElse(limits.burst(), limits.perMinute()));
+    }
+
+    /** Counts a request, connection or datagram: 0 lets it in; else the nanoseconds until one would be, or {@link #NEVER}. */
+    public long admit(Meter meter, InetAddress client) {
+        if (!allowed.isEmpty() && !AddressRange.anyHas(allowed, client)) {
+            refused(meter, client, "not in allowFrom");
+            return NEVER;
+        }
+        long wait = ofOne == null ? 0 : meter.buckets().take(subject(meter), client, ofOne);
+        if (wait > 0) {
+            return over(meter, client, limitOfOne, wait);
+        }
+        wait = ofAll == null ? 0 : meter.buckets().take(subject(meter), ofAll);
+        return wait > 0 ? over(meter, client, "limits.totalPerSecond", wait) : 0;
+    }
+
+    /** Counts bytes that are sent to a client: the nanoseconds until more may be. */
+    public long sent(Meter meter, InetAddress client, int bytes) {
+        long wait = ofBytes == null ? 0 : meter.buckets().charge(subject(meter) - 1, ofBytes, bytes);
+        return wait > 0 ? over(meter, client, "limits.bytesPerSecond", wait) : 0;
+    }
+
+    private long over(Meter meter, InetAddress client, String limit, long wait) {
+        refused(meter, client, "over " + limit + (countsOnly ? " (only counted)" : ""));
+        return countsOnly ? 0 : wait;
+    }
+
+    public void refused(Meter meter, InetAddress client, String why) {
+        meter.refusals().count(project, application, client, why);
+    }
+
+    private long subject(Meter meter) {
+        long known = subject;
+        if (known == 0) {
+            known = meter.buckets().subject(counted);
+            subject = known;
+        }
+        return known;
+    }
+}

@@ -1,0 +1,65 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.ingress.rules;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HexFormat;
+import java.util.stream.Stream;
+
+/** A path as the most lenient of servers would read it. */
+public final class PlainPath {
+    private PlainPath() {}
+
+    /** Escapes undone, {@code \} as {@code /}, without fragment, parameters, empty elements, {@code .} and {@code ..}. */
+    public static String of(String path) {
+        int fragment = path.indexOf('#');
+        String decoded =
+                decoded(fragment < 0 ? path : path.substring(0, fragment)).replace('\\', '/');
+        Deque<String> elements = new ArrayDeque<>();
+        for (String whole : decoded.split("/", -1)) {
+            String element = whole.split(";", 2)[0];
+            if (element.equals("..")) {
+                elements.pollLast();
+            } else if (!element.isEmpty() && !element.equals(".")) {
+                elements.add(element);
+            }
+        }
+        return "/" + String.join("/", elements) + (decoded.endsWith("/") && !elements.isEmpty() ? "/" : "");
+    }
+
+    /** Whether nobody could read {@code bytes[from, to)} in another way. */
+    public static boolean isPlain(byte[] bytes, int from, int to) {
+        for (int at = from; at < to; at++) {
+            byte each = bytes[at];
+            boolean beginsElement = at > from && bytes[at - 1] == '/';
+            if (each == '%'
+                    || each == '\\'
+                    || each == ';'
+                    || each == '#'
+                    || each < 0
+                    || (beginsElement && (each == '/' || each == '.'))) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Whether it has {@code ..} as an element, however that is written. */
+    public static boolean climbs(String path) {
+        return Stream.of(decoded(path).split("[/\\\\]", -1))
+                .anyMatch(element -> element.split("[;#]", 2)[0].equals(".."));
+    }
+
+    private static String decoded(String path) {
+        StringBuilder text = new StringBuilder(path.length());
+        for (int at = 0; at < path.length(); at++) {
+            boolean isEscape = path.charAt(at) == '%'
+                    && at + 2 < path.length()
+                    && HexFormat.isHexDigit(path.charAt(at + 1))
+                    && HexFormat.isHexDigit(path.charAt(at + 2));
+            text.append(isEscape ? (char) HexFormat.fromHexDigits(path, at + 1, at + 3) : path.charAt(at));
+            at += isEscape ? 2 : 0;
+        }
+        return text.toString();
+    }
+}
