@@ -20,6 +20,7 @@ import net.statemesh.zone.cache.ObjectKey;
 import net.statemesh.zone.cache.ReplicaOwners;
 import net.statemesh.zone.cache.WorkloadKey;
 import net.statemesh.zone.cache.ZoneCache;
+import net.statemesh.zone.certificate.DomainController;
 import net.statemesh.zone.drain.DrainController;
 import net.statemesh.zone.drain.DrainedNodes;
 import net.statemesh.zone.election.ElectionController;
@@ -141,6 +142,7 @@ final class Controllers implements AutoCloseable {
         parts.keep(new IngressController(guarded, cache, view.settings(), events, view.applications()::add));
         parts.keep(new AutoscaleController(guarded, cache, events, clock));
         parts.keep(new RunController(guarded, cache, view.settings(), nodes::life, events, clock));
+        parts.keep(new DomainController(guarded, cache, view.settings(), clock));
         PublicAuthority authority = new PublicAuthority(guarded);
         parts.keep(Daemon.start("public-ca", Set.of(KubernetesClientException.class), () -> {
             // a rehearsal has none

@@ -8,6 +8,7 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
@@ -17,6 +18,7 @@ import java.util.function.Supplier;
 import net.statemesh.api.ZoneSettings;
 import net.statemesh.api.application.Application;
 import net.statemesh.api.application.ApplicationStatus;
+import net.statemesh.api.application.Entrypoint;
 import net.statemesh.api.node.NodeLife;
 import net.statemesh.api.project.Project;
 import net.statemesh.api.project.ProjectQuota;
@@ -38,6 +40,7 @@ import net.statemesh.zone.plan.application.ApplicationPlanner;
 import net.statemesh.zone.plan.application.Claims;
 import net.statemesh.zone.plan.application.Observation;
 import net.statemesh.zone.plan.application.Plan;
+import net.statemesh.zone.plan.application.UdpPorts;
 import net.statemesh.zone.queue.WorkQueue;
 import net.statemesh.zone.queue.Workers;
 import org.jspecify.annotations.Nullable;
@@ -169,14 +172,23 @@ public final class ApplicationController implements AutoCloseable {
             giveId(application);
             return;
         }
-        if (application.getSpec().entrypoints().stream().allMatch(entrypoint -> entrypoint.host() == null)) {
+        if (status.udpPorts().isEmpty()
+                && application.getSpec().entrypoints().stream()
+                        .allMatch(entrypoint ->
+                                entrypoint.host() == null && entrypoint.speaks() != Entrypoint.Protocol.UDP)) {
             carryOut(key, application, status, status.id());
             return;
         }
-        // one grant at a time: two applications that ask for the same host must not both find it free
+        // one grant at a time: two applications that ask for the same host or port must not both find it free
         hostGrants.lock();
         try {
-            carryOut(key, application, status, status.id());
+            Map<String, Integer> ports = UdpPorts.allot(
+                    application, written.over(cache.applications().getIndexer().list()), zone.get());
+            if (ports.equals(status.udpPorts())) {
+                carryOut(key, application, status, status.id());
+            } else {
+                writeStatus(application, status.withUdpPorts(ports)); // which brings the application back here
+            }
         } finally {
             hostGrants.unlock();
         }
@@ -253,6 +265,7 @@ public final class ApplicationController implements AutoCloseable {
                 application.getSpec(),
                 zone.get(),
                 IngressHosts.before(claims, application, cache, zone.get())));
+        UdpPorts.missing(application, zone.get()).forEach(violations::add);
         claims.outsideQuota(project == null ? null : project.quota()).ifPresent(violations::add);
         ApplicationValidation.abovePriority(application.getSpec(), project).ifPresent(violations::add);
         return List.copyOf(violations);

@@ -62,7 +62,8 @@ public final class ApplicationTriggers {
         add(after);
         if (before != null
                 && !(entrypoints(before).equals(entrypoints(after))
-                        && hosts(before).equals(hosts(after)))) {
+                        && hosts(before).equals(hosts(after))
+                        && udpPorts(before).equals(udpPorts(after)))) {
             addWaiting();
             Set<String> moved = new HashSet<>(hosts(before));
             moved.addAll(hosts(after));
@@ -72,6 +73,12 @@ public final class ApplicationTriggers {
 
     private static List<Entrypoint> entrypoints(Application application) {
         return application.getSpec() == null ? List.of() : application.getSpec().entrypoints();
+    }
+
+    private static Map<String, Integer> udpPorts(Application application) {
+        return application.getStatus() == null
+                ? Map.of()
+                : application.getStatus().udpPorts();
     }
 
     /** Hosts that an application has or asks for. */

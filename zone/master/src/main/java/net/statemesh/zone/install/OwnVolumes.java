@@ -1,16 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.zone.install;
 
-import net.statemesh.api.StatusConditions;
-import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.ObjectReference;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import net.statemesh.api.StatusConditions;
 import net.statemesh.api.volume.VolumeNames;
 
 /** The volumes that StateMesh's own storage keeps on a cluster, deleted ones too, for an administrator who is about to take that storage away. */
@@ -68,7 +68,9 @@ public record OwnVolumes(KubernetesClient administrator) {
                 .filter(StatusConditions::isFinished)
                 .filter(pod -> pod.getSpec().getVolumes().stream()
                         .map(volume -> volume.getPersistentVolumeClaim())
-                        .anyMatch(named -> named != null && named.getClaimName().equals(claim.getMetadata().getName())))
+                        .anyMatch(named -> named != null
+                                && named.getClaimName()
+                                        .equals(claim.getMetadata().getName())))
                 .forEach(pod -> administrator.resource(pod).delete());
     }
 }

@@ -17,6 +17,7 @@ import io.fabric8.kubernetes.api.model.rbac.RoleBuilder;
 import java.util.List;
 import net.statemesh.api.ApiGroup;
 import net.statemesh.api.SystemNames;
+import net.statemesh.api.domain.CertificateSecrets;
 import net.statemesh.api.volume.BackupAccess;
 import net.statemesh.api.volume.VolumeNames;
 import net.statemesh.zone.leader.ZoneLease;
@@ -25,7 +26,7 @@ import net.statemesh.zone.plan.project.ProjectObjects;
 /** Who may do what in a zone: each role lists what its holder really calls, and nothing else; {@code contract} records the calls. */
 public final class Roles {
     public static final String MASTER = "statemesh-master";
-    public static final String INGRESS = "statemesh-ingress";
+    public static final String INGRESS = SystemNames.ROUTER;
     /** Bound inside a project's namespace to its owner. */
     public static final String PROJECT_OWNER = "statemesh-project-owner";
     /** Lets everyone who is authenticated read the zone's settings. */
@@ -54,6 +55,8 @@ public final class Roles {
                 rule(ApiGroup.GROUP, "releases", "list", "watch", "create", "delete"),
                 rule(ApiGroup.GROUP, "runs", "get", "list", "watch", "create", "delete"),
                 rule(ApiGroup.GROUP, "runs/status", "update"),
+                rule(ApiGroup.GROUP, List.of("customdomains"), FOLLOW),
+                rule(ApiGroup.GROUP, "customdomains/status", "update"),
                 rule(
                         ApiGroup.GROUP,
                         List.of("applications/status", "projects/status", "releases/status"),
@@ -112,19 +115,34 @@ public final class Roles {
     static ClusterRole ingress() {
         return clusterRole(
                 INGRESS,
-                rule(ApiGroup.GROUP, List.of("applications"), FOLLOW),
+                rule(ApiGroup.GROUP, List.of("applications", "customdomains"), FOLLOW),
+                rule("", "events", "create", "patch"),
                 rule("networking.k8s.io", List.of("ingresses"), FOLLOW),
                 rule("", List.of("pods", "nodes", "services"), FOLLOW));
     }
 
-    /** All that routers write: the requests that they have counted. */
+    /** The master keeps what authorities issue, and routers read it. */
+    static List<HasMetadata> ofCertificates() {
+        String namespace = CertificateSecrets.NAMESPACE;
+        return List.of(
+                role(namespace, MASTER, rule("", "secrets", "get", "list", "create", "update", "delete")),
+                mastersBinding(namespace, MASTER),
+                role(namespace, INGRESS, rule("", List.of("secrets"), FOLLOW)),
+                routersBinding(namespace));
+    }
+
+    /** For the requests that routers have counted. */
     static Role trafficReporter() {
         return role(
                 SystemNames.NAMESPACE, INGRESS, named(rule("", "configmaps", "patch"), SystemNames.TRAFFIC_CONFIG_MAP));
     }
 
     static RoleBinding trafficReporterBinding() {
-        return roleBinding(SystemNames.NAMESPACE, INGRESS)
+        return routersBinding(SystemNames.NAMESPACE);
+    }
+
+    private static RoleBinding routersBinding(String namespace) {
+        return roleBinding(namespace, INGRESS)
                 .addNewSubject(RBAC, GROUP, SystemNames.INGRESS_GROUP, null)
                 .addNewSubject("", ACCOUNT, INGRESS, SystemNames.NAMESPACE)
                 .build();
@@ -157,6 +175,7 @@ public final class Roles {
                 rule(ApiGroup.GROUP, "applications", "get", "list", "watch", "create", "patch", "delete"),
                 rule(ApiGroup.GROUP, "applications/scale", "patch"),
                 rule(ApiGroup.GROUP, "releases", "list"),
+                rule(ApiGroup.GROUP, "customdomains", "list", "watch", "create", "patch", "delete"),
                 rule(ApiGroup.GROUP, "runs", "list", "watch", "create", "patch"),
                 rule(ApiGroup.GROUP, "volumes", "list", "watch", "patch"),
                 rule("", "persistentvolumeclaims", "get", "list", "create", "patch", "delete"),

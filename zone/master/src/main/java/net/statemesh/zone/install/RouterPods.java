@@ -2,7 +2,11 @@
 package net.statemesh.zone.install;
 
 import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.ContainerPort;
+import io.fabric8.kubernetes.api.model.ContainerPortBuilder;
 import io.fabric8.kubernetes.api.model.apps.DaemonSet;
+import java.util.ArrayList;
+import java.util.List;
 import net.statemesh.api.ZoneSettings;
 
 /**
@@ -14,6 +18,11 @@ public final class RouterPods {
     public static final int HTTPS_PORT = 8443;
     /** In the pod; nodes have it as the zone's HTTP port. */
     public static final int HTTP_PORT = 8080;
+    /** In the pod. No two have one number: the patches of Helm and kubectl would take them for one port (kubernetes#39188). */
+    public static final int HTTP3_PORT = 8444;
+
+    public static final int DNS_TCP_PORT = 8053;
+    public static final int DNS_UDP_PORT = 8054;
     /** Where certificate and key of the public CA are. */
     public static final String AUTHORITY_FOLDER = "/etc/statemesh/public-ca";
     /** Routes and certificates that survive a restart of the process. */
@@ -47,6 +56,25 @@ public final class RouterPods {
                         .build());
     }
 
+    /** HTTP/3, DNS, and those of UDP entrypoints. */
+    private static List<ContainerPort> morePorts(ZoneSettings settings) {
+        List<ContainerPort> ports = new ArrayList<>(List.of(port(HTTP3_PORT, settings.httpsPort(), "UDP")));
+        int dnsPort = settings.edge().dnsPort();
+        if (dnsPort != 0) {
+            ports.addAll(List.of(port(DNS_UDP_PORT, dnsPort, "UDP"), port(DNS_TCP_PORT, dnsPort, "TCP")));
+        }
+        settings.edge().everyUdpPort().forEach(number -> ports.add(port(number, number, "UDP")));
+        return ports;
+    }
+
+    private static ContainerPort port(int inPod, int ofNode, String protocol) {
+        return new ContainerPortBuilder()
+                .withContainerPort(inPod)
+                .withHostPort(ofNode)
+                .withProtocol(protocol)
+                .build();
+    }
+
     private static Container container(ZoneSettings settings, String image) {
         return ZonePods.process(image, "ingress", "250m", "640Mi")
                 .withArgs("--config", CONFIG_FILE)
@@ -62,6 +90,7 @@ public final class RouterPods {
                 .withHostPort(settings.httpPort())
                 .withProtocol("TCP")
                 .endPort()
+                .addAllToPorts(morePorts(settings))
                 .addNewVolumeMount()
                 .withName("public-ca")
                 .withMountPath(AUTHORITY_FOLDER)

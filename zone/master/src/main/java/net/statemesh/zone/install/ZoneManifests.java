@@ -13,6 +13,7 @@ import net.statemesh.api.Annotations;
 import net.statemesh.api.SystemNames;
 import net.statemesh.api.ZoneSettings;
 import net.statemesh.api.crd.Definitions;
+import net.statemesh.api.domain.CertificateSecrets;
 import net.statemesh.api.ingress.IngressClasses;
 import net.statemesh.api.project.Project;
 import net.statemesh.api.project.ProjectSpec;
@@ -58,6 +59,12 @@ public final class ZoneManifests {
         List<HasMetadata> kept = new ArrayList<>();
         kept.add(namespace());
         kept.addAll(definitions());
+        kept.add(new NamespaceBuilder()
+                .withNewMetadata()
+                .withName(CertificateSecrets.NAMESPACE)
+                .endMetadata()
+                .build());
+        kept.addAll(Roles.ofCertificates());
         kept.addAll(objects(settings));
         return List.copyOf(kept);
     }

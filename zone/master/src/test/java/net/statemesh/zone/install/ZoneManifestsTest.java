@@ -43,6 +43,7 @@ class ZoneManifestsTest {
         List<ClusterRole> roles = List.of(Roles.master(), Roles.ingress());
         assertThat(roles).allSatisfy(role -> assertThat(role.getRules()).allSatisfy(ZoneManifestsTest::isNarrow));
         assertThat(Roles.ingress().getRules())
+                .filteredOn(rule -> !rule.getResources().equals(List.of("events")))
                 .allSatisfy(rule -> assertThat(rule.getVerbs()).isSubsetOf("get", "list", "watch"));
     }
 

@@ -74,7 +74,8 @@ class ZonePodsTest {
                 .extracting(ContainerPort::getHostPort, ContainerPort::getContainerPort)
                 .containsExactly(
                         org.assertj.core.groups.Tuple.tuple(443, RouterPods.HTTPS_PORT),
-                        org.assertj.core.groups.Tuple.tuple(80, RouterPods.HTTP_PORT));
+                        org.assertj.core.groups.Tuple.tuple(80, RouterPods.HTTP_PORT),
+ org.assertj.core.groups.Tuple.tuple(443, RouterPods.HTTP3_PORT));
     }
 
     @Test

@@ -11,9 +11,11 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import net.statemesh.api.Hostnames;
 import net.statemesh.api.Reason;
+import net.statemesh.api.application.Application;
 import net.statemesh.api.application.ApplicationSpec;
 import net.statemesh.api.application.Release;
 import net.statemesh.api.application.ReplicaState;
@@ -53,22 +55,31 @@ public final class ApplicationPlanner {
         String revision = Revision.of(spec);
         List<Replica> replicas = roster.replicas();
         ReleaseCommand command = ReleaseCommand.of(seen, replicas, revision);
-        ReleasePlan releases = ReleasePlan.of(seen, replicas, revision, command);
         Optional<Release> serving = new ReleaseHistory(seen.releases()).serving(seen.application(), command.holds());
+        Canary canary = Canary.of(seen, serving, revision).orElse(null);
+        ReleasePlan releases = ReleasePlan.of(seen, replicas, revision, command, canary != null);
         ApplicationPlanner keeper = command.holds()
                 ? serving.map(seen::at).map(ApplicationPlanner::new).orElse(null)
                 : this;
         if (keeper != null && !releases.rollsBack()) {
             // while a release command runs, the release before stays whole, also when a node dies
             ApplicationSpec kept = keeper.seen.application().getSpec();
-            keeper.replicas(kept, keeper == this ? revision : Revision.of(kept), replicas);
+            keeper.replicas(
+                    kept, keeper == this ? revision : Revision.of(kept), replicas, keeper == this ? canary : null);
         }
         ApplicationPlanner done = Objects.requireNonNullElse(keeper, this);
         Timetable timetable = serving.filter(_ -> !spec.stopped())
                 .map(release -> Timetable.of(seen, release))
                 .orElse(Timetable.NONE);
         StatusSummary summary = new StatusSummary(
-                seen, replicas, done.leaving, releases.current(), revision, withheldByQuota, command.obstacle());
+                seen,
+                replicas,
+                done.leaving,
+                releases.current(),
+                revision,
+                withheldByQuota,
+                command.obstacle(),
+                canary);
         return new Plan(
                 List.copyOf(done.actions),
                 releases.actions(),
@@ -79,7 +90,7 @@ public final class ApplicationPlanner {
                         .toList());
     }
 
-    private void replicas(ApplicationSpec spec, String revision, List<Replica> replicas) {
+    private void replicas(ApplicationSpec spec, String revision, List<Replica> replicas, @Nullable Canary canary) {
         replicas.forEach(replica -> roster.unfit(replica).ifPresent(reason -> end(replica, reason)));
         replicas.stream().filter(this::isDrained).forEach(replica -> end(replica, Reason.DRAINED));
         if (!seen.violations().isEmpty() && !spec.stopped()) {
@@ -91,9 +102,34 @@ public final class ApplicationPlanner {
             takeTurns(spec, revision, replicas, live, wanted);
             return;
         }
+        ReplicaNumbers numbers = new ReplicaNumbers(seen.pods());
+        if (canary == null) {
+            roll(seen.application(), revision, wanted, replicas, numbers);
+            return;
+        }
+        Predicate<Replica> isStable = replica -> replica.revision().equals(canary.stableRevision());
+        roll(
+                seen.at(canary.stable()).application(),
+                canary.stableRevision(),
+                wanted,
+                replicas.stream().filter(isStable).toList(),
+                numbers);
+        roll(
+                seen.application(),
+                revision,
+                canary.replicas(),
+                replicas.stream().filter(isStable.negate()).toList(),
+                numbers);
+    }
+
+    /** Brings these replicas a step nearer to so many of one revision. */
+    private void roll(
+            Application application, String revision, int wanted, List<Replica> replicas, ReplicaNumbers numbers) {
+        ApplicationSpec spec = seen.application().getSpec();
+        List<Replica> live = replicas.stream().filter(this::countsAsLive).toList();
         Rollout rollout = Rollout.next(wanted, spec.updateStrategy(), revision, live, roster::isLeaving);
         rollout.removals().forEach(removal -> remove(removal, spec));
-        create(rollout.create(), revision);
+        create(application, rollout.create(), revision, numbers);
         endReplaced(replicas, wanted, revision);
     }
 
@@ -112,7 +148,7 @@ public final class ApplicationPlanner {
                         end(removal.replica(), spec.stopped() ? Reason.APPLICATION_STOPPED : removal.reason()));
         live.stream().filter(roster::isLeaving).forEach(replica -> end(replica, Reason.NODE_DRAINED));
         if (replicas.stream().noneMatch(replica -> roster.life(replica).reports())) {
-            create(rollout.create(), revision);
+            create(seen.application(), rollout.create(), revision, new ReplicaNumbers(seen.pods()));
         }
     }
 
@@ -187,16 +223,15 @@ public final class ApplicationPlanner {
                         : ", and another one gets its volumes");
     }
 
-    private void create(int wanted, String revision) {
+    private void create(Application application, int wanted, String revision, ReplicaNumbers numbers) {
         if (wanted == 0) {
             return;
         }
         String host = Hostnames.generated(seen.application().getMetadata().getName(), seen.id(), seen.zone());
-        PodBlueprint blueprint = new PodBlueprint(seen.application(), seen.id(), revision, host);
-        ReplicaNumbers numbers = new ReplicaNumbers(seen.pods());
+        PodBlueprint blueprint = new PodBlueprint(application, seen.id(), revision, host);
         Pod first = blueprint.pod(numbers.next());
         int allowed = Math.min(wanted, seen.allowance().fits(first));
-        withheldByQuota = wanted - allowed;
+        withheldByQuota += wanted - allowed;
         for (int i = 0; i < Math.min(allowed, MAX_CREATES); i++) {
             Pod pod = i == 0 ? first : blueprint.pod(numbers.next());
             actions.add(new Action.Create(pod, Reason.REPLICA_CREATED));

@@ -59,16 +59,10 @@ public final class Claims implements HostOwners {
                 .filter(other -> project(other).equals(project(asking)))
                 .filter(other -> other.getMetadata().getDeletionTimestamp() == null)
                 .filter(other -> other.getSpec() != null
-                        && other.getSpec().entrypoints().stream().anyMatch(theirs -> isSamePlace(theirs, entrypoint)))
+                        && other.getSpec().entrypoints().stream().anyMatch(entrypoint::collidesWith))
                 .filter(other -> OLDEST_ROUTE_FIRST.compare(other, asking) < 0)
                 .min(OLDEST_ROUTE_FIRST)
                 .map(other -> other.getMetadata().getName());
-    }
-
-    private static boolean isSamePlace(Entrypoint one, Entrypoint other) {
-        return Objects.equals(one.host(), other.host())
-                && one.path().equals(other.path())
-                && one.pathType() == other.pathType();
     }
 
     /** Why the project's quota has no place for this application; empty when it has. */

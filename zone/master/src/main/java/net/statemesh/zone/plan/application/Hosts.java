@@ -31,7 +31,13 @@ record Hosts(List<String> names, List<String> urls) {
     }
 
     private static String url(Observation seen, Entrypoint entrypoint, String generated) {
-        String root = seen.zone().httpsUrl(Objects.requireNonNullElse(entrypoint.host(), generated));
-        return entrypoint.path().equals("/") ? root : root + entrypoint.path();
+        String host = Objects.requireNonNullElse(entrypoint.host(), generated);
+        return switch (entrypoint.speaks()) {
+            case HTTP -> seen.zone().httpsUrl(host) + (entrypoint.path().equals("/") ? "" : entrypoint.path());
+            case TCP, PASSTHROUGH -> "tls://" + host + ":" + seen.zone().httpsPort();
+            case UDP ->
+                "udp://" + host + ":"
+                        + seen.application().getStatus().udpPorts().get(String.valueOf(entrypoint.port()));
+        };
     }
 }

@@ -97,8 +97,10 @@ public final class PodBlueprint {
     private PodSpec podSpec(ApplicationSpec spec) {
         Requirements requirements = Objects.requireNonNullElse(spec.requirements(), Requirements.NONE);
         Placement placement = Objects.requireNonNullElse(spec.placement(), Placement.NONE);
-        Set<Integer> entrypointPorts =
-                spec.entrypoints().stream().map(Entrypoint::port).collect(Collectors.toSet());
+        Set<Integer> entrypointPorts = spec.entrypoints().stream()
+                .filter(entrypoint -> entrypoint.speaks() != Entrypoint.Protocol.UDP)
+                .map(Entrypoint::port)
+                .collect(Collectors.toSet());
         MountBlueprint mounts = new MountBlueprint(application, id);
         ContainerBlueprint containers = new ContainerBlueprint(host, entrypointPorts, mounts.mounts());
         return new PodSpecBuilder()

@@ -27,9 +27,14 @@ final class ReleaseHistory {
                 .toList();
     }
 
-    /** What makes a release another one: how many replicas run, and whether any, is operated and not released. */
+    /** What makes a release another one: how many replicas run, whether any, and a canary's share are operated and not released. */
     static ApplicationSpec content(ApplicationSpec spec) {
-        return spec.toBuilder().replicas(1).stopped(false).autoscaling(null).build();
+        return spec.toBuilder()
+                .replicas(1)
+                .stopped(false)
+                .autoscaling(null)
+                .canaryPercent(null)
+                .build();
     }
 
     static ReleaseStatus status(Release release) {

@@ -31,8 +31,12 @@ record ReleasePlan(
         boolean rollsBack,
         @Nullable Duration recheckAfter) {
 
-    /** @param replicas all of them */
-    static ReleasePlan of(Observation seen, List<Replica> replicas, String revision, ReleaseCommand command) {
+    /**
+     * @param replicas all of them
+     * @param isCanary whether the release is to stay beside the one that serves
+     */
+    static ReleasePlan of(
+            Observation seen, List<Replica> replicas, String revision, ReleaseCommand command, boolean isCanary) {
         ApplicationStatus before = Objects.requireNonNullElse(seen.application().getStatus(), ApplicationStatus.NONE);
         if (!seen.violations().isEmpty()) {
             return new ReleasePlan(List.of(), before.release(), false, null);
@@ -45,7 +49,7 @@ record ReleasePlan(
         if (known.isEmpty()) {
             actions.add(new ReleaseAction.Keep(release));
         }
-        return new Judgement(seen, history, release, replicas, command).plan(actions);
+        return new Judgement(seen, history, release, replicas, command).plan(actions, isCanary);
     }
 
     /** Of one release that is there, or about to be. */
@@ -79,11 +83,11 @@ record ReleasePlan(
             this.othersRun = replicas.stream().filter(Replica::live).count() > updated.size();
         }
 
-        ReleasePlan plan(List<ReleaseAction> actions) {
+        ReleasePlan plan(List<ReleaseAction> actions, boolean isCanary) {
             if (before.state() == ReleaseState.ROLLED_BACK) {
                 return unfinishedRollback(actions);
             }
-            ReleaseStatus next = next();
+            ReleaseStatus next = next(isCanary);
             Optional<Release> fallback =
                     next.servedAt() != null || !seen.application().getSpec().automaticRollback()
                             ? Optional.empty()
@@ -95,7 +99,7 @@ record ReleasePlan(
                         : steady(actions, next, number(fallback.get()), null);
             }
             if (fallback.isPresent() && wanted > 0) {
-                RollbackRule rule = new RollbackRule(seen, next, updated);
+                RollbackRule rule = new RollbackRule(seen, next, updated, !isCanary || next.readyReplicas() == 0);
                 Optional<ReleaseFailure> failed = rule.failure(release);
                 if (failed.isPresent()) {
                     return rollBack(actions, next, failed.get().rolledBack(number(fallback.get())), fallback.get());
@@ -153,17 +157,21 @@ record ReleasePlan(
             };
         }
 
-        private ReleaseStatus next() {
+        private ReleaseStatus next(boolean isCanary) {
             String now = Conditions.timestamp(seen.now());
             int ready = (int) updated.stream().filter(Replica::ready).count();
-            boolean complete = wanted > 0 && ready >= wanted && !othersRun;
+            boolean complete = wanted > 0 && ready >= wanted && !othersRun && !isCanary;
             String servedAt =
                     before.servedAt() != null ? before.servedAt() : complete || hasPodsOfAServedOne() ? now : null;
             boolean progress = servedAt == null && ready > before.readyReplicas();
+            // the time for the rest of its rollout begins now
+            boolean isPromoted = !isCanary
+                    && seen.application().getStatus() != null
+                    && seen.application().getStatus().canaryPercent() != null;
             return new ReleaseStatus(
                     servedAt == null ? ReleaseState.ROLLING_OUT : ReleaseState.SERVING,
                     progress ? (Integer) ready : before.readyReplicas(),
-                    progress ? now : progressedAt(),
+                    progress || isPromoted ? now : progressedAt(),
                     servedAt,
                     servedAt == null ? failure() : null);
         }

@@ -30,12 +30,15 @@ final class RollbackRule {
     private final Observation seen;
     private final ReleaseStatus status;
     private final List<Replica> updated;
+    private final boolean hasDeadline;
 
     /**
      * @param status of the release as it is now
      * @param updated live replicas of the release
+     * @param hasDeadline false for a canary that has been ready: it waits for its owner
      */
-    RollbackRule(Observation seen, ReleaseStatus status, List<Replica> updated) {
+    RollbackRule(Observation seen, ReleaseStatus status, List<Replica> updated, boolean hasDeadline) {
+        this.hasDeadline = hasDeadline;
         this.seen = seen;
         this.status = status;
         this.updated = updated;
@@ -75,7 +78,7 @@ final class RollbackRule {
     }
 
     private boolean isDeadlineOver() {
-        return !seen.now().isBefore(deadline());
+        return hasDeadline && !seen.now().isBefore(deadline());
     }
 
     /** Counts from the last progress; time that no master saw does not count. */

@@ -51,7 +51,11 @@ public final class ServiceBlueprint {
         Map<String, ServicePort> ports = new LinkedHashMap<>();
         Stream.concat(
                         spec.containers().stream().flatMap(container -> container.ports().stream()),
-                        spec.entrypoints().stream().map(entrypoint -> PortSpec.tcp(entrypoint.port())))
+                        spec.entrypoints().stream()
+                                .map(entrypoint -> new PortSpec(
+                                        null,
+                                        entrypoint.port(),
+                                        entrypoint.speaks().transport())))
                 .forEach(port -> ports.putIfAbsent(plainName(port), port(port)));
         return List.copyOf(ports.values());
     }

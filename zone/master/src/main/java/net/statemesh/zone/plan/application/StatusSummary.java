@@ -34,6 +34,7 @@ final class StatusSummary {
     private final String revision;
     private final int withheldByQuota;
     private final @Nullable Trouble heldBy;
+    private final @Nullable Canary canary;
     private final int wanted;
     private final int ready;
     private final int readyUpdated;
@@ -54,7 +55,9 @@ final class StatusSummary {
             @Nullable CurrentRelease release,
             String revision,
             int withheldByQuota,
-            @Nullable Trouble heldBy) {
+            @Nullable Trouble heldBy,
+            @Nullable Canary canary) {
+        this.canary = canary;
         this.heldBy = heldBy;
         this.seen = seen;
         this.spec = seen.application().getSpec();
@@ -92,7 +95,9 @@ final class StatusSummary {
                 hosts.urls(),
                 replicaStatuses(),
                 conditions(phase, trouble),
-                spec.autoscaling() == null ? null : before.autoscaled());
+                spec.autoscaling() == null ? null : before.autoscaled(),
+                before.udpPorts(),
+                canary == null ? null : canary.percent());
     }
 
     private boolean isUpdated(Replica replica) {
@@ -116,7 +121,9 @@ final class StatusSummary {
     }
 
     private boolean complete() {
-        return readyUpdated >= wanted && outdated == 0;
+        return canary == null
+                ? readyUpdated >= wanted && outdated == 0
+                : readyUpdated >= canary.replicas() && ready - readyUpdated >= wanted && outdated == wanted;
     }
 
     private static boolean waitsForRoom(Trouble trouble) {
@@ -187,12 +194,17 @@ final class StatusSummary {
     private List<Condition> conditions(Phase phase, Optional<Trouble> trouble) {
         Conditions conditions = new Conditions(before.conditions(), seen.actor(), seen.now());
         accepted(conditions);
-        String progress = readyUpdated + " of " + wanted + " replicas are ready";
+        String progress = canary == null
+                ? readyUpdated + " of " + wanted + " replicas are ready"
+                : readyUpdated + " of " + canary.replicas() + " replicas of the canary are ready, for "
+                        + canary.percent() + " % of the requests; release "
+                        + canary.stable().getSpec().number() + " serves the rest";
+        String whole = canary == null ? Reason.ALL_REPLICAS_READY : Reason.CANARY;
         switch (phase) {
             case SERVING ->
                 conditions
-                        .set(ConditionTypes.SERVING, true, Reason.ALL_REPLICAS_READY, progress)
-                        .set(ConditionTypes.PROGRESSING, false, Reason.ALL_REPLICAS_READY, progress);
+                        .set(ConditionTypes.SERVING, true, whole, progress)
+                        .set(ConditionTypes.PROGRESSING, false, whole, progress);
             case STOPPED, STOPPING -> {
                 String reason = spec.stopped()
                         ? Reason.STOPPED_BY_USER

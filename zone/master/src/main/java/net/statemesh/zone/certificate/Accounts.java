@@ -1,0 +1,119 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.zone.certificate;
+
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.SecretBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.io.IOException;
+import java.net.URI;
+import java.net.URL;
+import java.net.http.HttpClient;
+import java.security.GeneralSecurityException;
+import java.security.KeyPair;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManager;
+import net.statemesh.api.SystemNames;
+import net.statemesh.api.domain.CertificateSecrets;
+import net.statemesh.api.validation.RuleValidation;
+import net.statemesh.identity.Trust;
+import org.jspecify.annotations.Nullable;
+import org.shredzone.acme4j.AccountBuilder;
+import org.shredzone.acme4j.Login;
+import org.shredzone.acme4j.Session;
+import org.shredzone.acme4j.connector.NetworkSettings;
+import org.shredzone.acme4j.exception.AcmeException;
+import org.shredzone.acme4j.provider.GenericAcmeProvider;
+import org.shredzone.acme4j.toolbox.JoseUtils;
+
+/** The zone's account with each authority. Its key is in a Secret that routers cannot read. */
+final class Accounts {
+    private static final String SECRET = "acme-account";
+    private static final String KEYS = "keys";
+    private static final Duration CONNECTING = Duration.ofSeconds(10);
+
+    private final KubernetesClient client;
+    private final Map<String, URL> accounts = new ConcurrentHashMap<>();
+    private final Map<String, HttpClient> clientsByRoots = new HashMap<>();
+    private @Nullable KeyPair keys;
+
+    Accounts(KubernetesClient client) {
+        this.client = client;
+    }
+
+    /** Makes the account where there is none, and agrees to the authority's terms: its URL in the settings says so. */
+    Login login(String directory, String roots) throws AcmeException, IOException {
+        HttpClient http = http(roots);
+        Session session = new Session(URI.create(directory), new GenericAcmeProvider() {
+            @Override
+            public HttpClient createHttpClient(NetworkSettings settings) {
+                return http;
+            }
+        });
+        URL known = accounts.get(directory);
+        Login login = known == null
+                ? new AccountBuilder()
+                        .agreeToTermsOfService()
+                        .useKeyPair(keys())
+                        .createLogin(session)
+                : session.login(known, keys());
+        accounts.put(directory, login.getAccountLocation());
+        return login;
+    }
+
+    /** After a failure: the authority may have forgotten the account. */
+    void doubt(String directory) {
+        accounts.remove(directory);
+    }
+
+    /** What follows the token in the answer to HTTP-01. */
+    String thumbprint() throws IOException {
+        return Base64.getUrlEncoder().withoutPadding().encodeToString(JoseUtils.thumbprint(keys().getPublic()));
+    }
+
+    private synchronized KeyPair keys() throws IOException {
+        if (keys == null) {
+            Secret secret = client.secrets()
+                    .inNamespace(SystemNames.NAMESPACE)
+                    .withName(SECRET)
+                    .get();
+            if (secret == null) {
+                secret = client.resource(new SecretBuilder()
+                                .withNewMetadata()
+                                .withNamespace(SystemNames.NAMESPACE)
+                                .withName(SECRET)
+                                .endMetadata()
+                                .addToStringData(KEYS, KeyText.fresh())
+                                .build())
+                        .create();
+            }
+            keys = KeyText.read(CertificateSecrets.text(secret, KEYS));
+        }
+        return keys;
+    }
+
+    private synchronized HttpClient http(String roots) throws IOException {
+        HttpClient known = clientsByRoots.get(roots);
+        if (known == null) {
+            HttpClient.Builder builder =
+                    HttpClient.newBuilder().connectTimeout(CONNECTING).followRedirects(HttpClient.Redirect.NORMAL);
+            known = (roots.isEmpty() ? builder : builder.sslContext(trusting(roots))).build();
+            clientsByRoots.put(roots, known);
+        }
+        return known;
+    }
+
+    private static SSLContext trusting(String roots) throws IOException {
+        try {
+            SSLContext context = SSLContext.getInstance("TLS");
+            context.init(null, new TrustManager[] {Trust.in(RuleValidation.authorities(roots))}, null);
+            return context;
+        } catch (GeneralSecurityException e) {
+            throw new IOException("acmeRoots cannot be used", e);
+        }
+    }
+}

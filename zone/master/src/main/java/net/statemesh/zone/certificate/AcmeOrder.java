@@ -1,0 +1,121 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.zone.certificate;
+
+import java.io.IOException;
+import java.net.URI;
+import java.security.KeyPair;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import net.statemesh.api.Hostnames;
+import net.statemesh.api.ZoneSettings;
+import net.statemesh.api.domain.CertificateSecrets;
+import net.statemesh.identity.Identity;
+import org.shredzone.acme4j.Authorization;
+import org.shredzone.acme4j.Login;
+import org.shredzone.acme4j.Order;
+import org.shredzone.acme4j.OrderBuilder;
+import org.shredzone.acme4j.Problem;
+import org.shredzone.acme4j.Status;
+import org.shredzone.acme4j.challenge.Challenge;
+import org.shredzone.acme4j.challenge.Dns01Challenge;
+import org.shredzone.acme4j.challenge.Http01Challenge;
+import org.shredzone.acme4j.connector.Resource;
+import org.shredzone.acme4j.exception.AcmeException;
+import org.shredzone.acme4j.exception.AcmeRateLimitedException;
+import org.shredzone.acme4j.exception.AcmeServerException;
+
+/** One order with one authority (RFC 8555, 7.4), from wherever the last master has left it. The wildcard is proven by DNS, a domain by HTTP. */
+record AcmeOrder(Login login, String directory, KeptCertificate kept, ZoneSettings zone) {
+    private static final Duration PATIENCE = Duration.ofMinutes(2);
+
+    /** The chain, and its key. */
+    Identity complete() throws AcmeException, IOException, InterruptedException {
+        String[] begun = kept.get(KeptCertificate.ORDER).split(" ", 2);
+        Order order = begun[0].equals(directory)
+                ? login.bindOrder(URI.create(begun[1]).toURL())
+                : place();
+        KeyPair keys = KeyText.read(kept.get(KeptCertificate.ORDER_KEYS));
+        order.fetch();
+        if (order.getStatus() == Status.PENDING) {
+            prove(order.getAuthorizations());
+            order.waitUntilReady(PATIENCE);
+        }
+        if (order.getStatus() == Status.READY) {
+            order.execute(keys);
+        }
+        if (order.waitForCompletion(PATIENCE) != Status.VALID) {
+            throw new AcmeException(words(order.getError(), "the order has failed"));
+        }
+        return new Identity(order.getCertificate().getCertificateChain(), keys.getPrivate());
+    }
+
+    private boolean isWildcard() {
+        return kept.domain().equals(Hostnames.suffix(zone));
+    }
+
+    /** One that names the certificate that it replaces is free of the authority's limits. */
+    private Order place() throws AcmeException {
+        Optional<X509Certificate> old =
+                kept.certificate().filter(_ -> kept.get(KeptCertificate.ISSUER).equals(directory));
+        boolean names = old.isPresent()
+                && login.getSession().resourceUrlOptional(Resource.RENEWAL_INFO).isPresent();
+        Order order;
+        try {
+            order = (names ? builder().replaces(old.get()) : builder()).create();
+        } catch (AcmeServerException e) {
+            if (!names || e instanceof AcmeRateLimitedException) {
+                throw e;
+            }
+            order = builder().create(); // an order that has failed may count as its replacement
+        }
+        kept.write(Map.of(
+                KeptCertificate.ORDER,
+                directory + " " + order.getLocation(),
+                KeptCertificate.ORDER_KEYS,
+                KeyText.fresh()));
+        return order;
+    }
+
+    private OrderBuilder builder() {
+        return login.newOrder()
+                .domains(isWildcard() ? List.of("*." + kept.domain(), kept.domain()) : List.of(kept.domain()));
+    }
+
+    private void prove(List<Authorization> authorizations) throws AcmeException, InterruptedException {
+        String type = isWildcard() ? Dns01Challenge.TYPE : Http01Challenge.TYPE;
+        List<Challenge> challenges = new ArrayList<>();
+        for (Authorization each : authorizations) {
+            each.fetch();
+            if (each.getStatus() != Status.VALID) {
+                challenges.add(each.<Challenge>findChallenge(type)
+                        .orElseThrow(() -> new AcmeException("it does not offer " + type)));
+            }
+        }
+        if (isWildcard()) {
+            // the wildcard and the domain itself share one name, so both values stand at once
+            List<String> values = challenges.stream()
+                    .map(each -> ((Dns01Challenge) each).getDigest())
+                    .toList();
+            kept.write(Map.of(CertificateSecrets.DNS_PROOFS, String.join("\n", values)));
+            Lookups.awaitProofs(zone, values);
+        }
+        for (Challenge each : challenges) {
+            if (each.getStatus() == Status.PENDING) {
+                each.trigger();
+            }
+        }
+        for (Challenge each : challenges) {
+            if (each.waitForCompletion(PATIENCE) != Status.VALID) {
+                throw new AcmeException(words(each.getError(), "it has not accepted the proof"));
+            }
+        }
+    }
+
+    private static String words(Optional<Problem> problem, String otherwise) {
+        return problem.map(Problem::toString).orElse(otherwise);
+    }
+}
