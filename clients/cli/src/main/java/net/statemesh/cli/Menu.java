@@ -24,6 +24,7 @@ import net.statemesh.cli.apps.ListApplications;
 import net.statemesh.cli.apps.ListReleases;
 import net.statemesh.cli.apps.ListRuns;
 import net.statemesh.cli.apps.LogsCommand;
+import net.statemesh.cli.apps.Promote;
 import net.statemesh.cli.apps.Restart;
 import net.statemesh.cli.apps.Rollback;
 import net.statemesh.cli.apps.Scale;
@@ -31,12 +32,14 @@ import net.statemesh.cli.apps.Start;
 import net.statemesh.cli.apps.StartRun;
 import net.statemesh.cli.apps.Stop;
 import net.statemesh.cli.apps.Terminal;
+import net.statemesh.cli.apps.TrafficCommand;
 import net.statemesh.cli.apps.UsageCommand;
 import net.statemesh.cli.chain.ChainCommands;
 import net.statemesh.cli.chain.ListTowers;
 import net.statemesh.cli.chain.TowerEarnings;
 import net.statemesh.cli.chain.TowerStatus;
 import net.statemesh.cli.completion.Completion;
+import net.statemesh.cli.domains.DomainCommands;
 import net.statemesh.cli.nodes.Cordon;
 import net.statemesh.cli.nodes.Drain;
 import net.statemesh.cli.nodes.ListNodes;
@@ -68,6 +71,7 @@ final class Menu {
                     "Show what replicas use of CPU, memory and network, and what they may use.",
                     UsageCommand::new),
             leaf("connections", "Show which connections network policies refused.", ConnectionsCommand::new),
+            leaf("traffic", "Show whom routers refused, and by which rule.", TrafficCommand::new),
             leaf("logs", "Print the logs of all replicas, merged by time.", LogsCommand::new),
             leaf("explain", "Say why: why it serves or not, why here, why it restarted or ended.", Explain::new),
             leaf("history", "Say what happened in the last 30 days, why, and who did it.", HistoryCommand::new),
@@ -76,6 +80,7 @@ final class Menu {
                     "releases",
                     "List what was deployed, what became of it, who did it and what changed.",
                     ListReleases::new),
+            leaf("promote", "Give a canary all requests.", Promote::new),
             leaf("rollback", "Go back to an earlier release.", Rollback::new),
             leaf("restart", "Replace every replica by a new one.", Restart::new),
             leaf("stop", "End all replicas; name and address stay.", Stop::new),
@@ -139,6 +144,7 @@ final class Menu {
                         StartRun::new),
                 RUNS,
                 VolumeCommands.group(),
+                DomainCommands.group(),
                 PROJECTS,
                 TOKENS,
                 NODES,

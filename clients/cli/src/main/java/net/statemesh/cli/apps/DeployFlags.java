@@ -14,7 +14,7 @@ final class DeployFlags {
     @Option(
             names = "--port",
             paramLabel = "PORT",
-            description = "TCP port that the application listens on; gives it a URL.")
+            description = "Port that the application listens on; gives it a URL.")
     @Nullable
     Integer port;
 
@@ -58,8 +58,12 @@ final class DeployFlags {
     @Mixin
     final TaskFlags tasks = new TaskFlags();
 
+    @Mixin
+    final RouteFlags route = new RouteFlags();
+
     boolean isEmpty() {
         return port == null
+                && route.isEmpty()
                 && tasks.isEmpty()
                 && mounts.isEmpty()
                 && replicas == null

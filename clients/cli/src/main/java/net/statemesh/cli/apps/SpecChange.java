@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import net.statemesh.api.application.ApplicationSpec;
 import net.statemesh.api.application.ApplicationSpecBuilder;
 import net.statemesh.api.application.ComputeResources;
@@ -34,6 +35,15 @@ final class SpecChange {
         ContainerSpec first =
                 before.map(spec -> spec.containers().getFirst()).orElseGet(() -> ContainerSpec.of(name, image));
         ContainerSpec changed = container(first, image, flags);
+        Entrypoint.Protocol protocol = Optional.ofNullable(flags.route.protocol)
+                .or(() -> before.flatMap(spec ->
+                        spec.entrypoints().stream().map(Entrypoint::speaks).findFirst()))
+                .orElse(Entrypoint.Protocol.HTTP);
+        if (flags.port != null) {
+            changed = protocol == Entrypoint.Protocol.UDP
+                    ? listeningForUdp(changed, flags.port)
+                    : listening(changed, flags.port);
+        }
         List<ContainerSpec> containers =
                 new ArrayList<>(before.map(ApplicationSpec::containers).orElse(List.of()));
         if (containers.isEmpty()) {
@@ -41,8 +51,7 @@ final class SpecChange {
         } else {
             containers.set(0, changed);
         }
-        ApplicationSpecBuilder spec =
-                before.map(ApplicationSpec::toBuilder).orElseGet(() -> ApplicationSpec.of(changed));
+        ApplicationSpecBuilder spec = before.map(ApplicationSpec::toBuilder).orElseGet(ApplicationSpec::of);
         spec.containers(containers).stopped(false);
         if (flags.replicas != null) {
             // a count that is given ends autoscaling, as with `apps scale N`; the plan shows it
@@ -57,7 +66,7 @@ final class SpecChange {
         }
         flags.placement.change(before, spec);
         flags.tasks.change(before.map(ApplicationSpec::schedules).orElse(List.of()), spec);
-        return spec.build();
+        return flags.route.change(spec.build());
     }
 
     /** Where sources are to listen: what flags say, else where the application does; nothing where neither says. */
@@ -71,10 +80,9 @@ final class SpecChange {
     }
 
     private static ContainerSpec container(ContainerSpec before, String image, DeployFlags flags) {
-        ContainerSpec container = before.withImage(image)
+        return before.withImage(image)
                 .withEnv(environment(before.env(), flags))
                 .withResources(resources(before.resources(), flags));
-        return flags.port == null ? container : listening(container, flags.port);
     }
 
     /** Hosts and paths stay; the one port that they lead to changes. */
@@ -97,15 +105,13 @@ final class SpecChange {
         }
         return before.isEmpty()
                 ? List.of(Entrypoint.toPort(port))
-                : before.stream()
-                        .map(entrypoint ->
-                                new Entrypoint(entrypoint.host(), entrypoint.path(), entrypoint.pathType(), port))
-                        .toList();
+                : before.stream().map(entrypoint -> entrypoint.withPort(port)).toList();
     }
 
     /** Declares the port; ready means that somebody listens there, so that no request is routed earlier. */
     private static ContainerSpec listening(ContainerSpec container, int port) {
-        if (container.ports().stream().anyMatch(declared -> declared.port() == port)) {
+        if (container.ports().stream()
+                .anyMatch(declared -> declared.port() == port && declared.protocol() == PortSpec.Protocol.TCP)) {
             return container;
         }
         List<PortSpec> ports = new ArrayList<>(container.ports());
@@ -117,6 +123,25 @@ final class SpecChange {
                 .withPorts(ports)
                 .withProbes(
                         ownProbe ? before : ProbeSpec.tcp(port, PROBE_PERIOD_SECONDS),
+                        container.livenessProbe(),
+                        container.startupProbe());
+    }
+
+    /** Nothing shows whether somebody listens there; a probe of TCP that an earlier {@code --port} made would never pass. */
+    private static ContainerSpec listeningForUdp(ContainerSpec container, int port) {
+        PortSpec wanted = new PortSpec(null, port, PortSpec.Protocol.UDP);
+        if (container.ports().stream()
+                .anyMatch(declared -> declared.port() == port && declared.protocol() == wanted.protocol())) {
+            return container;
+        }
+        ProbeSpec before = container.readinessProbe();
+        return container
+                .withPorts(Stream.concat(
+                                container.ports().stream().filter(declared -> declared.name() != null),
+                                Stream.of(wanted))
+                        .toList())
+                .withProbes(
+                        before != null && before.tcp() == null ? before : null,
                         container.livenessProbe(),
                         container.startupProbe());
     }

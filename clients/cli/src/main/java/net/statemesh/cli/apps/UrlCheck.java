@@ -6,7 +6,6 @@ import java.time.Duration;
 import java.util.Optional;
 import net.statemesh.cli.output.Console;
 import net.statemesh.cli.url.FirstAnswer;
-import net.statemesh.cli.url.PublicAnswer;
 
 /** Whether an application that serves is reached by its customers. */
 final class UrlCheck {
@@ -19,20 +18,17 @@ final class UrlCheck {
             return;
         }
         Duration patience = within.compareTo(FirstAnswer.PATIENCE) < 0 ? within : FirstAnswer.PATIENCE;
-        Optional<PublicAnswer> answer = firstAnswer.await(url.get(), patience);
-        if (answer.isEmpty()) {
-            String host = url.get().getHost();
-            console.progress("  ! " + host + " is in no DNS yet: *" + host.substring(host.indexOf('.'))
-                    + " needs a record that leads to the zone's routers");
-        } else if (!answer.get().isGood()) {
-            console.progress("  ! " + url.get() + " answers " + answer.get());
-        }
+        firstAnswer
+                .await(url.get(), patience, obstacle -> console.progress("  ! " + obstacle))
+                .filter(answer -> !answer.isGood())
+                .ifPresent(answer -> console.progress("  ! " + url.get() + " answers " + answer));
     }
 
     private static Optional<URI> generated(ApplicationView application) {
         return application.urls().stream()
                 .map(URI::create)
-                .filter(url -> url.getHost() != null
+                .filter(url -> url.getScheme().equals("https")
+                        && url.getHost() != null
                         && url.getHost().startsWith(application.name() + "-" + application.id() + "."))
                 .findFirst();
     }

@@ -3,6 +3,8 @@ package net.statemesh.cli.apps;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
+import java.util.Map;
+import net.statemesh.api.EdgeSettings;
 import net.statemesh.api.ZoneSettings;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.client.ApiClient;
@@ -10,10 +12,10 @@ import net.statemesh.cli.client.ApiPaths;
 import net.statemesh.cli.client.ClientErrors;
 
 /** Reads the settings of the zone. */
-final class Zone {
+public final class Zone {
     private Zone() {}
 
-    static ZoneSettings settings(ApiClient api) {
+    public static ZoneSettings settings(ApiClient api) {
         JsonNode data = api.find(ApiPaths.zoneSettings())
                 .orElseThrow(() -> new StateMeshException(
                         ClientErrors.NOT_INSTALLED,
@@ -27,7 +29,10 @@ final class Zone {
                     data.path("domain").asText(),
                     data.path("httpsPort").asInt(),
                     data.path("httpPort").asInt(),
-                    data.path("registry").asText());
+                    data.path("registry").asText(),
+                    "",
+                    "",
+                    EdgeSettings.from(Map.of("udpPorts", data.path("udpPorts").asText())));
         } catch (IllegalArgumentException e) {
             throw new StateMeshException(
                     ClientErrors.SERVER,

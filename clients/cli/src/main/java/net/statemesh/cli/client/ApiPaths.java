@@ -38,6 +38,10 @@ public final class ApiPaths {
         return STATEMESH + within(project) + "/runs";
     }
 
+    public static String domains(String project) {
+        return STATEMESH + within(project) + "/customdomains";
+    }
+
     public static String projects() {
         return STATEMESH + "/projects";
     }

@@ -8,6 +8,7 @@ import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import javax.net.ssl.KeyManager;
@@ -15,6 +16,7 @@ import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.X509TrustManager;
 import net.statemesh.api.error.StateMeshException;
 import org.jspecify.annotations.Nullable;
 
@@ -59,14 +61,29 @@ public final class ClientTls {
         return context(trust(authorityPem), certificatePem, keyPem);
     }
 
+    /** Trusts these certificates too, beside whom the platform trusts. */
+    public static SSLContext besidePlatform(@Nullable String authorityPem)
+            throws GeneralSecurityException, IOException {
+        TrustManagerFactory platform = TrustManagerFactory.getInstance("PKIX");
+        platform.init((KeyStore) null);
+        List<Certificate> authorities =
+                new ArrayList<>(List.of(((X509TrustManager) platform.getTrustManagers()[0]).getAcceptedIssuers()));
+        if (authorityPem != null) {
+            authorities.addAll(certificates(authorityPem));
+        }
+        return context(trust(authorities), null, null);
+    }
+
     private static TrustManager @Nullable [] trust(@Nullable String authorityPem)
             throws GeneralSecurityException, IOException {
-        if (authorityPem == null) {
-            return null; // the platform's
-        }
+        return authorityPem == null ? null : trust(certificates(authorityPem)); // null: the platform's
+    }
+
+    private static TrustManager[] trust(Collection<? extends Certificate> authorities)
+            throws GeneralSecurityException, IOException {
         KeyStore store = emptyStore();
         int index = 0;
-        for (Certificate authority : certificates(authorityPem)) {
+        for (Certificate authority : authorities) {
             store.setCertificateEntry("authority-" + index++, authority);
         }
         TrustManagerFactory factory = TrustManagerFactory.getInstance("PKIX");

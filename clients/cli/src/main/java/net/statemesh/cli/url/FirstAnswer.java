@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import javax.net.ssl.SSLContext;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.client.ClientErrors;
@@ -27,7 +28,7 @@ public final class FirstAnswer {
     private final @Nullable String authorityPem;
     private final PublicRequest.Names names;
 
-    /** {@code authorityPem} signs the router's certificates; empty: an authority that the platform trusts. */
+    /** {@code authorityPem} is the zone's own, trusted beside those that the platform trusts. */
     public FirstAnswer(Optional<String> authorityPem) {
         this(authorityPem, InetAddress::getByName);
     }
@@ -37,8 +38,13 @@ public final class FirstAnswer {
         this.names = names;
     }
 
-    /** The first answer that came from a replica; empty where the name is in no DNS yet; an error when no answer came in time. */
+    /** The first answer that came from a replica; empty where this machine cannot ask for one; an error when no answer came in time. */
     public Optional<PublicAnswer> await(URI url, Duration within) {
+        return await(url, within, _ -> {});
+    }
+
+    /** The same; {@code obstacles} hears why it is empty. */
+    public Optional<PublicAnswer> await(URI url, Duration within, Consumer<String> obstacles) {
         PublicRequest request = new PublicRequest(tls(), url, names);
         long deadlineNanos = System.nanoTime() + within.toNanos();
         long pauseNanos = PAUSE_NANOS;
@@ -53,7 +59,14 @@ public final class FirstAnswer {
                 answered = true;
                 last = url + " answers " + answer;
             } catch (UnknownHostException e) {
-                return Optional.empty(); // no matter of the zone's, and nothing that seconds change
+                // no matter of the zone's, and nothing that seconds change
+                String host = url.getHost();
+                obstacles.accept(host + " is in no DNS yet: *" + host.substring(host.indexOf('.'))
+                        + " needs a record that leads to the zone's routers");
+                return Optional.empty();
+            } catch (PublicRequest.UnknownAuthority _) {
+                obstacles.accept(url + " was not tried: this machine does not trust the authority of its certificate");
+                return Optional.empty();
             } catch (IOException e) {
                 last = url + ": " + (e.getMessage() == null ? e.getClass().getSimpleName() : e.getMessage());
             }
@@ -71,7 +84,7 @@ public final class FirstAnswer {
 
     private SSLContext tls() {
         try {
-            return ClientTls.context(authorityPem, null, null);
+            return ClientTls.besidePlatform(authorityPem);
         } catch (GeneralSecurityException | IOException e) {
             throw new StateMeshException(
                     ClientErrors.TLS,

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.url;
 
-import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -16,8 +15,8 @@ public record PublicAnswer(int status, String routerCode) {
     private static final Pattern OF_ROUTER = Pattern.compile("(?im)^server: statemesh\\r?$");
     private static final Pattern HEAD_END = Pattern.compile("\r\n\r\n");
     private static final Pattern CODE = Pattern.compile("SM-INGRESS-\\d{3}");
-    /** The router knows the name and has asked a replica: what is wrong is the application's. */
-    private static final Set<String> OF_REPLICA = Set.of("SM-INGRESS-105", "SM-INGRESS-106", "SM-INGRESS-108");
+    /** The router knows the name, and has asked a replica or followed a rule: what is wrong is the application's. */
+    private static final Pattern OF_APPLICATION = Pattern.compile("SM-INGRESS-(10[568]|11[5-9])");
 
     /** Reads the start of an HTTP/1 answer; {@link IllegalArgumentException} when it is none. */
     static PublicAnswer parse(String answer) {
@@ -41,7 +40,7 @@ public record PublicAnswer(int status, String routerCode) {
 
     /** Whether requests get through the router to a replica. */
     public boolean isRouted() {
-        return routerCode.isEmpty() || OF_REPLICA.contains(routerCode);
+        return routerCode.isEmpty() || OF_APPLICATION.matcher(routerCode).matches();
     }
 
     /** Whether a browser would show what was asked for, or be sent elsewhere. */

@@ -9,7 +9,11 @@ import java.net.Socket;
 import java.net.URI;
 import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
+import java.security.cert.CertPathBuilderException;
+import java.util.Objects;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 
@@ -28,6 +32,15 @@ public final class PublicRequest {
     private final URI url;
     private final Names names;
 
+    /** A router answers, with a certificate of an authority that is not trusted here: one for trials, perhaps. */
+    public static final class UnknownAuthority extends IOException {
+        private static final long serialVersionUID = 1;
+
+        UnknownAuthority(SSLHandshakeException cause) {
+            super(cause.getMessage(), cause);
+        }
+    }
+
     /** Addresses of hosts. */
     interface Names {
         InetAddress address(String host) throws UnknownHostException;
@@ -36,6 +49,11 @@ public final class PublicRequest {
     /** {@code tls} trusts the authority that the router's certificates come from. */
     public PublicRequest(SSLContext tls, URI url) {
         this(tls, url, InetAddress::getByName);
+    }
+
+    /** To the router of this machine, wherever DNS leads. */
+    public static PublicRequest local(SSLContext tls, URI url) {
+        return new PublicRequest(tls, url, _ -> InetAddress.getLoopbackAddress());
     }
 
     PublicRequest(SSLContext tls, URI url, Names names) {
@@ -56,6 +74,11 @@ public final class PublicRequest {
                 socket.setSSLParameters(parameters);
                 socket.getOutputStream().write(request().getBytes(StandardCharsets.US_ASCII));
                 return PublicAnswer.parse(start(socket.getInputStream()));
+            } catch (SSLHandshakeException e) {
+                throw Stream.<Throwable>iterate(e, Objects::nonNull, Throwable::getCause)
+                                .anyMatch(CertPathBuilderException.class::isInstance)
+                        ? new UnknownAuthority(e)
+                        : e;
             } catch (IllegalArgumentException e) {
                 throw new IOException(e.getMessage(), e);
             }

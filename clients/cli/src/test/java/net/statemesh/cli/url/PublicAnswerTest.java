@@ -29,8 +29,8 @@ class PublicAnswerTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"105", "106", "108"})
-    void replicaThatAnswersBadlyIsReachedAllTheSame(String number) {
+    @ValueSource(strings = {"105", "106", "108", "115", "116", "117", "118", "119"})
+    void replicaThatAnswersBadlyAndRuleThatRefusesAreReachedAllTheSame(String number) {
         PublicAnswer answer =
                 PublicAnswer.parse("HTTP/1.1 502 Bad Gateway\r\nServer: statemesh\r\n\r\nSM-INGRESS-" + number);
         assertThat(answer.isRouted()).isTrue();

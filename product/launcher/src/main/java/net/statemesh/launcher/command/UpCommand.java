@@ -69,6 +69,15 @@ public final class UpCommand implements Callable<Integer> {
                     "Whether nodes build Time Towers and get work only when the chain elects them (default: as before; a new chain does).")
     private @Nullable Boolean elections;
 
+    @Option(
+            names = "--domain",
+            paramLabel = "DOMAIN",
+            description = "Generated names are APP-ID.ZONE.DOMAIN (default: statemesh.localhost).")
+    private @Nullable String domain;
+
+    @Mixin
+    private final EdgeOptions edge = new EdgeOptions();
+
     @Option(names = "--detach", description = "Return when the zone is ready; it runs on.")
     private boolean detach;
 
@@ -124,7 +133,9 @@ public final class UpCommand implements Callable<Integer> {
                 optional(validators),
                 !noInstall,
                 bare,
-                Optional.ofNullable(elections));
+                Optional.ofNullable(elections),
+                Optional.ofNullable(domain),
+                edge.given());
     }
 
     private static OptionalInt optional(@Nullable Integer value) {

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import net.statemesh.api.EdgeSettings;
 import net.statemesh.api.ZoneSettings;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.Session;
@@ -73,6 +74,9 @@ public final class ZoneInstallCommand implements Callable<Integer> {
 
     @Mixin
     private final PodOptions pods = new PodOptions();
+
+    @Mixin
+    private final EdgeOptions edge = new EdgeOptions();
 
     @Mixin
     private final StorageOptions storage = new StorageOptions();
@@ -219,7 +223,15 @@ public final class ZoneInstallCommand implements Callable<Integer> {
 
     private ZoneSettings settings() {
         try {
-            return new ZoneSettings(name, domain, httpsPort, httpPort, registry, nodes, String.join(",", chain));
+            return new ZoneSettings(
+                    name,
+                    domain,
+                    httpsPort,
+                    httpPort,
+                    registry,
+                    nodes,
+                    String.join(",", chain),
+                    EdgeSettings.from(edge.given()));
         } catch (IllegalArgumentException e) {
             throw new StateMeshException(
                     LauncherErrors.BAD_SETTING,

@@ -6,11 +6,13 @@ import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
+import net.statemesh.api.EdgeSettings;
 import net.statemesh.identity.Identity;
 import net.statemesh.identity.Kubeconfig;
 import net.statemesh.identity.PemFiles;
 import net.statemesh.launcher.cgroup.ZoneCgroups;
 import net.statemesh.launcher.folder.ChainRecord;
+import net.statemesh.launcher.folder.EdgeFile;
 import net.statemesh.launcher.folder.ZoneFolder;
 import net.statemesh.launcher.folder.ZoneRecord;
 import net.statemesh.launcher.network.NetworkPlan;
@@ -47,6 +49,10 @@ public record Site(ZoneFolder folder, ZoneRecord zone) {
         } catch (IOException e) {
             throw new UncheckedIOException(folder.chainJson() + " cannot be read", e);
         }
+    }
+
+    public EdgeSettings edge() throws IOException {
+        return new EdgeFile(folder).inForce(zone.network() - NetworkPlan.FIRST_OCTET);
     }
 
     public ZoneCgroups cgroups() {

@@ -129,7 +129,9 @@ public final class ProductImage {
                 Path.of(RouterPods.STATE_FOLDER),
                 Path.of("-"),
                 0,
-                Limits.DEFAULTS);
+                Limits.DEFAULTS,
+                List.of("[::]:" + RouterPods.HTTP3_PORT),
+                List.of("[::]:" + RouterPods.DNS_TCP_PORT, "[::]:" + RouterPods.DNS_UDP_PORT));
     }
 
     private List<Path> jars(Predicate<String> name) throws IOException {

@@ -43,7 +43,8 @@ public final class OutsideFolder {
         AccountKubeconfig accounts = new AccountKubeconfig(administrator, validity);
         Instant master = accounts.store(Roles.MASTER, ControllersProgram.kubeconfig(folder));
         Instant ingress = accounts.store(Roles.INGRESS, IngressProgram.kubeconfig(folder));
-        IngressProgram.writeConfig(folder, zone.httpsPort(), zone.httpPort(), null);
+        IngressProgram.writeConfig(
+                folder, zone.httpsPort(), zone.httpPort(), zone.edge().dnsPort(), null);
         return master.isBefore(ingress) ? master : ingress;
     }
 

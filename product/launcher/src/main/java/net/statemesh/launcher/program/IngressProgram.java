@@ -29,6 +29,7 @@ import net.statemesh.launcher.role.RoleLife;
 import net.statemesh.launcher.role.RoleOptions;
 import net.statemesh.launcher.supervisor.ComponentSpec;
 import net.statemesh.launcher.supervisor.Listening;
+import net.statemesh.launcher.up.Progress;
 import net.statemesh.zone.install.RouterPods;
 import org.jspecify.annotations.Nullable;
 
@@ -53,6 +54,12 @@ public final class IngressProgram implements Program {
      */
     public static void writeConfig(ZoneFolder folder, int httpsPort, int httpPort, @Nullable String status)
             throws IOException {
+        writeConfig(folder, httpsPort, httpPort, 0, status);
+    }
+
+    /** The same with a port for DNS; 0: none. */
+    public static void writeConfig(ZoneFolder folder, int httpsPort, int httpPort, int dnsPort, @Nullable String status)
+            throws IOException {
         RouterConfig config = new RouterConfig(
                 kubeconfig(folder),
                 List.of("[::]:" + httpsPort),
@@ -64,7 +71,9 @@ public final class IngressProgram implements Program {
                 folder.ingress(),
                 folder.log("access"),
                 0,
-                Limits.DEFAULTS);
+                Limits.DEFAULTS,
+                List.of("[::]:" + httpsPort),
+                dnsPort == 0 ? List.of() : List.of("[::]:" + dnsPort));
         PrivateFile.write(config(folder), config.toJson());
     }
 
@@ -125,7 +134,12 @@ public final class IngressProgram implements Program {
         public void writeFiles() throws IOException {
             ZoneRecord zone = site.zone();
             site.storeKubeconfig(NAME, zone.apiUrl(), kubeconfig(site.folder()));
-            writeConfig(site.folder(), zone.httpsPort(), zone.httpPort(), "127.0.0.1:" + site.routerStatusPort());
+            writeConfig(
+                    site.folder(),
+                    zone.httpsPort(),
+                    zone.httpPort(),
+                    site.edge().dnsPort(),
+                    "127.0.0.1:" + site.routerStatusPort());
         }
 
         @Override

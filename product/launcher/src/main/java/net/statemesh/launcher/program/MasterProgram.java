@@ -230,7 +230,8 @@ public final class MasterProgram implements Program {
                                     zone.httpPort(),
                                     zone.registry(),
                                     "",
-                                    elector)));
+                                    elector,
+                                    site.edge())));
             site.storeKubeconfig(NAME, zone.apiUrl(), ControllersProgram.kubeconfig(folder));
         }
 

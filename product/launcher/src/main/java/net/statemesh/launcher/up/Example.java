@@ -101,8 +101,11 @@ final class Example {
     /** What keeps its URL from being answered; empty when it is answered. */
     Optional<String> unanswered() {
         try {
-            PublicAnswer answer = new PublicRequest(MutualTls.customer(folder), URI.create(url())).send();
+            PublicAnswer answer = PublicRequest.local(MutualTls.customer(folder), URI.create(url()))
+                    .send();
             return answer.isRouted() ? Optional.empty() : Optional.of(url() + " answers " + answer);
+        } catch (PublicRequest.UnknownAuthority _) {
+            return Optional.empty(); // a zone with --acme
         } catch (IOException e) {
             return Optional.of(url() + ": " + e.getMessage());
         }

@@ -77,7 +77,8 @@ final class Start {
     private UpResult.Example example(Example example) throws IOException {
         example.ensure(Product.running().root().resolve("examples/hello"));
         readiness.await(MasterProgram.NAME, example::missing);
-        if (example.isServing()) {
+        // behind a balancer the router may want a PROXY header from this machine too
+        if (example.isServing() && site.edge().proxyFrom().isEmpty()) {
             readiness.await(IngressProgram.NAME, example::unanswered);
         }
         List<String> nodes = example.nodes();

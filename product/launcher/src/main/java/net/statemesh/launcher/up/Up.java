@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
+import net.statemesh.api.EdgeSettings;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.Environment;
 import net.statemesh.launcher.LauncherErrors;
@@ -16,6 +17,7 @@ import net.statemesh.launcher.component.Site;
 import net.statemesh.launcher.down.Down;
 import net.statemesh.launcher.down.Purge;
 import net.statemesh.launcher.folder.ChainRecord;
+import net.statemesh.launcher.folder.EdgeFile;
 import net.statemesh.launcher.folder.JsonFile;
 import net.statemesh.launcher.folder.ZoneFolder;
 import net.statemesh.launcher.folder.ZoneRecord;
@@ -91,20 +93,23 @@ public final class Up {
         }
         boolean elections = ChainPlan.hasElections(folder, options);
         boolean running = new SupervisorProcess(folder).running().isPresent();
+        EdgeSettings edge = ZonePlan.edge(new EdgeFile(folder), options, running);
         title(existing, running);
         packages();
         Preflight.requireKernel();
         Preflight.requireDisk(folder.root());
         if (!running) {
-            requirePorts(existing);
+            requirePorts(existing, edge);
         }
-        return start(existing, running, elections);
+        return start(existing, running, elections, edge);
     }
 
     /** A zone that did not run before and does not become ready is stopped again; its logs stay. */
-    private UpResult start(Optional<ZoneRecord> existing, boolean ranBefore, boolean elections) throws IOException {
+    private UpResult start(Optional<ZoneRecord> existing, boolean ranBefore, boolean elections, EdgeSettings edge)
+            throws IOException {
         try {
             ZoneRecord zone = ground(existing, elections);
+            new EdgeFile(folder).write(edge);
             Site site = new Site(folder, zone);
             Launch launch = new Launch(site, Product.running(), searchPath());
             return new Start(site, launch, environment.home(), progress, clock).run(options.bare());
@@ -153,13 +158,16 @@ public final class Up {
                         + (missing.isEmpty() ? "" : " (installed just now)"));
     }
 
-    private void requirePorts(Optional<ZoneRecord> existing) throws IOException {
+    private void requirePorts(Optional<ZoneRecord> existing, EdgeSettings edge) throws IOException {
         int https =
                 existing.map(ZoneRecord::httpsPort).orElse(options.httpsPort().orElse(ZonePlan.DEFAULT_HTTPS_PORT));
         int http = existing.map(ZoneRecord::httpPort).orElse(options.httpPort().orElse(ZonePlan.DEFAULT_HTTP_PORT));
         List<Long> own = existing.isPresent() ? new ZoneCgroups(existing.get().network()).members() : List.of();
         Ports.require("--https-port", https, own);
         Ports.require("--http-port", http, own);
+        if (edge.dnsPort() != 0) {
+            Ports.require("--dns-port", edge.dnsPort(), own);
+        }
         if (existing.isPresent()) {
             Ports.requireRegistry(existing.get().registry(), own);
         }

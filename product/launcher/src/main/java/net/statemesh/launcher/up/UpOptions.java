@@ -2,6 +2,7 @@
 package net.statemesh.launcher.up;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 
@@ -13,6 +14,7 @@ import java.util.OptionalInt;
  * @param install whether missing packages may be installed
  * @param bare without the example
  * @param elections whether the chain elects the zone's nodes; empty was not given
+ * @param edge changes to {@link net.statemesh.api.EdgeSettings}, by its keys
  */
 public record UpOptions(
         String zone,
@@ -23,9 +25,37 @@ public record UpOptions(
         OptionalInt validators,
         boolean install,
         boolean bare,
-        Optional<Boolean> elections) {
+        Optional<Boolean> elections,
+        Optional<String> domain,
+        Map<String, String> edge) {
     public UpOptions {
         operators = List.copyOf(operators);
+        edge = Map.copyOf(edge);
+    }
+
+    /** Without a word about the public. */
+    public UpOptions(
+            String zone,
+            OptionalInt nodes,
+            List<String> operators,
+            OptionalInt httpsPort,
+            OptionalInt httpPort,
+            OptionalInt validators,
+            boolean install,
+            boolean bare,
+            Optional<Boolean> elections) {
+        this(
+                zone,
+                nodes,
+                operators,
+                httpsPort,
+                httpPort,
+                validators,
+                install,
+                bare,
+                elections,
+                Optional.empty(),
+                Map.of());
     }
 
     /** Without a word about elections. */

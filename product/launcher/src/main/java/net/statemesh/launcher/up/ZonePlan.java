@@ -5,15 +5,19 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import net.statemesh.api.EdgeSettings;
 import net.statemesh.api.Hostnames;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.launcher.LauncherErrors;
 import net.statemesh.launcher.down.Purge;
 import net.statemesh.launcher.folder.ChainRecord;
+import net.statemesh.launcher.folder.EdgeFile;
 import net.statemesh.launcher.folder.ZoneFolder;
 import net.statemesh.launcher.folder.ZoneRecord;
 import net.statemesh.launcher.network.NetworkPlan;
@@ -60,6 +64,9 @@ final class ZonePlan {
         if (https == options.httpPort().orElse(DEFAULT_HTTP_PORT)) {
             throw bad("--http-port", Integer.toString(https), "a port other than --https-port");
         }
+        options.domain().filter(domain -> !Hostnames.isDnsName(domain)).ifPresent(domain -> {
+            throw bad("--domain", domain, "a DNS name in lower case, such as example.net");
+        });
         if (!Hostnames.isDnsLabel(options.zone())) {
             throw bad("--zone", options.zone(), "a DNS label: a-z, 0-9 and -, at most 63 characters");
         }
@@ -91,7 +98,7 @@ final class ZonePlan {
         NetworkPlan plan = new NetworkPlan(network, options.nodes().orElse(DEFAULT_NODES));
         return new ZoneRecord(
                 options.zone(),
-                DOMAIN,
+                options.domain().orElse(DOMAIN),
                 options.httpsPort().orElse(DEFAULT_HTTPS_PORT),
                 options.httpPort().orElse(DEFAULT_HTTP_PORT),
                 apiPort,
@@ -108,9 +115,37 @@ final class ZonePlan {
                 .ifPresent(validators ->
                         refuseChange("--validators", Integer.toString(validators), given(options.validators())));
         refuseChange("--nodes", Integer.toString(zone.nodes().size()), given(options.nodes()));
+        refuseChange("--domain", zone.domain(), options.domain().orElse(""));
         refuseChange("--operators", String.join(",", zone.operators()), String.join(",", options.operators()));
         refuseChange("--https-port", Integer.toString(zone.httpsPort()), given(options.httpsPort()));
         refuseChange("--http-port", Integer.toString(zone.httpPort()), given(options.httpPort()));
+    }
+
+    /** What the zone is to have; processes read it when they start. */
+    static EdgeSettings edge(EdgeFile file, UpOptions options, boolean isRunning) throws IOException {
+        try {
+            EdgeSettings wanted = file.changed(options.edge());
+            if (wanted.dnsPort() != 0 && wanted.addresses().isEmpty()) {
+                throw new IllegalArgumentException(
+                        "dnsPort needs addresses: those at which the public reaches this machine");
+            }
+            if (isRunning && !wanted.equals(file.changed(Map.of()))) {
+                throw new StateMeshException(
+                        LauncherErrors.ZONE_DIFFERS,
+                        "this zone runs with other settings of "
+                                + String.join(", ", new TreeSet<>(options.edge().keySet())) + ".",
+                        List.of(),
+                        List.of("statemesh down, then this command again"));
+            }
+            return wanted;
+        } catch (IllegalArgumentException e) {
+            throw new StateMeshException(
+                    LauncherErrors.BAD_OPTION,
+                    "the settings of a zone cannot be these.",
+                    List.of(String.valueOf(e.getMessage())),
+                    List.of("statemesh up --help"),
+                    e);
+        }
     }
 
     private static String given(OptionalInt option) {

@@ -1,0 +1,126 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.cli.domains;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.net.IDN;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Predicate;
+import net.statemesh.api.ApiGroup;
+import net.statemesh.api.domain.CustomDomain;
+import net.statemesh.api.error.StateMeshException;
+import net.statemesh.cli.CliErrors;
+import net.statemesh.cli.apps.Zone;
+import net.statemesh.cli.client.ApiClient;
+import net.statemesh.cli.client.ApiPaths;
+import net.statemesh.cli.client.ClientErrors;
+import net.statemesh.cli.client.ObjectStates;
+import net.statemesh.cli.text.Nearest;
+import org.jspecify.annotations.Nullable;
+
+/** The domains of a project, through the API. */
+record ProjectDomains(ApiClient api, String project) {
+    /** Longer than the master waits for a resolver that is silent. */
+    private static final Duration FIRST_LOOK = Duration.ofSeconds(30);
+
+    List<DomainView> all() {
+        return api.list(ApiPaths.domains(project)).stream().map(DomainView::new).toList();
+    }
+
+    /** As the master finds it. */
+    DomainView add(String typed, @Nullable String application) {
+        String name = normal(typed);
+        CustomDomain.refusal(name, Zone.settings(api)).ifPresent(accepted -> {
+            throw new StateMeshException(
+                    CliErrors.USAGE, "DOMAIN is '" + typed + "': accepted is " + accepted + ".", List.of(), List.of());
+        });
+        ObjectNode domain = JsonNodeFactory.instance
+                .objectNode()
+                .put("apiVersion", ApiGroup.API_VERSION)
+                .put("kind", "CustomDomain");
+        domain.putObject("metadata").put("name", name);
+        domain.putObject("spec").put("application", applicationOf(application));
+        return await(api.apply(path(name), domain, false), FIRST_LOOK, _ -> true);
+    }
+
+    private String applicationOf(@Nullable String given) {
+        List<String> names = api.list(ApiPaths.applications(project)).stream()
+                .map(each -> each.at("/metadata/name").asText())
+                .toList();
+        if (given == null ? names.size() != 1 : !names.contains(given)) {
+            throw new StateMeshException(
+                    CliErrors.USAGE,
+                    (given == null ? "--app is missing" : "--app is '" + given + "'")
+                            + ": accepted is an application of project '" + project + "'.",
+                    given == null ? List.of() : Nearest.didYouMean(given, names),
+                    List.of("statemesh apps list"));
+        }
+        return given == null ? names.getFirst() : given;
+    }
+
+    /** Has the master look now, and waits for as long as an authority is at work. */
+    DomainView check(String typed, Duration patience) {
+        ObjectNode patch = JsonNodeFactory.instance.objectNode();
+        patch.putObject("spec").put("checkNonce", Instant.now().toString());
+        JsonNode asked = api.mergePatch(path(find(typed).name()), patch);
+        DomainView looked = await(asked, FIRST_LOOK, _ -> true);
+        return await(
+                looked.object(),
+                patience,
+                domain -> !domain.phase().equals("Certifying")
+                        || !domain.findings().isEmpty());
+    }
+
+    /** The last that was seen, when time is up. */
+    private DomainView await(JsonNode written, Duration patience, Predicate<DomainView> isOver) {
+        String name = written.at("/metadata/name").asText();
+        long generation = written.at("/metadata/generation").asLong();
+        return new ObjectStates(api, ApiPaths.domains(project), name)
+                .await(
+                        patience,
+                        seen -> seen.filter(each ->
+                                        each.at("/status/observedGeneration").asLong() >= generation)
+                                .map(DomainView::new)
+                                .filter(isOver))
+                .orElseGet(() -> find(name));
+    }
+
+    /** Its name. */
+    String remove(String typed) {
+        String name = find(typed).name();
+        api.delete(path(name));
+        return name;
+    }
+
+    private DomainView find(String typed) {
+        List<DomainView> all = all();
+        return all.stream()
+                .filter(domain -> domain.name().equals(normal(typed)))
+                .findFirst()
+                .orElseThrow(() -> new StateMeshException(
+                        ClientErrors.NOT_FOUND,
+                        "There is no domain '" + typed + "' in project '" + project + "'.",
+                        Nearest.didYouMean(
+                                typed, all.stream().map(DomainView::name).toList()),
+                        List.of("statemesh domains list")));
+    }
+
+    /** As DNS has it, of what people copy from a browser or a zone file. */
+    static String normal(String typed) {
+        String bare = typed.strip().replaceFirst("(?i)^https?://", "").replaceFirst("[./]$", "");
+        try {
+            // Java's rules are those of 2003, which make another name of these letters than registries do
+            return bare.matches(".*[ßς].*") ? bare : IDN.toASCII(bare).toLowerCase(Locale.ROOT);
+        } catch (IllegalArgumentException _) {
+            return bare;
+        }
+    }
+
+    private String path(String name) {
+        return ApiPaths.domains(project) + "/" + name;
+    }
+}
