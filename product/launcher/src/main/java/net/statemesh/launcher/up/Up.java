@@ -108,8 +108,7 @@ public final class Up {
     private UpResult start(Optional<ZoneRecord> existing, boolean ranBefore, boolean elections, EdgeSettings edge)
             throws IOException {
         try {
-            ZoneRecord zone = ground(existing, elections);
-            new EdgeFile(folder).write(edge);
+            ZoneRecord zone = ground(existing, elections, edge);
             Site site = new Site(folder, zone);
             Launch launch = new Launch(site, Product.running(), searchPath());
             return new Start(site, launch, environment.home(), progress, clock).run(options.bare());
@@ -174,7 +173,7 @@ public final class Up {
     }
 
     /** What the processes stand on: network, mounts, control groups, certificates. */
-    private ZoneRecord ground(Optional<ZoneRecord> existing, boolean elections) throws IOException {
+    private ZoneRecord ground(Optional<ZoneRecord> existing, boolean elections, EdgeSettings edge) throws IOException {
         ZoneRecord zone;
         if (existing.isPresent()) {
             Underlay.requireOwn(folder, existing.get().network());
@@ -185,6 +184,7 @@ public final class Up {
             zone = ZonePlan.fresh(options, network, apiPort(network), registryPort(network));
         }
         JsonFile.write(folder.zoneJson(), zone);
+        new EdgeFile(folder).write(edge);
         List<Long> own = new ZoneCgroups(zone.network()).members();
         JsonFile.write(
                 folder.chainJson(),

@@ -59,12 +59,6 @@ public final class ZoneManifests {
         List<HasMetadata> kept = new ArrayList<>();
         kept.add(namespace());
         kept.addAll(definitions());
-        kept.add(new NamespaceBuilder()
-                .withNewMetadata()
-                .withName(CertificateSecrets.NAMESPACE)
-                .endMetadata()
-                .build());
-        kept.addAll(Roles.ofCertificates());
         kept.addAll(objects(settings));
         return List.copyOf(kept);
     }
@@ -113,6 +107,17 @@ public final class ZoneManifests {
 
     /** Rights and settings. */
     static List<HasMetadata> objects(ZoneSettings settings) {
+        Namespace ofCertificates = new NamespaceBuilder()
+                .withNewMetadata()
+                .withName(CertificateSecrets.NAMESPACE)
+                .endMetadata()
+                .build();
+        return Stream.of(List.of(ofCertificates), Roles.ofCertificates(), own(settings))
+                .<HasMetadata>flatMap(List::stream)
+                .toList();
+    }
+
+    private static List<HasMetadata> own(ZoneSettings settings) {
         return List.of(
                 Roles.account(Roles.MASTER),
                 Roles.account(Roles.INGRESS),

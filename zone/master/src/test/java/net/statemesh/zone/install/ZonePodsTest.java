@@ -75,7 +75,7 @@ class ZonePodsTest {
                 .containsExactly(
                         org.assertj.core.groups.Tuple.tuple(443, RouterPods.HTTPS_PORT),
                         org.assertj.core.groups.Tuple.tuple(80, RouterPods.HTTP_PORT),
- org.assertj.core.groups.Tuple.tuple(443, RouterPods.HTTP3_PORT));
+                        org.assertj.core.groups.Tuple.tuple(443, RouterPods.HTTP3_PORT));
     }
 
     @Test
