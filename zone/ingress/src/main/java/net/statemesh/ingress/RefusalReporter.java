@@ -34,6 +34,9 @@ final class RefusalReporter implements AutoCloseable {
     /** Of one application in an hour; further clients are counted as others. */
     private static final int MAX_EVENTS = 50;
 
+    /** Of an Ingress, in the name of its Event. */
+    private static final int MAX_NAME_CHARS = 200;
+
     private static final Duration HOUR = Duration.ofHours(1);
 
     private final KubernetesClient client;
@@ -86,7 +89,7 @@ final class RefusalReporter implements AutoCloseable {
         Event event = new EventBuilder()
                 .withNewMetadata()
                 .withNamespace(refused.project())
-                .withName("refused."
+                .withName((about.length() > MAX_NAME_CHARS ? "ingress" : about) + ".refused."
                         + UUID.nameUUIDFromBytes((router + since + refused).getBytes(StandardCharsets.UTF_8)))
                 .endMetadata()
                 .withNewInvolvedObject()

@@ -32,7 +32,12 @@ public record AddressRange(InetAddress first, int bits) {
 
     public static boolean anyHas(List<AddressRange> ranges, InetAddress address) {
         byte[] bytes = address.getAddress();
-        return ranges.stream().anyMatch(range -> range.has(bytes));
+        for (AddressRange range : ranges) {
+            if (range.has(bytes)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private boolean has(byte[] address) {

@@ -1,24 +1,24 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.api.route;
 
-import com.fasterxml.jackson.databind.exc.InvalidFormatException;
-import com.fasterxml.jackson.databind.exc.MismatchedInputException;
-import com.fasterxml.jackson.databind.JsonMappingException;
-import java.util.stream.Collectors;
-import java.util.Objects;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.core.json.JsonReadFeature;
 import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.cfg.MapperConfig;
+import com.fasterxml.jackson.databind.exc.InvalidFormatException;
+import com.fasterxml.jackson.databind.exc.MismatchedInputException;
 import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
 import com.fasterxml.jackson.databind.introspect.Annotated;
 import com.fasterxml.jackson.databind.introspect.JacksonAnnotationIntrospector;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Rules as the text of an annotation. */
 public final class RulesJson {
@@ -68,7 +68,8 @@ public final class RulesJson {
             case "ArrayList" -> "a list";
             default -> "an object with its fields";
         };
-        return rule + (e instanceof InvalidFormatException wrong ? " is '" + wrong.getValue() + "'" : "") + ": accepted is " + accepted;
+        return rule + (e instanceof InvalidFormatException wrong ? " is '" + wrong.getValue() + "'" : "")
+                + ": accepted is " + accepted;
     }
 
     public static ObjectNode tree(RouteRules rules) {

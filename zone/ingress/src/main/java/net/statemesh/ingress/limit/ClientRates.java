@@ -11,6 +11,8 @@ public final class ClientRates {
     /** Of DNS over UDP. More are told to ask over TCP, which no forged address can. */
     public static final Rate QUESTIONS = new Rate(500, 2000);
 
+    private static final int HANDSHAKES_AN_ABUSE = 500;
+
     private final Buckets buckets;
     private final long connections;
     private final long handshakes;
@@ -29,6 +31,14 @@ public final class ClientRates {
 
     public boolean mayShakeHands(InetAddress client) {
         return may(handshakes, client, HANDSHAKES);
+    }
+
+    /** A connection was ended for a flood of frames. Who comes back for more soon has no handshakes left; one slip costs nothing. */
+    public void abused(InetAddress client) {
+        int taken = 0;
+        while (taken < HANDSHAKES_AN_ABUSE && mayShakeHands(client)) {
+            taken++;
+        }
     }
 
     public boolean mayAsk(InetAddress client) {

@@ -43,12 +43,13 @@ final class FairShares {
         if (tick > companyUntilTick) {
             return true;
         }
-        openTurn();
         Share share = shares.computeIfAbsent(owner, _ -> new Share());
         return share.waiting.isEmpty() && share.begun++ < REQUESTS_PER_TURN;
     }
 
+    /** Only now is the end of the turn asked for, which costs a system call: a count may be of several turns. */
     void await(String owner, Runnable begin) {
+        openTurn();
         Objects.requireNonNull(shares.get(owner), "mayBegin comes first")
                 .waiting
                 .add(begin);

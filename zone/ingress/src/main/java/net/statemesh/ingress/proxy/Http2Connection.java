@@ -180,6 +180,9 @@ final class Http2Connection extends Swept {
 
     private void fail(Http2Error error) {
         if (!isOver) {
+            if (error == Http2Error.ENHANCE_YOUR_CALM) {
+                loop.meter().clients().abused(client.ip());
+            }
             output.goAway(ids.last(), error);
             end();
             output.flushNow();

@@ -33,6 +33,17 @@ class BucketsTest {
     }
 
     @Test
+    void clientThatFloodsWithFramesAgainGetsNoNewConnection() {
+        ClientRates rates = new ClientRates(buckets);
+        InetAddress client = InetAddress.ofLiteral("192.0.2.1");
+
+        rates.abused(client);
+        assertThat(rates.mayShakeHands(client)).isTrue();
+        rates.abused(client);
+        assertThat(rates.mayShakeHands(client)).isFalse();
+    }
+
+    @Test
     void millionAddressesDoNotFreeOneThatIsFarOverItsLimit() throws UnknownHostException {
         Rate rate = new Rate(1, 10);
         InetAddress eager = InetAddress.ofLiteral("192.0.2.1");
