@@ -13,6 +13,11 @@
   <description>benchmarks, one line a figure</description>
 
   <dependencies>
+    <!-- before dnsjava: Java takes the first resolver of names that it finds -->
+    <dependency>
+      <groupId>net.statemesh</groupId>
+      <artifactId>load</artifactId>
+    </dependency>
     <dependency>
       <groupId>net.statemesh</groupId>
       <artifactId>tower</artifactId>
@@ -48,10 +53,6 @@
     <dependency>
       <groupId>net.statemesh</groupId>
       <artifactId>ingress</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>net.statemesh</groupId>
-      <artifactId>load</artifactId>
     </dependency>
     <dependency>
       <groupId>net.statemesh</groupId>

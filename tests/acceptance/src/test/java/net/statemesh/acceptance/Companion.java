@@ -52,6 +52,14 @@ final class Companion implements AutoCloseable {
         return process.children().anyMatch(ProcessHandle::isAlive);
     }
 
+    /** To the process that it was started for. */
+    void signal(String signal) {
+        process.children()
+                .forEach(child -> new Shell()
+                        .run("kill", signal, Long.toString(child.pid()))
+                        .succeeded());
+    }
+
     /** Where it prints to. */
     Path log() {
         return log;

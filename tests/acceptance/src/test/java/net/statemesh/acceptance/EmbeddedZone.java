@@ -85,6 +85,10 @@ final class EmbeddedZone implements Zone {
         return httpsPort;
     }
 
+    int httpPort() {
+        return httpPort;
+    }
+
     /** {@code up --detach -o json} with this zone's ports; fails unless it ends ready. */
     JsonNode up(String... more) {
         List<String> arguments = new ArrayList<>(List.of(

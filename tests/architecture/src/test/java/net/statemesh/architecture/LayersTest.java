@@ -63,7 +63,7 @@ class LayersTest {
                     "node",
                     List.of("api", "api.error", "csi", "daemon", "datapath", "dns", "health", "identity", "machine")),
             Map.entry("zone", List.of("api", "api.error", "cron", "daemon", "health", "identity", "machine")),
-            Map.entry("ingress", List.of("api", "api.error", "daemon", "identity", "machine")),
+            Map.entry("ingress", List.of("api", "api.error", "daemon", "dns", "identity", "machine")),
             Map.entry("cli", List.of("api", "api.error", "client", "contracts", "evm", "images", "machine", "vdf")),
             Map.entry(
                     "launcher",

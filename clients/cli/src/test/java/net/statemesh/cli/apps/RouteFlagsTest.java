@@ -37,17 +37,22 @@ class RouteFlagsTest {
         deploy("--rule=limits.perSecond=5");
 
         assertThat(deploy("--rule=requestHeaders.set.X-A.b=c=d", "--rule=compress=true"))
-                .isEqualTo(RulesJson.read("{limits: {perSecond: 5}, requestHeaders: {set: {'X-A.b': 'c=d'}}, compress: true}"));
-        assertThat(deploy("--rule=limits.perSecond=", "--rule=requestHeaders=", "--rule=compress=")).isNull();
+                .isEqualTo(RulesJson.read(
+                        "{limits: {perSecond: 5}, requestHeaders: {set: {'X-A.b': 'c=d'}}, compress: true}"));
+        assertThat(deploy("--rule=limits.perSecond=", "--rule=requestHeaders=", "--rule=compress="))
+                .isNull();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"UTF-8", "UTF-16LE"})
     void listIsReadFromAFileAsWindowsSavesIt(String encoding, @TempDir Path folder) throws IOException {
         Path file = Files.writeString(
-                folder.resolve("offices.txt"), "\uFEFF192.0.2.0/24\r\n# Oslo\r\n\r\n2001:db8::/32 \r\n", Charset.forName(encoding));
+                folder.resolve("offices.txt"),
+                "\uFEFF192.0.2.0/24\r\n# Oslo\r\n\r\n2001:db8::/32 \r\n",
+                Charset.forName(encoding));
 
-        assertThat(deploy("--rule=allowFrom=@" + file)).isEqualTo(deploy("--rule=allowFrom=[192.0.2.0/24, 2001:db8::/32]"));
+        assertThat(deploy("--rule=allowFrom=@" + file))
+                .isEqualTo(deploy("--rule=allowFrom=[192.0.2.0/24, 2001:db8::/32]"));
     }
 
     @ParameterizedTest

@@ -16,6 +16,17 @@ record BackEnd(Process process, int port) implements AutoCloseable {
 
     /** @param folder empty; gets the configuration and everything nginx writes */
     static BackEnd start(Path folder) throws IOException {
+        return start(folder, "");
+    }
+
+    /** The same over TLS; {@code certificate} has chain and key. */
+    static BackEnd withTls(Path folder, Path certificate) throws IOException {
+        return start(
+                folder,
+                " ssl; ssl_protocols TLSv1.3; ssl_certificate %1$s; ssl_certificate_key %1$s".formatted(certificate));
+    }
+
+    private static BackEnd start(Path folder, String tls) throws IOException {
         int port = FreePorts.one();
         Files.write(folder.resolve("large"), new byte[LARGE_BYTES]);
         Path configuration = folder.resolve("nginx.conf");
@@ -35,13 +46,13 @@ record BackEnd(Process process, int port) implements AutoCloseable {
                   sendfile on;
                   open_file_cache max=8;
                   server {
-                    listen %2$d backlog=4096;
+                    listen %2$d backlog=4096%6$s;
                     location / { default_type text/plain; return 200 "%3$s"; }
                     location = %5$s { default_type application/octet-stream; alias %1$s/large; }
                   }
                 }
                 """.formatted(
-                        folder, port, "x".repeat(SMALL_BYTES), isRoot() ? "user root;" : "", LARGE));
+                        folder, port, "x".repeat(SMALL_BYTES), isRoot() ? "user root;" : "", LARGE, tls));
         Process process = new ProcessBuilder(
                         List.of(Programs.path("nginx"), "-p", folder.toString(), "-c", configuration.toString()))
                 .inheritIO()

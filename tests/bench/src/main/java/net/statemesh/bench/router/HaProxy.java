@@ -22,7 +22,6 @@ final class HaProxy {
         int plainPort = FreePorts.one();
         int tlsPort = FreePorts.one();
         Path map = Files.writeString(folder.resolve("routes.map"), map(site));
-        Path configuration = folder.resolve("haproxy.cfg");
         String text = """
                 global
                   nbthread %1$d
@@ -65,10 +64,41 @@ final class HaProxy {
                   http-request set-header X-Forwarded-Proto http if !{ ssl_fc }
                   http-request set-header X-Forwarded-Port %%[dst_port]
                   http-request set-header X-Forwarded-Host %%[req.hdr(host)]
+                  stick-table type binary len 20 size 100k expire 10s store http_req_rate(1s)
+                  http-request deny unless { src 127.0.0.0/8 198.18.0.0/24 }
+                  http-request track-sc0 base32+src
+                  http-request deny deny_status 429 if { sc_http_req_rate(0) gt 1000000 }
+                  http-request deny deny_status 413 if { req.hdr_val(content-length) gt 1000000 }
+                  http-request set-header X-Tenant bench
+                  http-response set-header X-Frame-Options DENY
                   use_backend %%[base,map_beg(%6$s)]
 
                 """.formatted(threads, folder, plainPort, tlsPort, certificate, map) + backends(site);
-        Files.writeString(configuration, text);
+        return run(folder, text, plainPort, tlsPort);
+    }
+
+    /** One that reads the name in TLS and passes the bytes on, inside the kernel where it can. */
+    static ProxyProcess passing(Path folder, String host, int backPort, int threads) throws IOException {
+        int port = FreePorts.one();
+        return run(folder, """
+                global
+                  nbthread %d
+                  no strict-limits
+                listen passing
+                  bind 127.0.0.1:%d
+                  option splice-auto
+                  timeout connect 2s
+                  timeout client 1h
+                  timeout server 1h
+                  tcp-request inspect-delay 10s
+                  tcp-request content accept if { req.ssl_sni %s }
+                  tcp-request content reject
+                  server r0 127.0.0.1:%d
+                """.formatted(threads, port, host, backPort), 0, port);
+    }
+
+    private static ProxyProcess run(Path folder, String text, int plainPort, int tlsPort) throws IOException {
+        Path configuration = Files.writeString(folder.resolve("haproxy.cfg"), text);
         Process process = new ProcessBuilder(List.of(Programs.path("haproxy"), "-db", "-f", configuration.toString()))
                 .inheritIO()
                 .start();

@@ -23,7 +23,7 @@ final class Rounds {
         this.rounds = rounds;
     }
 
-    private record Turn(double perCpuSecond, double p99Millis) {}
+    private record Turn(long answers, double perCpuSecond, double p99Millis) {}
 
     /** So many turns without measuring. */
     void warmUp(Load load, int turns) throws IOException, InterruptedException {
@@ -57,6 +57,11 @@ final class Rounds {
             ratios[round] = ours.get(round).perCpuSecond / theirs.get(round).perCpuSecond;
         }
         out.ratio(name + "-to" + other.suffix(), Figures.median(ratios));
+        out.ratio(
+                name + "-throughput-to" + other.suffix(),
+                Figures.median(ours.stream().mapToDouble(Turn::answers).toArray())
+                        / Figures.median(
+                                theirs.stream().mapToDouble(Turn::answers).toArray()));
         Arrays.sort(ratios);
         out.figure(name + "-to" + other.suffix() + "-lowest", ratios[0], "x");
         out.figure(name + "-to" + other.suffix() + "-highest", ratios[rounds - 1], "x");
@@ -76,6 +81,6 @@ final class Rounds {
         Duration before = proxy.cpu();
         Load.Outcome outcome = load.run(proxy);
         double cpuSeconds = proxy.cpu().minus(before).toNanos() / NANOS_PER_SECOND;
-        return new Turn(outcome.answers() / cpuSeconds, outcome.p99Millis());
+        return new Turn(outcome.answers(), outcome.answers() / cpuSeconds, outcome.p99Millis());
     }
 }

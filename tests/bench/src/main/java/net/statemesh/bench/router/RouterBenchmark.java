@@ -13,17 +13,17 @@ import net.statemesh.bench.Figures;
 
 /**
  * The router and HAProxy between the same load and the same nginx, everything on: access log, counters, forwarding headers, request
- * ids, balancing over two replicas, retries, timeouts, 200 hosts with two paths each, TLS 1.3 with the same certificate. Answers are
+ * ids, balancing over two replicas, retries, timeouts, rules for addresses, rates, sizes and headers, 200 hosts with two paths each, TLS 1.3 with the same certificate. Answers are
  * counted per second of processor time of the proxy's process, because load, proxy and back end share the machine's processors.
  */
 public final class RouterBenchmark implements Benchmark {
-    /** System property: which loads to run, separated by commas; absent: all. */
+    /** System property: which loads to run, separated by commas; absent: all but {@code floods}. */
     private static final String LOADS = "statemesh.bench.router.loads";
 
     /** System property: the folder `target` of `bench` in an earlier checkout, whose router takes HAProxy's part. */
     private static final String EARLIER = "statemesh.bench.router.earlier";
 
-    private static final String ALL_LOADS = "idle,plain,tls,handshake,http2,plain-1-mib,tls-1-mib,changes";
+    private static final String ALL_LOADS = "idle,plain,tls,handshake,http2,plain-1-mib,tls-1-mib,passthrough,changes";
 
     private static final int HOSTS = 200;
     private static final int MANY_HOSTS = 20_000;
@@ -79,9 +79,30 @@ public final class RouterBenchmark implements Benchmark {
                     out.figure("router-resident" + proxy.suffix(), proxy.residentBytes() / BYTES_PER_MEBIBYTE, "MiB");
                 }
             }
+            if (loads.contains("passthrough")) {
+                passthrough(zone, router, site, subfolder(folder, "passthrough"), out);
+            }
+            if (loads.contains("floods")) {
+                new Floods(zone, router.proxy(), site).measure(out);
+            }
             if (loads.contains("changes")) {
                 new RouteChanges(zone, router, site).measure(out);
             }
+        }
+    }
+
+    private static void passthrough(ZoneApi zone, RouterProcess router, Site site, Path folder, Figures out)
+            throws IOException, InterruptedException {
+        try (BackEnd backEnd = BackEnd.withTls(folder, router.wildcardPem());
+                ProxyProcess other = HaProxy.passing(folder, site.host(0), backEnd.port(), THREADS)) {
+            zone.reconnectIfClosed();
+            ZoneApi.require(zone.change(site, 0, SiteObjects.passthrough(backEnd.port())));
+            Rounds rounds = new Rounds(other, router.proxy(), ROUNDS);
+            Load load = H2load.passthrough(SECONDS, site.host(0));
+            rounds.warmUp(load, WARM_UP_TURNS);
+            rounds.compare(load, out);
+            zone.reconnectIfClosed();
+            ZoneApi.require(zone.moveOtherPath(site, 0, Site.OTHER_PATH));
         }
     }
 

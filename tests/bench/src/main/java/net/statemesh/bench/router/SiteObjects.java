@@ -5,6 +5,12 @@ import java.nio.charset.StandardCharsets;
 
 /** Applications and pods of a {@link Site} as JSON, of the size they have in a zone. */
 final class SiteObjects {
+    /** {@link HaProxy} is told the same. */
+    private static final String RULES = """
+            {"allowFrom":["127.0.0.0/8","198.18.0.0/24"],"limits":{"perSecond":1000000},"maxBodyBytes":1000000,
+            "requestHeaders":{"set":{"X-Tenant":"bench"}},"responseHeaders":{"set":{"X-Frame-Options":"DENY"}}}
+            """;
+
     private SiteObjects() {}
 
     static byte[] application(Site site, int number) {
@@ -19,9 +25,20 @@ final class SiteObjects {
         return utf8("{\"spec\":{\"entrypoints\":%s}}".formatted(entrypoints(site, path)));
     }
 
+    /** A patch that leaves the application's TLS to the back end. */
+    static byte[] passthrough(int port) {
+        return utf8("{\"spec\":{\"entrypoints\":[{\"protocol\":\"Passthrough\",\"port\":%d}]}}".formatted(port));
+    }
+
+    /** A patch that gives each client a hundred requests a second. */
+    static byte[] limited(Site site) {
+        return utf8("{\"spec\":{\"entrypoints\":[{\"port\":%d,\"rules\":{\"limits\":{\"perSecond\":100}}}]}}"
+                .formatted(site.port()));
+    }
+
     private static String entrypoints(Site site, String otherPath) {
-        return "[{\"path\":\"%2$s\",\"port\":%1$d},{\"path\":\"%3$s\",\"port\":%1$d}]"
-                .formatted(site.port(), Site.PATH, otherPath);
+        return "[{\"path\":\"%2$s\",\"port\":%1$d,\"rules\":%4$s},{\"path\":\"%3$s\",\"port\":%1$d,\"rules\":%4$s}]"
+                .formatted(site.port(), Site.PATH, otherPath, RULES);
     }
 
     static byte[] applicationStatus(Site site, int number) {

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntFunction;
@@ -24,8 +25,7 @@ final class ZoneApi implements AutoCloseable {
     private static final String MERGE_PATCH = "application/merge-patch+json";
     private static final String APPLY = "application/apply-patch+yaml";
     private static final String CORE = "/api/v1/namespaces";
-    private static final String CRD =
-            "/apis/apiextensions.k8s.io/v1/customresourcedefinitions/applications.statemesh.net?fieldManager=bench&force=true";
+    private static final String CRDS = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions/";
     /** The product's engine for one machine holds fewer objects than the largest site has. */
     private static final String HEAP = "-Xmx1g";
 
@@ -66,10 +66,15 @@ final class ZoneApi implements AutoCloseable {
     }
 
     private void populate(Site site) throws IOException {
-        try (InputStream definition =
-                Application.class.getResourceAsStream("/net/statemesh/api/crd/applications.yaml")) {
-            require(connection.send(
-                    "PATCH", CRD, APPLY, Objects.requireNonNull(definition).readAllBytes()));
+        for (String kind : List.of("applications", "customdomains")) {
+            try (InputStream definition =
+                    Application.class.getResourceAsStream("/net/statemesh/api/crd/" + kind + ".yaml")) {
+                require(connection.send(
+                        "PATCH",
+                        CRDS + kind + ".statemesh.net?fieldManager=bench&force=true",
+                        APPLY,
+                        Objects.requireNonNull(definition).readAllBytes()));
+            }
         }
         require(namespace(SystemNames.NAMESPACE));
         all(Site.PROJECTS, i -> namespace(Site.project(i)));
@@ -116,7 +121,11 @@ final class ZoneApi implements AutoCloseable {
 
     /** Changes where an application's other path is; completes when that is durable. */
     CompletableFuture<Answer> moveOtherPath(Site site, int application, String path) {
-        return patch(applications(application) + "/" + site.name(application), SiteObjects.otherPath(site, path));
+        return change(site, application, SiteObjects.otherPath(site, path));
+    }
+
+    CompletableFuture<Answer> change(Site site, int application, byte[] patch) {
+        return patch(applications(application) + "/" + site.name(application), patch);
     }
 
     /** Waits for a write that must succeed. */

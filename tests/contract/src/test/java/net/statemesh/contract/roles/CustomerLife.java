@@ -54,6 +54,10 @@ final class CustomerLife {
             type("apps", verb, "played-mine");
         }
         type("list");
+        for (String verb : List.of("add", "check", "remove")) {
+            type(("domains " + verb + " played-mine.example" + (verb.equals("add") ? " --app played-mine" : ""))
+                    .split(" "));
+        }
         type("scale", "played-mine", "1");
         kubectl("scale", "application/played-mine", "--replicas=2");
         kubectl("get", "releases,histories");

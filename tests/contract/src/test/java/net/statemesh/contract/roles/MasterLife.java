@@ -79,6 +79,7 @@ final class MasterLife {
         new PlayedVolumes(zone, PROJECT).run();
         new PlayedTraffic(zone, PROJECT, calls).run();
         new PlayedRuns(zone, PROJECT).run();
+        new PlayedDomains(admin, PROJECT).run();
         rollbacks();
         manyReleases();
         preemption();

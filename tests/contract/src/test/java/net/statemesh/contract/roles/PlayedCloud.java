@@ -14,8 +14,10 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -29,6 +31,8 @@ import net.statemesh.api.ZoneSettings;
 import net.statemesh.api.health.HealthDocument;
 import net.statemesh.api.node.NodeSet;
 import net.statemesh.api.node.Seat;
+import net.statemesh.cli.client.ClientTls;
+import net.statemesh.cli.url.PublicRequest;
 import net.statemesh.contract.StateMeshCommand;
 import net.statemesh.contract.engine.Engine;
 import net.statemesh.ingress.Limits;
@@ -40,6 +44,7 @@ import net.statemesh.zone.MasterConfig;
 import net.statemesh.zone.PlayedZone;
 import net.statemesh.zone.health.TestMember;
 import net.statemesh.zone.install.ZoneInstaller;
+import net.statemesh.zone.plan.application.Action;
 import org.jspecify.annotations.Nullable;
 
 /** A zone with a real master and a real router, each with its own identity and no other rights, on nodes that are played. */
@@ -121,6 +126,16 @@ final class PlayedCloud implements PlayedZone, AutoCloseable {
                 null,
                 1,
                 Limits.DEFAULTS));
+    }
+
+    /** The status with which the router answers for a host. */
+    int askRouter(String host) throws IOException, GeneralSecurityException {
+        String authority = Files.readString(folder.resolve(ROUTER).resolve("public-ca.crt"));
+        URI url = URI.create("https://" + host + ":"
+                + Objects.requireNonNull(router).httpsAddresses().getFirst().getPort());
+        return PublicRequest.local(ClientTls.context(authority, null, null), url)
+                .send()
+                .status();
     }
 
     /** What a person types who has a kubeconfig of this user. */

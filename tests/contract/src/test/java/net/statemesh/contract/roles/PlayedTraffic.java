@@ -5,6 +5,8 @@ import static net.statemesh.zone.TestZone.await;
 
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.networking.v1.IngressBuilder;
+import java.net.HttpURLConnection;
+import java.net.URI;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -17,6 +19,7 @@ import net.statemesh.api.application.ContainerSpec;
 import net.statemesh.api.application.Entrypoint;
 import net.statemesh.api.application.PortSpec;
 import net.statemesh.api.ingress.IngressClasses;
+import net.statemesh.api.route.RulesJson;
 import net.statemesh.contract.engine.Call;
 
 /** What makes master and router deal with Ingresses and with the load of applications. */
@@ -41,7 +44,8 @@ final class PlayedTraffic {
                 project,
                 NAME,
                 ApplicationSpec.of(web)
-                        .entrypoints(List.of(Entrypoint.toPort(8080)))
+                        .entrypoints(List.of(
+                                Entrypoint.toPort(8080).withRules(RulesJson.read("{\"allowFrom\": [\"192.0.2.1\"]}"))))
                         .autoscaling(new Autoscaling(1, 2, 10, 50, null, null, null))
                         .build());
         zone.admin()
@@ -65,6 +69,8 @@ final class PlayedTraffic {
                 .create();
 
         awaitCall(PlayedCloud.ROUTER, "list", "", "services"); // Kubernetes writes a watch down when it has ended
+        await().ignoreExceptions().until(() -> zone.askRouter(host()) == HttpURLConnection.HTTP_FORBIDDEN);
+        awaitCall(PlayedCloud.ROUTER, "create", "", "events");
         awaitCall(PlayedCloud.MASTER, "list", "metrics.k8s.io", "pods");
         await().until(() -> !zone.admin()
                 .configMaps()
@@ -79,6 +85,15 @@ final class PlayedTraffic {
                 .inNamespace(project)
                 .withName(NAME)
                 .delete();
+    }
+
+    private String host() {
+        Application application = zone.admin()
+                .resources(Application.class)
+                .inNamespace(project)
+                .withName(NAME)
+                .get();
+        return URI.create(application.getStatus().urls().getFirst()).getHost();
     }
 
     private void awaitCall(String user, String verb, String group, String resource) {
