@@ -76,7 +76,7 @@ public final class RouterPods {
     }
 
     private static Container container(ZoneSettings settings, String image) {
-        return ZonePods.process(image, "ingress", "250m", "640Mi")
+        return ZonePods.process(image, "ingress", "250m", "768Mi")
                 .withArgs("--config", CONFIG_FILE)
                 .addNewPort()
                 .withName("https")
