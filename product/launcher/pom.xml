@@ -72,6 +72,10 @@
     </dependency>
     <dependency>
       <groupId>net.statemesh</groupId>
+      <artifactId>datapath</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>net.statemesh</groupId>
       <artifactId>node</artifactId>
     </dependency>
     <dependency>

@@ -23,6 +23,7 @@ import net.statemesh.launcher.command.DownCommand;
 import net.statemesh.launcher.command.NodeJoinCommand;
 import net.statemesh.launcher.command.NodeLeaveCommand;
 import net.statemesh.launcher.command.NodePreflightCommand;
+import net.statemesh.launcher.command.NodeShieldCommand;
 import net.statemesh.launcher.command.StatusCommand;
 import net.statemesh.launcher.command.TrustCommand;
 import net.statemesh.launcher.command.UpCommand;
@@ -145,6 +146,10 @@ public final class Main {
                         CommandEntry.leaf("join", "Make this machine a node of a zone.", NodeJoinCommand::new),
                         CommandEntry.leaf(
                                 "leave", "Drain this machine and take it out of its zone.", NodeLeaveCommand::new),
+                        CommandEntry.leaf(
+                                "shield",
+                                "Filter floods at the outer interface of a machine with a router.",
+                                NodeShieldCommand::new),
                         CommandEntry.leaf(
                                 "preflight", "Check whether this machine can be a node.", NodePreflightCommand::new))));
         // `logs NAME` belongs to the applications, unless NAME is a process of the zone

@@ -71,6 +71,7 @@ class LayersTest {
                             "api",
                             "api.error",
                             "daemon",
+                            "datapath",
                             "identity",
                             "images",
                             "machine",

@@ -1,18 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.datapath.kernel;
 
-import static java.lang.foreign.ValueLayout.ADDRESS;
-
 import java.io.IOException;
-import java.io.InputStream;
-import java.lang.foreign.Arena;
-import java.lang.foreign.MemorySegment;
-import java.lang.invoke.MethodHandle;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -40,7 +33,6 @@ public final class Datapath {
     private static final List<String> EARLIER_LAYOUTS = List.of("walls-1");
 
     private static final String OBJECT = "/walls.bpf.o";
-    private static final int OPTIONS_BYTES = 32;
     private static final int EVERYONE = 0;
     private static final int PODS = 1;
     private static final int OUTSIDE = 2;
@@ -68,26 +60,26 @@ public final class Datapath {
     public Datapath(Path pins, Place place) {
         Libbpf libbpf = new Libbpf();
         hooks = new Hooks(libbpf, pins.resolve("links"));
-        MemorySegment object = load(libbpf, pins.resolve(LAYOUT));
+        LoadedObject object = new LoadedObject(libbpf, OBJECT, pins.resolve(LAYOUT));
         // from now on it would complain of each link that has its hook already
         libbpf.bePlain();
-        fromPod = program(libbpf, object, "from_pod");
-        toPod = program(libbpf, object, "to_pod");
-        pods = map(libbpf, object, "pods", 4, 40);
-        changes = map(libbpf, object, "changes", 4, 4);
-        nearby = map(libbpf, object, "nearby", 4, 12);
-        groups = map(libbpf, object, "groups", 4, 16);
-        members = map(libbpf, object, "members", 16, 1);
-        rules = map(libbpf, object, "rules", 16, 24);
-        refusals = map(libbpf, object, "refusals", 12, 8);
+        fromPod = object.program("from_pod");
+        toPod = object.program("to_pod");
+        pods = object.map("pods", 4, 40);
+        changes = object.map("changes", 4, 4);
+        nearby = object.map("nearby", 4, 12);
+        groups = object.map("groups", 4, 16);
+        members = object.map("members", 16, 1);
+        rules = object.map("rules", 16, 24);
+        refusals = object.map("refusals", 12, 8);
         int processors = Libbpf.call(libbpf.code("libbpf_num_possible_cpus"));
         traffic = new TrafficCounters(
-                map(libbpf, object, "counters", 4, TrafficCounters.BYTES * processors),
-                map(libbpf, object, "traffic", 4, TrafficCounters.BYTES * processors),
+                object.map("counters", 4, TrafficCounters.BYTES * processors),
+                object.map("traffic", 4, TrafficCounters.BYTES * processors),
                 processors,
                 pods.present());
-        services = new ServiceMaps((name, keyBytes, valueBytes) -> map(libbpf, object, name, keyBytes, valueBytes));
-        map(libbpf, object, "nodes", 4, 28).put(Map.of(Layout.number(0), place(place)));
+        services = new ServiceMaps(object::map);
+        object.map("nodes", 4, 28).put(Map.of(Layout.number(0), place(place)));
         forgetEarlier(pins);
     }
 
@@ -204,52 +196,6 @@ public final class Datapath {
                 .order(ByteOrder.nativeOrder())
                 .getInt();
         changes.put(Map.of(key, Layout.number(before + 1)));
-    }
-
-    private static MemorySegment load(Libbpf libbpf, Path pins) {
-        MethodHandle open = libbpf.function("bpf_object__open_file", ADDRESS, ADDRESS, ADDRESS);
-        try (Arena arena = Arena.ofConfined();
-                InputStream object = Datapath.class.getResourceAsStream(OBJECT)) {
-            if (object == null) {
-                throw new KernelException("this StateMesh was built without " + OBJECT);
-            }
-            Path file = Files.createTempFile("walls", ".o");
-            try {
-                Files.copy(object, file, StandardCopyOption.REPLACE_EXISTING);
-                MemorySegment options = Libbpf.struct(
-                        arena, OPTIONS_BYTES, MemorySegment.NULL, 0, 0, arena.allocateFrom(pins.toString()));
-                MemorySegment opened =
-                        Libbpf.pointer(open, "reading " + OBJECT, arena.allocateFrom(file.toString()), options);
-                int code = Libbpf.call(libbpf.code("bpf_object__load", ADDRESS), opened);
-                if (code != 0) {
-                    throw new KernelException("the kernel does not take the programs: error " + -code);
-                }
-                return opened;
-            } finally {
-                Files.delete(file);
-            }
-        } catch (IOException e) {
-            throw new KernelException("the programs cannot be written to a file", e);
-        }
-    }
-
-    private static int program(Libbpf libbpf, MemorySegment object, String name) {
-        try (Arena arena = Arena.ofConfined()) {
-            MemorySegment program = Libbpf.pointer(
-                    libbpf.function("bpf_object__find_program_by_name", ADDRESS, ADDRESS, ADDRESS),
-                    "finding " + name,
-                    object,
-                    arena.allocateFrom(name));
-            return Libbpf.call(libbpf.code("bpf_program__fd", ADDRESS), program);
-        }
-    }
-
-    private static KernelMap map(Libbpf libbpf, MemorySegment object, String name, int keyBytes, int valueBytes) {
-        try (Arena arena = Arena.ofConfined()) {
-            int descriptor = Libbpf.call(
-                    libbpf.code("bpf_object__find_map_fd_by_name", ADDRESS, ADDRESS), object, arena.allocateFrom(name));
-            return new KernelMap(libbpf, name, descriptor, keyBytes, valueBytes);
-        }
     }
 
     private static void addRules(Map<ByteBuffer, ByteBuffer> rules, Ruleset ruleset) {

@@ -1,0 +1,164 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.launcher.command;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.Callable;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import net.statemesh.api.error.StateMeshException;
+import net.statemesh.api.route.AddressRange;
+import net.statemesh.cli.Session;
+import net.statemesh.datapath.kernel.Shield;
+import net.statemesh.launcher.LauncherErrors;
+import net.statemesh.launcher.network.OuterInterface;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code statemesh node shield}. */
+@Command(
+        description =
+                "Drops floods for the router's ports as they enter the interface, and answers SYN floods there. It holds until the machine restarts.",
+        mixinStandardHelpOptions = true)
+public final class NodeShieldCommand implements Callable<Integer> {
+    private static final int MAX_PORT = 65_535;
+    private static final int MAX_PACKETS_PER_SECOND = 100_000_000;
+    private static final Pattern PORTS = Pattern.compile("(\\d{1,5})(?:-(\\d{1,5}))?");
+
+    private final Session session;
+
+    @Spec
+    private CommandSpec command = CommandSpec.create();
+
+    @Parameters(paramLabel = "INTERFACE", description = "By which the public reaches this machine, such as eth0.")
+    private String name = "";
+
+    @Option(
+            names = "--ports",
+            split = ",",
+            paramLabel = "PORT",
+            description = "Of TCP and UDP, also as FIRST-LAST; default: 53,80,443. All others stay as they are.")
+    private List<String> ports = List.of("53", "80", "443");
+
+    @Option(
+            names = "--block",
+            split = ",",
+            paramLabel = "RANGE",
+            description = "Addresses or ranges that reach none of these ports.")
+    private List<String> blocked = List.of();
+
+    @Option(
+            names = "--packets-per-second",
+            paramLabel = "N",
+            description = "Of one IPv4 address or IPv6 /64; default: no limit.")
+    private int packetsPerSecond;
+
+    @Option(names = "--counts", description = "Change nothing; show what became of the packets.")
+    private boolean counts;
+
+    @Option(names = "--off", description = "Take the shield away.")
+    private boolean off;
+
+    public NodeShieldCommand(Session session) {
+        this.session = session;
+    }
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        Shield.Settings settings = settings();
+        OuterInterface outer = new OuterInterface(name);
+        RootOnly.require(session, command, "programs in the kernel are root's to load and to look at.");
+        if (counts) {
+            session.console()
+                    .result(outer.counts().map(NodeShieldCommand::table).orElse(name + " has no shield"));
+        } else if (off) {
+            session.console()
+                    .done(
+                            outer.lower()
+                                    ? "the shield of " + name + " is gone"
+                                    : "unchanged: " + name + " has no shield");
+        } else {
+            outer.raise(settings);
+            session.console().done("shielded  " + name + ", ports " + String.join(",", ports));
+        }
+        return 0;
+    }
+
+    private static String table(Map<Shield.Outcome, Long> counts) {
+        return counts.entrySet().stream()
+                .map(each -> String.format(
+                        Locale.ROOT,
+                        "%-10s %d",
+                        each.getKey().name().toLowerCase(Locale.ROOT).replace('_', '-'),
+                        each.getValue()))
+                .collect(Collectors.joining("\n"));
+    }
+
+    private Shield.Settings settings() {
+        int options = command.commandLine().getParseResult().matchedOptions().stream()
+                .filter(option -> !option.inherited())
+                .distinct()
+                .toList()
+                .size();
+        require((!off && !counts) || options == 1, off ? "--off" : "--counts", "given with other options", "it alone");
+        Set<Integer> guarded = new TreeSet<>();
+        ports.forEach(text -> portsOf(text).forEach(guarded::add));
+        require(
+                guarded.size() <= Shield.MAX_PORTS,
+                "--ports",
+                guarded.size() + " ports",
+                Shield.MAX_PORTS + " at most");
+        require(
+                blocked.size() <= Shield.MAX_BLOCKED,
+                "--block",
+                blocked.size() + " ranges",
+                Shield.MAX_BLOCKED + " at most");
+        blocked.forEach(text -> require(
+                AddressRange.parse(text).isPresent(),
+                "--block",
+                "'" + text + "'",
+                "an address, or a range such as 192.0.2.0/24 or 2001:db8::/32"));
+        require(
+                packetsPerSecond >= 0 && packetsPerSecond <= MAX_PACKETS_PER_SECOND,
+                "--packets-per-second",
+                Integer.toString(packetsPerSecond),
+                "1 to " + MAX_PACKETS_PER_SECOND + ", or 0 for no limit");
+        return new Shield.Settings(
+                guarded,
+                AddressRange.of(blocked).stream()
+                        .map(range -> new Shield.Prefix(range.first(), range.bits()))
+                        .toList(),
+                packetsPerSecond);
+    }
+
+    private static IntStream portsOf(String text) {
+        Matcher range = PORTS.matcher(text);
+        int first = range.matches() ? Integer.parseInt(range.group(1)) : 0;
+        int last = first == 0 || range.group(2) == null ? first : Integer.parseInt(range.group(2));
+        require(
+                first > 0 && first <= last && last <= MAX_PORT,
+                "--ports",
+                "'" + text + "'",
+                "a port from 1 to " + MAX_PORT + ", or FIRST-LAST");
+        return IntStream.rangeClosed(first, last);
+    }
+
+    private static void require(boolean holds, String option, String found, String accepted) {
+        if (!holds) {
+            throw new StateMeshException(
+                    LauncherErrors.BAD_OPTION,
+                    option + " is " + found + "; accepted is " + accepted + ".",
+                    List.of(),
+                    List.of("statemesh node shield --help"));
+        }
+    }
+}
