@@ -33,6 +33,28 @@ import org.junit.jupiter.api.Test;
 /** What a project allows, refuses and leaves behind; every test has projects of its own. */
 class MasterProjectTest extends MasterFixture {
     @Test
+    void bandwidthOfTheQuotaCanBeLoweredButNotRaised() {
+        String slow = project + "-slow";
+        ProjectQuota quota = new ProjectQuota(null, null, null, null, new Quantity("100M"));
+        zone.addProject(slow, new ProjectSpec(null, Profile.CLOUD, quota, Priority.NORMAL, "alice"));
+        String egress = "kubernetes.io/egress-bandwidth";
+        String ingress = "kubernetes.io/ingress-bandwidth";
+        zone.deploy(
+                slow, "modest", web("web:1").annotations(Map.of(egress, "10M")).build());
+        zone.deploy(
+                slow,
+                "greedy",
+                web("web:1")
+                        .annotations(Map.of(egress, "1G", ingress, "plenty"))
+                        .build());
+
+        await().untilAsserted(() -> assertThat(zone.pods(slow))
+                .map(pod -> pod.getMetadata().getAnnotations())
+                .map(held -> held.get(egress) + " " + held.get(ingress))
+                .containsExactlyInAnyOrder("10M 100M", "100M 100M"));
+    }
+
+    @Test
     void quotaHoldsBackReplicasUntilThereIsRoom() {
         String small = project + "-small";
         zone.addProject(

@@ -58,6 +58,12 @@ public final class CreateProject implements Callable<Integer> {
     private @Nullable Integer applications;
 
     @Option(
+            names = "--bandwidth",
+            paramLabel = "BITS",
+            description = "Quota: bits a second of each pod, each way, as in 100M.")
+    private @Nullable String bandwidth;
+
+    @Option(
             names = "--highest-priority",
             paramLabel = "PRIORITY",
             description =
@@ -132,6 +138,9 @@ public final class CreateProject implements Callable<Integer> {
         }
         if (applications != null) {
             quota.put("applications", applications);
+        }
+        if (bandwidth != null) {
+            quota.put("bandwidth", bandwidth);
         }
         if (!quota.isEmpty()) {
             spec.set("quota", quota);

@@ -20,4 +20,16 @@ public record ProjectQuota(
         Quantity memory,
 
         @Min(0) @Max(100_000) @Nullable Integer pods,
-        @Min(0) @Max(100_000) @Nullable Integer applications) {}
+        @Min(0) @Max(100_000) @Nullable Integer applications,
+
+        @JsonPropertyDescription(
+                "Bits a second that each pod may send, and receive; it holds for pods that are made from then on.")
+        @Nullable
+        Quantity bandwidth) {
+
+    /** Without a bound on bandwidth. */
+    public ProjectQuota(
+            @Nullable Quantity cpu, @Nullable Quantity memory, @Nullable Integer pods, @Nullable Integer applications) {
+        this(cpu, memory, pods, applications, null);
+    }
+}

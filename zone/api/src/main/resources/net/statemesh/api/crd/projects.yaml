@@ -70,6 +70,14 @@ spec:
                     maximum: 100000.0
                     minimum: 0.0
                     type: "integer"
+                  bandwidth:
+                    anyOf:
+                    - type: "integer"
+                    - type: "string"
+                    description: "Bits a second that each pod may send, and receive;\
+                      \ it holds for pods that are made from then on."
+                    pattern: "^\\+?([0-9]+(\\.[0-9]*)?|\\.[0-9]+)([KMGTPE]i|[numkMGTPE]|[eE][+-]?[0-9]+)?$"
+                    x-kubernetes-int-or-string: true
                   cpu:
                     anyOf:
                     - type: "integer"

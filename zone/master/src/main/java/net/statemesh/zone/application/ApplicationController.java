@@ -41,6 +41,7 @@ import net.statemesh.zone.plan.application.Claims;
 import net.statemesh.zone.plan.application.Observation;
 import net.statemesh.zone.plan.application.Plan;
 import net.statemesh.zone.plan.application.UdpPorts;
+import net.statemesh.zone.plan.project.ProjectBandwidth;
 import net.statemesh.zone.queue.WorkQueue;
 import net.statemesh.zone.queue.Workers;
 import org.jspecify.annotations.Nullable;
@@ -208,7 +209,11 @@ public final class ApplicationController implements AutoCloseable {
                     .toList();
             actions.perform(application, allowed, pods);
         } else {
-            List<Action> admitted = replacements.admit(application, seen.pods(), plan.actions());
+            List<Action> admitted = replacements.admit(application, seen.pods(), plan.actions()).stream()
+                    .map(action -> action instanceof Action.Create(Pod pod, String reason)
+                            ? new Action.Create(ProjectBandwidth.held(pod, project(key.namespace())), reason)
+                            : action)
+                    .toList();
             mounts.prepare(seen, admitted);
             String refusal = actions.perform(application, admitted, pods);
             if (!refusal.isEmpty()) {

@@ -17,6 +17,7 @@ import net.statemesh.api.ZoneSettings;
 import net.statemesh.api.application.Application;
 import net.statemesh.api.application.Release;
 import net.statemesh.api.node.NodeLife;
+import net.statemesh.api.project.Project;
 import net.statemesh.api.run.Run;
 import net.statemesh.api.run.RunPhase;
 import net.statemesh.api.run.RunStatus;
@@ -28,6 +29,7 @@ import net.statemesh.zone.cache.ObjectKey;
 import net.statemesh.zone.cache.ZoneCache;
 import net.statemesh.zone.event.EventRecorder;
 import net.statemesh.zone.exact.ExactDeletion;
+import net.statemesh.zone.plan.project.ProjectBandwidth;
 import net.statemesh.zone.plan.run.RunPlan;
 import net.statemesh.zone.plan.run.RunPlanner;
 import net.statemesh.zone.plan.run.RunPod;
@@ -130,7 +132,12 @@ public final class RunController implements AutoCloseable {
             return plan.status();
         }
         try {
-            return follow(run, client.resource(pod).create());
+            Project project =
+                    cache.projects().getIndexer().getByKey(run.getMetadata().getNamespace());
+            return follow(
+                    run,
+                    client.resource(ProjectBandwidth.held(pod, project == null ? null : project.getSpec()))
+                            .create());
         } catch (KubernetesClientException e) {
             if (e.getStatus() == null
                     || !(ReplicaActions.REFUSALS.contains(e.getCode())

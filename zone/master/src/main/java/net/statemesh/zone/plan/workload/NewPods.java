@@ -25,6 +25,7 @@ import net.statemesh.api.run.Run;
 import net.statemesh.api.volume.VolumeNames;
 import net.statemesh.zone.plan.LabelSelectors;
 import net.statemesh.zone.plan.application.MountBlueprint;
+import net.statemesh.zone.plan.project.ProjectBandwidth;
 
 /** Makes the pods of one workload from its template; in a project they are confined as the replicas of applications are. */
 public final class NewPods {
@@ -148,7 +149,8 @@ public final class NewPods {
     }
 
     private static void confine(Pod pod, ProjectSpec project) {
-        pod.setMetadata(pod.getMetadata()
+        pod.setMetadata(ProjectBandwidth.held(pod, project)
+                .getMetadata()
                 .edit()
                 .addToLabels(Labels.PROJECT, pod.getMetadata().getNamespace())
                 .addToAnnotations(

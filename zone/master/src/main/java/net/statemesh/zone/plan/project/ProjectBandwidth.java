@@ -1,0 +1,47 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.zone.plan.project;
+
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Quantity;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import net.statemesh.api.Quantities;
+import net.statemesh.api.project.ProjectSpec;
+import org.jspecify.annotations.Nullable;
+
+/** Holds the pods of a project to the bandwidth of its quota, by the annotations that nodes follow. */
+public final class ProjectBandwidth {
+    private static final List<String> ANNOTATIONS =
+            List.of("kubernetes.io/egress-bandwidth", "kubernetes.io/ingress-bandwidth");
+
+    private ProjectBandwidth() {}
+
+    /** A pod that is about to be made; what it asks for itself stays where it is less. */
+    public static Pod held(Pod pod, @Nullable ProjectSpec project) {
+        Quantity most = project == null || project.quota() == null
+                ? null
+                : project.quota().bandwidth();
+        if (most == null) {
+            return pod;
+        }
+        Map<String, String> annotations =
+                new LinkedHashMap<>(Objects.requireNonNullElse(pod.getMetadata().getAnnotations(), Map.of()));
+        ANNOTATIONS.forEach(
+                name -> annotations.merge(name, most.toString(), (own, quota) -> isAbove(own, most) ? quota : own));
+        return pod.edit()
+                .editMetadata()
+                .withAnnotations(annotations)
+                .endMetadata()
+                .build();
+    }
+
+    private static boolean isAbove(String own, Quantity most) {
+        try {
+            return Quantities.count(new Quantity(own)) > Quantities.count(most);
+        } catch (IllegalArgumentException | ArithmeticException _) {
+            return true;
+        }
+    }
+}
