@@ -2,6 +2,7 @@
 package net.statemesh.cli;
 
 import net.statemesh.cli.client.ApiClient;
+import net.statemesh.cli.client.ApiPaths;
 import net.statemesh.cli.output.Console;
 import net.statemesh.cli.url.FirstAnswer;
 
@@ -40,7 +41,13 @@ public final class Session {
 
     /** Asks applications for answers as customers do; trusts the zone's public CA where the zone's folder has it. */
     public FirstAnswer firstAnswer() {
-        return new FirstAnswer(context().publicAuthority());
+        return FirstAnswer.of(context().publicAuthority(), () -> {
+            try (ApiClient api = api()) {
+                return api.find(ApiPaths.zoneSettings())
+                        .filter(settings -> !settings.at("/data/acme").asText().isEmpty())
+                        .isPresent();
+            }
+        });
     }
 
     /** Zone and project of this run, and where each value came from. */

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLContext;
 import net.statemesh.api.error.StateMeshException;
@@ -26,15 +27,22 @@ public final class FirstAnswer {
     private static final long LONGEST_PAUSE_NANOS = 500_000_000;
 
     private final @Nullable String authorityPem;
+    private final BooleanSupplier ordersCertificates;
     private final PublicRequest.Names names;
 
     /** {@code authorityPem} is the zone's own, trusted beside those that the platform trusts. */
     public FirstAnswer(Optional<String> authorityPem) {
-        this(authorityPem, InetAddress::getByName);
+        this(authorityPem, () -> false, InetAddress::getByName);
     }
 
-    FirstAnswer(Optional<String> authorityPem, PublicRequest.Names names) {
+    /** The same for a zone that may get certificates by ACME, perhaps of an authority that this machine does not know. */
+    public static FirstAnswer of(Optional<String> authorityPem, BooleanSupplier ordersCertificates) {
+        return new FirstAnswer(authorityPem, ordersCertificates, InetAddress::getByName);
+    }
+
+    FirstAnswer(Optional<String> authorityPem, BooleanSupplier ordersCertificates, PublicRequest.Names names) {
         this.authorityPem = authorityPem.orElse(null);
+        this.ordersCertificates = ordersCertificates;
         this.names = names;
     }
 
@@ -45,7 +53,7 @@ public final class FirstAnswer {
 
     /** The same; {@code obstacles} hears why it is empty. */
     public Optional<PublicAnswer> await(URI url, Duration within, Consumer<String> obstacles) {
-        PublicRequest request = new PublicRequest(tls(), url, names);
+        PublicRequest request = new PublicRequest(tls(url), url, names);
         long deadlineNanos = System.nanoTime() + within.toNanos();
         long pauseNanos = PAUSE_NANOS;
         String last;
@@ -64,10 +72,13 @@ public final class FirstAnswer {
                 obstacles.accept(host + " is in no DNS yet: *" + host.substring(host.indexOf('.'))
                         + " needs a record that leads to the zone's routers");
                 return Optional.empty();
-            } catch (PublicRequest.UnknownAuthority _) {
-                obstacles.accept(url + " was not tried: this machine does not trust the authority of its certificate");
-                return Optional.empty();
             } catch (IOException e) {
+                if (e instanceof PublicRequest.UnknownAuthority
+                        && (authorityPem == null || ordersCertificates.getAsBoolean())) {
+                    obstacles.accept(
+                            url + " was not tried: this machine does not trust the authority of its certificate");
+                    return Optional.empty();
+                }
                 last = url + ": " + (e.getMessage() == null ? e.getClass().getSimpleName() : e.getMessage());
             }
             LockSupport.parkNanos(pauseNanos);
@@ -82,9 +93,12 @@ public final class FirstAnswer {
                 List.of("statemesh status", "statemesh logs ingress"));
     }
 
-    private SSLContext tls() {
+    private SSLContext tls(URI url) {
         try {
-            return ClientTls.besidePlatform(authorityPem);
+            // no public authority certifies these names, and to read them all takes its time
+            return url.getHost().endsWith(".localhost")
+                    ? ClientTls.context(authorityPem, null, null)
+                    : ClientTls.besidePlatform(authorityPem);
         } catch (GeneralSecurityException | IOException e) {
             throw new StateMeshException(
                     ClientErrors.TLS,

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class FirstAnswerTest {
     @Test
     void aNameThatIsInNoDnsIsNobodysFault() {
-        FirstAnswer firstAnswer = new FirstAnswer(Optional.empty(), host -> {
+        FirstAnswer firstAnswer = new FirstAnswer(Optional.empty(), () -> false, host -> {
             throw new UnknownHostException(host);
         });
         assertThat(firstAnswer.await(URI.create("https://shop-x7k2p.prod.example.net"), Duration.ofDays(1)))

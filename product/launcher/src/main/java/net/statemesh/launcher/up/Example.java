@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import net.statemesh.api.EdgeSettings;
 import net.statemesh.api.SystemNames;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.Commands;
@@ -99,15 +100,15 @@ final class Example {
     }
 
     /** What keeps its URL from being answered; empty when it is answered. */
-    Optional<String> unanswered() {
+    Optional<String> unanswered(EdgeSettings edge) {
         try {
             PublicAnswer answer = PublicRequest.local(MutualTls.customer(folder), URI.create(url()))
                     .send();
             return answer.isRouted() ? Optional.empty() : Optional.of(url() + " answers " + answer);
-        } catch (PublicRequest.UnknownAuthority _) {
-            return Optional.empty(); // a zone with --acme
         } catch (IOException e) {
-            return Optional.of(url() + ": " + e.getMessage());
+            boolean isOfAcme =
+                    e instanceof PublicRequest.UnknownAuthority && !edge.acme().isEmpty();
+            return isOfAcme ? Optional.empty() : Optional.of(url() + ": " + e.getMessage());
         }
     }
 

@@ -2,10 +2,13 @@
 package net.statemesh.launcher.up;
 
 import java.io.IOException;
+import java.net.InetAddress;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
+import net.statemesh.api.EdgeSettings;
+import net.statemesh.api.route.AddressRange;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.client.Kubeconfig;
 import net.statemesh.launcher.component.Component;
@@ -77,9 +80,11 @@ final class Start {
     private UpResult.Example example(Example example) throws IOException {
         example.ensure(Product.running().root().resolve("examples/hello"));
         readiness.await(MasterProgram.NAME, example::missing);
-        // behind a balancer the router may want a PROXY header from this machine too
-        if (example.isServing() && site.edge().proxyFrom().isEmpty()) {
-            readiness.await(IngressProgram.NAME, example::unanswered);
+        EdgeSettings edge = site.edge();
+        boolean wantsProxyHeader =
+                AddressRange.anyHas(AddressRange.of(edge.proxyFrom()), InetAddress.getLoopbackAddress());
+        if (example.isServing() && !wantsProxyHeader) {
+            readiness.await(IngressProgram.NAME, () -> example.unanswered(edge));
         }
         List<String> nodes = example.nodes();
         progress.done(
