@@ -24,6 +24,16 @@ class CertificatesTest {
             String host = URI.create(zone.url(Zone.EXAMPLE)).getHost();
             assertThat(internet.resolve(host, "A")).isEqualTo("127.0.0.1\n");
 
+            zone.kubectl(
+                            "create",
+                            "secret",
+                            "generic",
+                            "-n",
+                            "statemesh-system",
+                            "acme-bindings",
+                            "--from-literal=127.0.0.1=zone " + PlayedInternet.ACCOUNT_KEY)
+                    .succeeded();
+
             // while the name server is silent, the order stays where its proofs are published
             zone.signal("ingress", "-STOP");
             String root = internet.startAuthority(zone.httpPort());

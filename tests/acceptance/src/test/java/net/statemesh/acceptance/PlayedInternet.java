@@ -14,6 +14,8 @@ final class PlayedInternet implements AutoCloseable {
     static final String DOMAIN = "mesh.test";
     static final String ZONE = "local-1." + DOMAIN;
     static final String CUSTOMER = "shop.test";
+    /** Of the account {@code zone}, which the authority demands. */
+    static final String ACCOUNT_KEY = "a2V5".repeat(16);
 
     private final Path folder;
     private final List<Integer> ports = FreePorts.several(5);
@@ -98,9 +100,10 @@ final class PlayedInternet implements AutoCloseable {
     String startAuthority(int httpPort) throws IOException {
         Files.writeString(folder.resolve("pebble.json"), """
             {"pebble": {"listenAddress": "127.0.0.1:%d", "managementListenAddress": "127.0.0.1:%d",
-                        "certificate": "%s", "privateKey": "%s", "httpPort": %d, "tlsPort": 1}}
+                        "certificate": "%s", "privateKey": "%s", "httpPort": %d, "tlsPort": 1,
+                            "externalAccountBindingRequired": true, "externalAccountMACKeys": {"zone": "%s"}}}
             """.formatted(
-                        acmePort, managementPort, file("acme.crt"), file("acme.key"), httpPort));
+                        acmePort, managementPort, file("acme.crt"), file("acme.key"), httpPort, ACCOUNT_KEY));
         authorities.add(Companion.process(
                 folder.resolve("pebble.log"),
                 "env",

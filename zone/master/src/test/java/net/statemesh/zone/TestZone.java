@@ -34,7 +34,7 @@ import org.awaitility.core.ConditionFactory;
 
 /** A real API server, installed as a launcher does it, a master with its own rights only, and nodes run by {@link FakeKubelet}. */
 public final class TestZone implements PlayedZone, AutoCloseable {
-    static final ZoneSettings SETTINGS =
+    public static final ZoneSettings SETTINGS =
             new ZoneSettings("local-1", "statemesh.localhost", 8443, 8080, "127.0.0.1:5000");
 
     private final Path folder;

@@ -15,6 +15,8 @@ import java.util.Base64;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import net.statemesh.api.SystemNames;
@@ -33,6 +35,10 @@ import org.shredzone.acme4j.toolbox.JoseUtils;
 /** The zone's account with each authority. Its key is in a Secret that routers cannot read. */
 final class Accounts {
     private static final String SECRET = "acme-account";
+    /** Written by the zone's administrator: for the host of an authority, the id and the key of an account that it has given out. */
+    private static final String BINDINGS = "acme-bindings";
+
+    private static final Pattern BINDING = Pattern.compile("([!-~]+)\\s+((?:[-+/\\w]{4}){8,}+(?:[-+/\\w]{2,3})?)=*");
     private static final String KEYS = "keys";
     private static final Duration CONNECTING = Duration.ofSeconds(10);
 
@@ -56,13 +62,31 @@ final class Accounts {
         });
         URL known = accounts.get(directory);
         Login login = known == null
-                ? new AccountBuilder()
-                        .agreeToTermsOfService()
-                        .useKeyPair(keys())
-                        .createLogin(session)
+                ? bound(session).agreeToTermsOfService().useKeyPair(keys()).createLogin(session)
                 : session.login(known, keys());
         accounts.put(directory, login.getAccountLocation());
         return login;
+    }
+
+    /** External account binding (RFC 8555, 7.3.4), which most authorities but Let's Encrypt demand. */
+    private AccountBuilder bound(Session session) throws AcmeException {
+        if (!session.getMetadata().isExternalAccountRequired()) {
+            return new AccountBuilder();
+        }
+        String host = session.getServerUri().getHost();
+        Secret bindings = client.secrets()
+                .inNamespace(SystemNames.NAMESPACE)
+                .withName(BINDINGS)
+                .get();
+        Matcher binding =
+                BINDING.matcher(CertificateSecrets.text(bindings, host).strip());
+        if (!binding.matches()) {
+            throw new AcmeException("it demands an account of its own: the Secret " + SystemNames.NAMESPACE + "/"
+                    + BINDINGS + " needs the entry " + host + " with the key id, a space, and the HMAC key in Base64");
+        }
+        return new AccountBuilder()
+                .withKeyIdentifier(
+                        binding.group(1), binding.group(2).replace('+', '-').replace('/', '_'));
     }
 
     /** After a failure: the authority may have forgotten the account. */

@@ -99,6 +99,9 @@ final class Certificates {
             if (login.getSession().resourceUrlOptional(Resource.RENEWAL_INFO).isPresent()) {
                 RenewalInfo window = login.bindRenewalInfo(certificate);
                 retryAfter = window.fetch();
+                if (!window.getSuggestedWindowEnd().isAfter(window.getSuggestedWindowStart())) {
+                    throw new AcmeException("its window does not end after it begins");
+                }
                 renewAt = Renewal.within(
                         window.getSuggestedWindowStart(),
                         window.getSuggestedWindowEnd(),
