@@ -195,9 +195,7 @@ final class EmbeddedZone implements Zone {
     public void close() {
         try {
             if (Files.exists(folder)) {
-                String names = names();
-                statemesh("down", "--purge", "--yes").succeeded();
-                MachineState.assertGone(folder, names);
+                MachineState.assertPurged(this, folder, names());
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);

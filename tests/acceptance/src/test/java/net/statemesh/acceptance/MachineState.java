@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -44,6 +45,21 @@ record MachineState(
         MachineState left = of(folder, names);
         assertThat(left.isEmpty()).as(left.toString()).isTrue();
         assertThat(folder).doesNotExist();
+    }
+
+    /** The same after a purge, beside other tests: a zone of theirs may take the network the moment it is free, which its new bridge shows. */
+    static void assertPurged(Zone zone, Path folder, String names) throws IOException {
+        Path bridge = Path.of("/sys/class/net", names.replace("-", ""), "ifindex");
+        String before = read(bridge);
+        zone.statemesh("down", "--purge", "--yes").succeeded();
+        try {
+            assertGone(folder, names);
+        } catch (AssertionError left) {
+            if (List.of("", before).contains(read(bridge))) {
+                throw left;
+            }
+            assertGone(folder, "sm-none");
+        }
     }
 
     boolean isEmpty() {

@@ -43,9 +43,7 @@ class ZoneLifecycleTest {
             assertThat(zone.up().path("example").path("url").asText()).isEqualTo(url);
             assertServes(zone, url);
 
-            Shell.Result purge = zone.statemesh("down", "--purge", "--yes");
-            assertThat(purge.exitCode()).as(purge.all()).isZero();
-            MachineState.assertGone(zone.folder(), names);
+            MachineState.assertPurged(zone, zone.folder(), names);
         }
     }
 
@@ -57,9 +55,7 @@ class ZoneLifecycleTest {
             zone.recordedPids().forEach(pid -> zone.shell().run("kill", "-9", Long.toString(pid)));
             Files.writeString(zone.folder().resolve("zone.json"), "{ half a file");
 
-            Shell.Result purge = zone.statemesh("down", "--purge", "--yes");
-            assertThat(purge.exitCode()).as(purge.all()).isZero();
-            MachineState.assertGone(zone.folder(), names);
+            MachineState.assertPurged(zone, zone.folder(), names);
         }
     }
 
