@@ -33,7 +33,9 @@ public final class RouterBenchmark implements Benchmark {
     private static final int LARGE_CONNECTIONS = 16;
     private static final int ROUNDS = 5;
     private static final int SECONDS = 4;
-    private static final int WARM_UP_TURNS = 3;
+    /** After three, compiling is still a tenth of the router's time on two processors. */
+    private static final int WARM_UP_TURNS = 6;
+
     private static final double BYTES_PER_MEBIBYTE = 1 << 20;
     private static final double NANOS_PER_SECOND = 1e9;
     private static final int HANDSHAKES_PER_SECOND = 800;

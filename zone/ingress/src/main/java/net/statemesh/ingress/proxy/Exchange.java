@@ -9,6 +9,7 @@ import net.statemesh.ingress.http1.RequestHead;
 import net.statemesh.ingress.http1.ResponseHead;
 import net.statemesh.ingress.route.Demand;
 import net.statemesh.ingress.route.PathRoute;
+import net.statemesh.ingress.route.RouteTable;
 import net.statemesh.ingress.rules.Rules;
 import org.jspecify.annotations.Nullable;
 
@@ -90,17 +91,19 @@ final class Exchange {
         if (ruled == null && loop.shares().mayBegin(path.owner(), loop.tick())) {
             enter(path);
         } else {
-            loop.admit(path, ruled, refusal -> decided(own, path, refusal));
+            RouteTable table = loop.routes().table();
+            loop.admit(path, ruled, refusal -> decided(own, table, path, refusal));
         }
     }
 
     /** Perhaps later: the client may be gone, or at its next request. */
-    private void decided(int request, PathRoute path, @Nullable OwnAnswer refusal) {
+    private void decided(int request, RouteTable before, PathRoute path, @Nullable OwnAnswer refusal) {
         if (active && request == number && refusal != null) {
             answer(refusal);
         } else if (active && request == number) {
             unconnectedSinceTick = loop.tick();
-            enter(Objects.requireNonNullElse(loop.routes().table().current(path), path));
+            RouteTable now = loop.routes().table();
+            enter(now.equals(before) ? path : Objects.requireNonNullElse(now.current(path), path));
         }
     }
 

@@ -52,6 +52,7 @@ public final class RouterLoop {
     private final RequestFields requestFields = new RequestFields();
     private final Gzip.Pool compressors = new Gzip.Pool();
     private final FairShares shares = new FairShares(next -> later(0, next));
+    private final HandshakeTurns handshakes = new HandshakeTurns(next -> later(0, next));
     private byte[] fieldBlock = new byte[0];
     private int tick;
     private boolean stopping;
@@ -253,6 +254,10 @@ public final class RouterLoop {
 
     Gzip.Pool compressors() {
         return compressors;
+    }
+
+    HandshakeTurns handshakes() {
+        return handshakes;
     }
 
     FairShares shares() {

@@ -30,6 +30,7 @@ final class TlsOpening extends Opening {
     private final ClientHello hello = new ClientHello();
     private boolean declinedGss;
     private boolean isPostgres;
+    private boolean isRouted;
 
     TlsOpening(RouterLoop loop, ProxyHeader addresses, Handshakes handshakes) {
         super(loop);
@@ -46,8 +47,10 @@ final class TlsOpening extends Opening {
             }
             return;
         }
-        String name = hello.read(in);
+        // more may come while the handshake waits for its turn
+        String name = isRouted ? null : hello.read(in);
         if (name != null) {
+            isRouted = true;
             route(name);
         }
     }
@@ -99,8 +102,7 @@ final class TlsOpening extends Opening {
         ChannelHandlerContext ctx = context();
         Future<SslContext> found =
                 handshakes.contexts().map(name, use, ctx.executor().newPromise());
-        ctx.channel().config().setAutoRead(found.isDone());
-        found.addListener(_ -> {
+        found.addListener(_ -> loop.handshakes().begin(() -> {
             if (found.isSuccess() && ctx.channel().isActive()) {
                 ctx.pipeline()
                         .addLast(handshakes.handler(found.getNow(), ctx.alloc()))
@@ -111,6 +113,9 @@ final class TlsOpening extends Opening {
             } else {
                 closeChannel();
             }
-        });
+        }));
+        if (!ctx.isRemoved()) {
+            ctx.channel().config().setAutoRead(false);
+        }
     }
 }
