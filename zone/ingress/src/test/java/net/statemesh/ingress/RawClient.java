@@ -38,13 +38,16 @@ final class RawClient implements AutoCloseable {
         }
     }
 
-    static RawClient tls(int port, String serverName, SSLContext context) {
+    static RawClient tls(int port, String serverName, SSLContext context, String... protocols) {
         try {
             SSLSocket socket =
                     (SSLSocket) context.getSocketFactory().createSocket(InetAddress.getLoopbackAddress(), port);
             SSLParameters parameters = socket.getSSLParameters();
             parameters.setServerNames(List.of(new SNIHostName(serverName)));
             parameters.setApplicationProtocols(new String[] {"http/1.1"});
+            if (protocols.length > 0) {
+                parameters.setProtocols(protocols);
+            }
             socket.setSSLParameters(parameters);
             RawClient client = new RawClient(socket);
             socket.startHandshake();

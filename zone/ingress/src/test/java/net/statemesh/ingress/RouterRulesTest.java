@@ -8,6 +8,7 @@ import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -18,8 +19,11 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
+import javax.net.ssl.SSLContext;
 import net.statemesh.api.application.Entrypoint;
 import net.statemesh.api.route.RulesJson;
 import net.statemesh.identity.AlternativeNames;
@@ -232,8 +236,7 @@ class RouterRulesTest extends RoutedTest {
     void clientCertificateIsJudgedByTheRoutesAuthority() throws IOException {
         CertificateAuthority ours = CertificateAuthority.create(
                 "ours", List.of(), Duration.ofDays(1), Clock.systemUTC(), new SecureRandom());
-        String pem = PemFiles.text(List.of(ours.certificate())).replace("\n", "\\n");
-        fixture.rule("{clientAuthority: '" + pem + "'}", echo());
+        fixture.rule(demanding(ours), echo());
 
         assertThat(with(ours, Usage.CLIENT).body()).contains("X-Forwarded-Client-Subject: CN=ann");
         assertThat(with(ours, Usage.SERVER).status()).isEqualTo(403);
@@ -244,6 +247,51 @@ class RouterRulesTest extends RoutedTest {
                         .status())
                 .as("over the connection of another name")
                 .isEqualTo(421);
+    }
+
+    /** Resumed sessions lost the certificate in traefik/traefik#7644 and envoyproxy/envoy#21235, and kept a right in apache/apisix#9525. */
+    @ParameterizedTest
+    @ValueSource(strings = {"TLSv1.2", "TLSv1.3"})
+    void clientThatComesAgainIsJudgedAgain(String protocol) {
+        CertificateAuthority ours = CertificateAuthority.create(
+                "ours", List.of(), Duration.ofDays(1), Clock.systemUTC(), new SecureRandom());
+        SSLContext remembering = fixture.sslContext(
+                ours.issue(new Subject("ann"), AlternativeNames.dns(), Usage.CLIENT, Duration.ofDays(1)));
+        Supplier<RawClient.Answer> visit = () -> {
+            try (RawClient client = RawClient.tls(fixture.port(), RouterFixture.SHOP, remembering, protocol)) {
+                return client.ask("GET", "/");
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        };
+        int replica = echo();
+        fixture.rule("{}", replica);
+        assertThat(visit.get().body()).doesNotContain("Subject");
+
+        fixture.rule(demanding(ours), replica);
+        assertThat(Stream.generate(visit).limit(3))
+                .allMatch(answer -> answer.body().contains("X-Forwarded-Client-Subject: CN=ann"));
+        fixture.rule(demanding(fixture.authority), replica);
+        assertThat(visit.get().status()).isEqualTo(403);
+    }
+
+    private static String demanding(CertificateAuthority authority) {
+        return "{clientAuthority: '"
+                + PemFiles.text(List.of(authority.certificate())).replace("\n", "\\n") + "'}";
+    }
+
+    /** They did not work together in nginx/nginx-gateway-fabric#5182. */
+    @Test
+    void preflightIsAnsweredBesideARewrite() {
+        fixture.rule("{cors: {origins: ['https://a.test']}, rewritePath: '/v2'}", echo());
+
+        RawClient.Answer preflight =
+                fixture.connect().ask("OPTIONS", "/a", "Origin: https://a.test", "Access-Control-Request-Method: PUT");
+        assertThat(preflight.head()).contains(" 204 ", "Access-Control-Allow-Origin: https://a.test");
+        assertThat(fixture.connect().ask("GET", "/a", "Origin: https://a.test")).satisfies(answer -> {
+            assertThat(answer.body()).contains("GET /v2/a ");
+            assertThat(answer.header("access-control-allow-origin")).isEqualTo("https://a.test");
+        });
     }
 
     private RawClient.Answer with(CertificateAuthority authority, Usage usage) throws IOException {
