@@ -39,6 +39,9 @@ public final class Annotations {
     /** On Ingresses: {@link net.statemesh.api.route.RouteRules} for all of its paths, as JSON. */
     public static final String RULES = PREFIX + "rules";
 
+    /** On Ingresses: {@link net.statemesh.api.ingress.Branch}es of each of its hosts, as a list in JSON. */
+    public static final String BRANCHES = PREFIX + "branches";
+
     /** On pods of workloads in a project: the {@link net.statemesh.api.application.Priority} up to which their own counts. */
     public static final String HIGHEST_PRIORITY = PREFIX + "highest-priority";
     /** On the zone's namespace: {@code own} where no Kubernetes has controllers and a scheduler of its own, so that the master stands in for them. */

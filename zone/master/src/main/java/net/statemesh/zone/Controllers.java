@@ -30,6 +30,7 @@ import net.statemesh.zone.election.SeatMarks;
 import net.statemesh.zone.election.Seats;
 import net.statemesh.zone.event.EventRecorder;
 import net.statemesh.zone.health.HealthController;
+import net.statemesh.zone.ingress.GatewayController;
 import net.statemesh.zone.ingress.IngressController;
 import net.statemesh.zone.install.PublicAuthority;
 import net.statemesh.zone.member.MemberController;
@@ -140,6 +141,7 @@ final class Controllers implements AutoCloseable {
                 clock));
         parts.keep(new ServiceController(guarded, cache));
         parts.keep(new IngressController(guarded, cache, view.settings(), events, view.applications()::add));
+        parts.keep(new GatewayController(guarded, cache, view.settings(), clock));
         parts.keep(new AutoscaleController(guarded, cache, events, clock));
         parts.keep(new RunController(guarded, cache, view.settings(), nodes::life, events, clock));
         parts.keep(new DomainController(guarded, cache, view.settings(), clock));

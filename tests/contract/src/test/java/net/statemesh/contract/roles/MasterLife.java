@@ -78,6 +78,7 @@ final class MasterLife {
         new PlayedNetwork(zone, PROJECT).run();
         new PlayedVolumes(zone, PROJECT).run();
         new PlayedTraffic(zone, PROJECT, calls).run();
+        new PlayedGateways(zone, PROJECT).run();
         new PlayedRuns(zone, PROJECT).run();
         new PlayedDomains(admin, PROJECT).run();
         rollbacks();

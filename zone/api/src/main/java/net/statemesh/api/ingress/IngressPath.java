@@ -4,8 +4,11 @@ package net.statemesh.api.ingress;
 import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServicePort;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import net.statemesh.api.route.RequestMatch;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One path of one host, and the Service that it leads to.
@@ -13,8 +16,37 @@ import java.util.Optional;
  * @param path empty for the default backend, which comes after every path
  * @param service of the Ingress's namespace; empty where the backend is something else, so that the path leads nowhere
  * @param port of the Service, by its number or its name
+ * @param branch where it comes from one, which names the Services instead
  */
-public record IngressPath(String host, String path, boolean exact, String service, IntOrString port) {
+public record IngressPath(
+        String host,
+        String path,
+        boolean exact,
+        String service,
+        IntOrString port,
+        @Nullable Branch branch) {
+
+    /** As an Ingress's own fields have it. */
+    public IngressPath(String host, String path, boolean exact, String service, IntOrString port) {
+        this(host, path, exact, service, port, null);
+    }
+
+    /** This path as if it led to one of its branch's backends alone. */
+    public IngressPath to(Branch.Backend backend) {
+        return new IngressPath(host, path, exact, backend.service(), new IntOrString(backend.port()));
+    }
+
+    /** One for each Service that it leads to. */
+    public List<IngressPath> toEachService() {
+        return branch == null
+                ? List.of(this)
+                : branch.backends().stream().map(this::to).toList();
+    }
+
+    /** What its requests must have beside the path. */
+    public RequestMatch match() {
+        return branch == null ? RequestMatch.ANY : branch.match();
+    }
     /** The port that is meant, if the Service has it for TCP. */
     public Optional<ServicePort> portOf(Service found) {
         return found.getSpec().getPorts().stream()

@@ -66,8 +66,17 @@ public record IngressRules(List<IngressPath> paths, List<String> leftOut) {
                     List.of(),
                     List.of("nothing is served until " + Annotations.RULES + " is mended: " + e.getMessage()));
         }
+        List<Branch> branches;
+        try {
+            branches = branchesOf(ingress);
+        } catch (IllegalArgumentException e) {
+            return new IngressRules(
+                    List.of(),
+                    List.of("nothing is served until " + Annotations.BRANCHES + " is mended: " + e.getMessage()));
+        }
         Reader reader = new Reader(ingress, zone);
         if (ingress.getSpec() != null) {
+            reader.read(branches);
             reader.read(ingress.getSpec());
         }
         if (!foreign.isEmpty()) {
@@ -88,6 +97,14 @@ public record IngressRules(List<IngressPath> paths, List<String> leftOut) {
         return rules;
     }
 
+    /** Those of {@link Annotations#BRANCHES}, each with all rules that hold for it; IllegalArgumentException says what is wrong with them. */
+    public static List<Branch> branchesOf(Ingress ingress) {
+        return Optional.ofNullable(ingress.getMetadata().getAnnotations())
+                .map(annotations -> annotations.get(Annotations.BRANCHES))
+                .map(text -> Branch.read(text, rulesOf(ingress).orElse(null)))
+                .orElse(List.of());
+    }
+
     /** Each once. */
     public List<String> hosts() {
         return paths.stream().map(IngressPath::host).distinct().toList();
@@ -102,6 +119,23 @@ public record IngressRules(List<IngressPath> paths, List<String> leftOut) {
         Reader(Ingress ingress, ZoneSettings zone) {
             this.ingress = ingress;
             this.zone = zone;
+        }
+
+        void read(List<Branch> branches) {
+            for (Branch branch : branches) {
+                for (String host : IngressNames.wanted(ingress, zone)) {
+                    if (accepts(host) && hasRoom()) {
+                        paths.add(new IngressPath(host, branch.path(), branch.exact(), "", new IntOrString(0), branch));
+                    }
+                }
+            }
+        }
+
+        private boolean hasRoom() {
+            if (paths.size() == MAX_PATHS) {
+                leftOut.add("only the first " + MAX_PATHS + " paths are served; put the others into a second Ingress");
+            }
+            return paths.size() < MAX_PATHS;
         }
 
         void read(IngressSpec spec) {
@@ -150,9 +184,10 @@ public record IngressRules(List<IngressPath> paths, List<String> leftOut) {
         }
 
         private void add(String host, String path, boolean exact, IngressBackend backend) {
-            if (paths.size() == MAX_PATHS) {
-                leftOut.add("only the first " + MAX_PATHS + " paths are served; put the others into a second Ingress");
-            } else if (backend.getService() == null || backend.getService().getPort() == null) {
+            if (!hasRoom()) {
+                return;
+            }
+            if (backend.getService() == null || backend.getService().getPort() == null) {
                 paths.add(new IngressPath(host, path, exact, "", new IntOrString(0)));
                 leftOut.add(
                         paths.getLast().describe() + " leads nowhere: accepted as a backend is the port of a Service");

@@ -41,8 +41,13 @@ public final class RulesJson {
 
     /** IllegalArgumentException says what is wrong. */
     public static RouteRules read(String json) {
+        return read(json, RouteRules.class);
+    }
+
+    /** The same for something that holds rules. */
+    public static <T> T read(String json, Class<T> type) {
         try {
-            return Optional.ofNullable(STRICT.readValue(json, RouteRules.class))
+            return Optional.ofNullable(STRICT.readValue(json, type))
                     .orElseThrow(() -> new IllegalArgumentException("it is no object"));
         } catch (UnrecognizedPropertyException e) {
             throw new IllegalArgumentException("there is no rule '" + e.getPropertyName() + "'", e);
@@ -70,6 +75,15 @@ public final class RulesJson {
         };
         return rule + (e instanceof InvalidFormatException wrong ? " is '" + wrong.getValue() + "'" : "")
                 + ": accepted is " + accepted;
+    }
+
+    public static String text(Object holder) {
+        return STRICT.valueToTree(holder).toString();
+    }
+
+    /** Each rule of {@code own}, and those of {@code common} that it does not have. */
+    public static RouteRules over(RouteRules common, RouteRules own) {
+        return STRICT.convertValue(tree(common).setAll(tree(own)), RouteRules.class);
     }
 
     public static ObjectNode tree(RouteRules rules) {

@@ -26,6 +26,15 @@ public final class Ascii {
 
     private Ascii() {}
 
+    public static boolean hasUpperCase(byte[] bytes, int from, int to) {
+        for (int at = from; at < to; at++) {
+            if (bytes[at] >= 'A' && bytes[at] <= 'Z') {
+                return true;
+            }
+        }
+        return false;
+    }
+
     public static byte[] bytes(String text) {
         return text.getBytes(StandardCharsets.ISO_8859_1);
     }

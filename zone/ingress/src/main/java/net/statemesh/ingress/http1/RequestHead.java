@@ -286,6 +286,11 @@ public final class RequestHead extends MessageHead {
         write(hasNoPath ? authorityEnd : pathEnd, targetEnd, out);
     }
 
+    /** With its question mark; empty where there is none. */
+    public String query() {
+        return target(pathEnd() - pathStart);
+    }
+
     /** What {@link #writeTarget} writes, without the first bytes of the path. */
     public String target(int skippedBytes) {
         ByteBuf out = Unpooled.buffer(targetEnd - start);

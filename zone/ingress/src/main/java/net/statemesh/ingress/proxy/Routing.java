@@ -14,7 +14,7 @@ final class Routing {
     static @Nullable PathRoute routeOrRefuse(
             RouterLoop loop, Front front, RequestHead head, ClientConnection client, RequestRecord record) {
         HostRoutes host = loop.routes().table().find(head.bytes(), head.hostStart(), head.hostEnd());
-        PathRoute path = host == null ? null : host.find(head.bytes(), head.pathStart(), head.pathEnd());
+        PathRoute path = host == null ? null : host.find(head);
         Failure failure = host == null ? Failure.NO_SUCH_HOST : failure(loop, host, path, head, client);
         if (failure == null) {
             return path;
@@ -39,7 +39,7 @@ final class Routing {
         if (path == null) {
             return Failure.NO_SUCH_PATH;
         }
-        if (host.isAmbiguous(path, head.bytes(), head.pathStart(), head.pathEnd())) {
+        if (host.isAmbiguous(path, head)) {
             return Failure.AMBIGUOUS_PATH;
         }
         // with rules, the refusal gets their headers and pages

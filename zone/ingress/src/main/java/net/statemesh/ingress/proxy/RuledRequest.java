@@ -106,6 +106,9 @@ final class RuledRequest {
 
     /** Path and query, with {@code beginning} in place of the route's path. */
     private String moved(RequestHead head, String beginning) {
+        if (route.replacesWholePath()) {
+            return beginning + head.query();
+        }
         String rest =
                 head.is("OPTIONS") && head.bytes()[head.pathStart()] == '*' ? "" : head.target(route.pathLength());
         if (!beginning.endsWith("/") && !beginning.startsWith("/") && !rest.isEmpty() && !rest.matches("[/?].*")) {

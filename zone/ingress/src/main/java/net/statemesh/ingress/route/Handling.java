@@ -20,11 +20,22 @@ public record Handling(
         Entrypoint.@Nullable ProxyProtocol proxyProtocol,
         @Nullable RouteRules rules,
         List<String> canary,
-        int canaryPercent) {
+        int canaryPercent,
+        @Nullable Branching branching) {
     public static final Handling PLAIN = of(Entrypoint.Protocol.HTTP, null, null);
 
     public Handling {
         canary = Absent.list(canary);
+    }
+
+    /** Of a path that has nothing but its place. */
+    public Handling(
+            Entrypoint.Protocol protocol,
+            Entrypoint.@Nullable ProxyProtocol proxyProtocol,
+            @Nullable RouteRules rules,
+            List<String> canary,
+            int canaryPercent) {
+        this(protocol, proxyProtocol, rules, canary, canaryPercent, null);
     }
 
     /** IllegalArgumentException for rules that the master does not accept either: routers see a spec before it has looked. */
@@ -39,6 +50,14 @@ public record Handling(
     }
 
     public Handling withCanary(List<String> replicas, int percent) {
-        return new Handling(protocol, proxyProtocol, rules, replicas, percent);
+        return new Handling(protocol, proxyProtocol, rules, replicas, percent, branching);
+    }
+
+    Handling with(Branching branch) {
+        return new Handling(protocol, proxyProtocol, rules, canary, canaryPercent, branch);
+    }
+
+    static Branching branchingOf(@Nullable Handling handling) {
+        return handling == null || handling.branching == null ? Branching.NONE : handling.branching;
     }
 }

@@ -11,7 +11,9 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 import net.statemesh.api.application.Entrypoint;
+import net.statemesh.api.route.RequestMatch;
 import net.statemesh.ingress.http1.Ascii;
+import net.statemesh.ingress.http1.RequestHead;
 import net.statemesh.ingress.rules.PlainPath;
 import net.statemesh.ingress.rules.Rules;
 import org.jspecify.annotations.Nullable;
@@ -47,7 +49,7 @@ public final class HostRoutes {
     static HostRoutes assemble(
             String host, Iterable<ApplicationRoutes> claimants, @Nullable HostRoutes previous, Demands demands) {
         String owner = null;
-        Set<String> taken = new HashSet<>();
+        Set<List<Object>> taken = new HashSet<>();
         List<PathRoute> routes = new ArrayList<>();
         for (ApplicationRoutes claimant : claimants) {
             owner = owner == null ? claimant.project() : owner;
@@ -56,7 +58,12 @@ public final class HostRoutes {
                 boolean fits = routes.isEmpty()
                         || (speaksHttp(claim.handling())
                                 && speaksHttp(routes.getFirst().handling()));
-                if (wanted && fits && taken.add(claim.exact() + claim.path())) {
+                if (wanted
+                        && fits
+                        && taken.add(List.of(
+                                claim.exact(),
+                                claim.path(),
+                                Handling.branchingOf(claim.handling()).match()))) {
                     routes.add(kept(previous, claimant, claim, demands));
                 }
             }
@@ -64,6 +71,7 @@ public final class HostRoutes {
         routes.sort(Comparator.comparing(PathRoute::isExact)
                 .thenComparingInt(PathRoute::pathLength)
                 .thenComparing(route -> !route.path().isEmpty())
+                .thenComparing(PathRoute::match, RequestMatch.LEAST_SPECIFIC_FIRST)
                 .reversed());
         return new HostRoutes(host, routes);
     }
@@ -95,8 +103,17 @@ public final class HostRoutes {
 
     /** The route for the path {@code bytes[from, to)}, without query; null when none fits. */
     public @Nullable PathRoute find(byte[] bytes, int from, int to) {
+        return find(bytes, from, to, null);
+    }
+
+    /** The same for a whole request, which routes may ask more of than a path. */
+    public @Nullable PathRoute find(RequestHead request) {
+        return find(request.bytes(), request.pathStart(), request.pathEnd(), request);
+    }
+
+    private @Nullable PathRoute find(byte[] bytes, int from, int to, @Nullable RequestHead request) {
         for (PathRoute route : routes) {
-            if (isHttp && route.matches(bytes, from, to)) {
+            if (isHttp && route.matches(bytes, from, to) && route.fits(request)) {
                 return route;
             }
         }
@@ -108,22 +125,35 @@ public final class HostRoutes {
      * {@code /%61dmin}, {@code /ADMIN}. Or whether it climbs out of what it is rewritten to.
      */
     public boolean isAmbiguous(PathRoute found, byte[] bytes, int from, int to) {
+        return isAmbiguous(found, bytes, from, to, null);
+    }
+
+    /** The same for a whole request. */
+    public boolean isAmbiguous(PathRoute found, RequestHead request) {
+        return isAmbiguous(found, request.bytes(), request.pathStart(), request.pathEnd(), request);
+    }
+
+    private boolean isAmbiguous(PathRoute found, byte[] bytes, int from, int to, @Nullable RequestHead request) {
         if (!hasRules) {
+            return false;
+        }
+        boolean isPlain = PlainPath.isPlain(bytes, from, to);
+        if (isPlain && !Ascii.hasUpperCase(bytes, from, to)) {
             return false;
         }
         Rules rules = found.rules();
         String path = new String(bytes, from, to - from, StandardCharsets.ISO_8859_1);
-        boolean isPlain = PlainPath.isPlain(bytes, from, to);
         if (!isPlain && rules != null && rules.written().rewritePath() != null && PlainPath.climbs(path)) {
             return true;
         }
         String plain = isPlain ? path : PlainPath.of(path);
         return routes.length > 1
-                && (isGuardedElsewhere(found, plain) || isGuardedElsewhere(found, plain.toLowerCase(Locale.ROOT)));
+                && (isGuardedElsewhere(found, plain, request)
+                        || isGuardedElsewhere(found, plain.toLowerCase(Locale.ROOT), request));
     }
 
-    private boolean isGuardedElsewhere(PathRoute found, String path) {
-        PathRoute other = find(Ascii.bytes(path), 0, path.length());
+    private boolean isGuardedElsewhere(PathRoute found, String path, @Nullable RequestHead request) {
+        PathRoute other = find(Ascii.bytes(path), 0, path.length(), request);
         Rules rules = other == null || other.equals(found) ? null : other.rules();
         return rules != null
                 && rules.guards()

@@ -17,6 +17,7 @@ import net.statemesh.api.Labels;
 import net.statemesh.api.ZoneSettings;
 import net.statemesh.api.application.Application;
 import net.statemesh.api.application.Entrypoint;
+import net.statemesh.api.ingress.Branch;
 import net.statemesh.api.ingress.IngressClasses;
 import net.statemesh.api.ingress.IngressNames;
 import net.statemesh.api.ingress.IngressPath;
@@ -57,37 +58,33 @@ record IngressRoutes(
     /** A path whose Service is missing stays, without replicas: its requests must not go to a shorter path. */
     ApplicationRoutes of(Ingress ingress, List<IngressPath> paths) {
         Balancing balancing = Balancing.of(ingress.getMetadata().getAnnotations());
-        Handling handling = Handling.of(
+        Handling common = Handling.of(
                 Entrypoint.Protocol.HTTP, null, IngressRules.rulesOf(ingress).orElse(null));
         List<ApplicationRoutes.PathClaim> claims = new ArrayList<>();
         Set<Endpoint> alive = new LinkedHashSet<>();
         for (IngressPath path : paths) {
-            Service service = services.apply(path.service());
-            ServicePort port = service == null ? null : path.portOf(service).orElse(null);
-            if (service == null || port == null) {
-                claims.add(new ApplicationRoutes.PathClaim(
-                        path.host(), path.path(), path.exact(), 0, balancing, List.of(), null, handling));
+            Branch branch = path.branch();
+            if (branch == null) {
+                claims.add(claim(path, List.of(behind(path, alive)), balancing, common));
                 continue;
             }
-            boolean unreadyToo = Boolean.TRUE.equals(service.getSpec().getPublishNotReadyAddresses());
-            List<Endpoint> ready = new ArrayList<>();
-            for (Pod pod : chosenBy(service)) {
-                Replicas.endpoint(pod, port).ifPresent(endpoint -> {
-                    alive.add(endpoint);
-                    if (unreadyToo || Replicas.isReady(pod)) {
-                        ready.add(endpoint);
-                    }
-                });
+            List<Behind> used = new ArrayList<>();
+            List<Branching.Share> shares = new ArrayList<>();
+            for (Branch.Backend backend : branch.backends()) {
+                // also of one that gets nothing more: its requests under way go on
+                Behind behind = behind(path.to(backend), alive);
+                if (backend.weight() > 0) {
+                    used.add(behind);
+                    shares.add(new Branching.Share(backend.weight(), behind.ready()));
+                }
             }
-            claims.add(new ApplicationRoutes.PathClaim(
-                    path.host(),
-                    path.path(),
-                    path.exact(),
-                    port.getPort(),
+            Branching branching =
+                    new Branching(branch.match(), shares.size() > 1 ? shares : List.of(), branch.wholePath());
+            claims.add(claim(
+                    path,
+                    used,
                     balancing,
-                    ready,
-                    scaled(service),
-                    handling));
+                    Handling.of(Entrypoint.Protocol.HTTP, null, branch.rules()).with(branching)));
         }
         return new ApplicationRoutes(
                 ingress.getMetadata().getNamespace(),
@@ -95,6 +92,49 @@ record IngressRoutes(
                 ApplicationRoutes.createdMillis(ingress),
                 claims,
                 List.copyOf(alive));
+    }
+
+    /** What is behind the port of a Service. */
+    private record Behind(
+            int port, List<Endpoint> ready, @Nullable Scaled scaled) {
+        static final Behind NOTHING = new Behind(0, List.of(), null);
+    }
+
+    private static ApplicationRoutes.PathClaim claim(
+            IngressPath path, List<Behind> services, Balancing balancing, Handling handling) {
+        Behind first = services.isEmpty() ? Behind.NOTHING : services.getFirst();
+        return new ApplicationRoutes.PathClaim(
+                path.host(),
+                path.path(),
+                path.exact(),
+                first.port(),
+                balancing,
+                services.stream()
+                        .flatMap(each -> each.ready().stream())
+                        .distinct()
+                        .toList(),
+                services.size() == 1 ? first.scaled() : null,
+                handling);
+    }
+
+    /** @param alive gets all that have not ended */
+    private Behind behind(IngressPath path, Set<Endpoint> alive) {
+        Service service = services.apply(path.service());
+        ServicePort port = service == null ? null : path.portOf(service).orElse(null);
+        if (service == null || port == null) {
+            return Behind.NOTHING;
+        }
+        boolean unreadyToo = Boolean.TRUE.equals(service.getSpec().getPublishNotReadyAddresses());
+        List<Endpoint> ready = new ArrayList<>();
+        for (Pod pod : chosenBy(service)) {
+            Replicas.endpoint(pod, port).ifPresent(endpoint -> {
+                alive.add(endpoint);
+                if (unreadyToo || Replicas.isReady(pod)) {
+                    ready.add(endpoint);
+                }
+            });
+        }
+        return new Behind(port.getPort(), ready, scaled(service));
     }
 
     /** The address of a pod in its node's network is the node's. */

@@ -2,9 +2,13 @@
 package net.statemesh.ingress.route;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Collectors;
+import net.statemesh.api.route.RequestMatch;
 import net.statemesh.api.route.RouteRules;
 import net.statemesh.ingress.http1.Ascii;
+import net.statemesh.ingress.http1.RequestHead;
 import net.statemesh.ingress.rules.Rules;
 import org.jspecify.annotations.Nullable;
 
@@ -22,11 +26,13 @@ public final class PathRoute {
     private final Handling handling;
     private final @Nullable Rules rules;
     private final String owner;
-    /** The replicas of the canary, and the others; empty unless there are both. */
+    private final Branching branching;
+    /** The replicas of each release or backend that has some; empty where all are alike. */
     private final List<PathRoute> shares;
+
+    private final @Nullable Weights weights;
     // a lost update between loops only shifts a turn
     private int turn;
-    private int sharesTaken;
 
     /** @param before in the same place: its rules go on where they are the same */
     PathRoute(
@@ -50,24 +56,31 @@ public final class PathRoute {
             // without the host: who is refused at the generated one gains nothing by a domain
             rules = new Rules(written, project, application, handling.protocol() + " " + claim.port() + claim.path());
         }
-        long canaries = claim.endpoints().stream().filter(this::isCanary).count();
-        shares = canaries == 0 || canaries == endpoints.length
-                ? List.of()
-                : List.of(share(owner, true), share(owner, false));
+        branching = Handling.branchingOf(handling);
+        List<Branching.Share> split = (handling.canary().isEmpty() ? branching.shares() : byRelease())
+                .stream()
+                        .filter(share ->
+                                share.weight() > 0 && !share.endpoints().isEmpty())
+                        .toList();
+        shares = split.stream().map(share -> share(owner, share.endpoints())).toList();
+        weights = split.isEmpty()
+                ? null
+                : new Weights(split.stream().mapToInt(Branching.Share::weight).toArray());
     }
 
     private static String nameOf(ApplicationRoutes owner) {
         return Objects.requireNonNullElse(owner.aliasOf(), owner.application());
     }
 
-    private boolean isCanary(Endpoint endpoint) {
-        return handling.canary().contains(endpoint.replica());
+    private List<Branching.Share> byRelease() {
+        Map<Boolean, List<Endpoint>> ofCanary = claim.endpoints().stream()
+                .collect(Collectors.partitioningBy(each -> handling.canary().contains(each.replica())));
+        return List.of(
+                new Branching.Share(handling.canaryPercent(), ofCanary.getOrDefault(true, List.of())),
+                new Branching.Share(PERCENT - handling.canaryPercent(), ofCanary.getOrDefault(false, List.of())));
     }
 
-    private PathRoute share(ApplicationRoutes of, boolean canary) {
-        List<Endpoint> own = claim.endpoints().stream()
-                .filter(each -> isCanary(each) == canary)
-                .toList();
+    private PathRoute share(ApplicationRoutes of, List<Endpoint> own) {
         return new PathRoute(
                 of,
                 new ApplicationRoutes.PathClaim(
@@ -76,14 +89,24 @@ public final class PathRoute {
                 null);
     }
 
-    /** The replicas among which the next request is balanced: beside a canary those of one release, spread evenly over a hundred requests. */
+    /** The replicas among which the next request is balanced: those of one release or backend, where they have shares. */
     public PathRoute nextShare() {
-        if (shares.isEmpty()) {
-            return this;
-        }
-        int position = sharesTaken;
-        sharesTaken = (position + handling.canaryPercent()) % PERCENT;
-        return shares.get(position + handling.canaryPercent() >= PERCENT ? 0 : 1);
+        return weights == null ? this : shares.get(weights.next());
+    }
+
+    /** Whether a request for this path has what else it needs; without one, whether it needs nothing. */
+    boolean fits(@Nullable RequestHead request) {
+        return handling.branching() == null
+                || (request == null ? match().equals(RequestMatch.ANY) : branching.fits(request));
+    }
+
+    RequestMatch match() {
+        return branching.match();
+    }
+
+    /** Whether a redirect or a rewrite leaves nothing of the request's path. */
+    public boolean replacesWholePath() {
+        return branching.wholePath();
     }
 
     private static String withoutTrailingSlash(String path) {
@@ -118,6 +141,7 @@ public final class PathRoute {
                 && application.equals(other.application)
                 && claim.path().equals(other.claim.path())
                 && claim.exact() == other.claim.exact()
+                && match().equals(other.match())
                 && handling.protocol() == other.handling.protocol();
     }
 
@@ -125,7 +149,8 @@ public final class PathRoute {
         return project.equals(other.project())
                 && application.equals(nameOf(other))
                 && claim.path().equals(otherClaim.path())
-                && claim.exact() == otherClaim.exact();
+                && claim.exact() == otherClaim.exact()
+                && match().equals(Handling.branchingOf(otherClaim.handling()).match());
     }
 
     public Handling handling() {

@@ -13,8 +13,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import net.statemesh.api.Annotations;
 import net.statemesh.api.ZoneSettings;
 import net.statemesh.api.application.Application;
+import net.statemesh.api.ingress.Branch;
+import net.statemesh.api.route.RequestMatch;
 import org.junit.jupiter.api.Test;
 
 class IngressRoutesTest {
@@ -64,6 +67,32 @@ class IngressRoutesTest {
 
     private List<String> addresses(String path) {
         return route(path).endpoints().stream().map(Endpoint::toString).toList();
+    }
+
+    /** A weight of 0 got requests in istio/istio#31745. */
+    @Test
+    void backendWithoutWeightGetsNothingAndIsNotEnded() {
+        service("web", "{selector: {app: web}, ports: [{port: 80, targetPort: 8080}, {port: 81, targetPort: 9090}]}");
+        pod("one", "10.0.0.1", 8080);
+        Branch.Backend drained = new Branch.Backend("web", 80, 0);
+        Ingress ingress = ingress("shop", "");
+        ingress.getMetadata()
+                .setAnnotations(Map.of(
+                        Annotations.BRANCHES,
+                        Branch.write(List.of(
+                                new Branch(
+                                        "/",
+                                        false,
+                                        RequestMatch.ANY,
+                                        List.of(drained, new Branch.Backend("web", 81, 1)),
+                                        null,
+                                        false),
+                                new Branch("/closed", false, RequestMatch.ANY, List.of(drained), null, false)))));
+        serve(ingress);
+
+        assertThat(route("/").endpoints()).map(Endpoint::port).containsExactly(9090);
+        assertThat(addresses("/closed")).isEmpty();
+        assertThat(ledger.application(IngressRoutes.key(ingress)).alive()).hasSize(2);
     }
 
     @Test

@@ -21,6 +21,7 @@ import net.statemesh.api.domain.CertificateSecrets;
 import net.statemesh.api.volume.BackupAccess;
 import net.statemesh.api.volume.VolumeNames;
 import net.statemesh.zone.leader.ZoneLease;
+import net.statemesh.zone.plan.gateway.GatewayApi;
 import net.statemesh.zone.plan.project.ProjectObjects;
 
 /** Who may do what in a zone: each role lists what its holder really calls, and nothing else; {@code contract} records the calls. */
@@ -80,6 +81,14 @@ public final class Roles {
                 rule("networking.k8s.io", "networkpolicies", "list", "watch", "create", "patch", "delete"),
                 rule("networking.k8s.io", List.of("ingresses", "ingressclasses"), FOLLOW),
                 rule("networking.k8s.io", "ingresses/status", "update"),
+                // one for each route of the Gateway API
+                rule("networking.k8s.io", "ingresses", "create", "update", "delete"),
+                rule(GatewayApi.GROUP, "gatewayclasses", "list", "watch", "create"),
+                rule(GatewayApi.GROUP, List.of("gateways", "httproutes", "grpcroutes"), FOLLOW),
+                rule(
+                        GatewayApi.GROUP,
+                        List.of("gatewayclasses/status", "gateways/status", "httproutes/status", "grpcroutes/status"),
+                        List.of("update")),
                 rule(METRICS, "pods", "list"),
                 wall(RBAC, "rolebindings"),
                 named(rule(RBAC, "clusterroles", "bind"), PROJECT_OWNER));

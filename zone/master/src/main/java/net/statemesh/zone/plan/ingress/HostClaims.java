@@ -17,6 +17,7 @@ import net.statemesh.api.application.Entrypoint;
 import net.statemesh.api.ingress.IngressNames;
 import net.statemesh.api.ingress.IngressPath;
 import net.statemesh.api.ingress.IngressRules;
+import net.statemesh.api.route.RequestMatch;
 
 /**
  * Which project a host belongs to: the one that holds it; else the one whose generated name it is; else the one that asked first. Should an
@@ -96,6 +97,7 @@ public record HostClaims(Collection<Application> applications, Collection<Ingres
         return Stream.<HasMetadata>concat(
                         applications.stream()
                                 .filter(near)
+                                .filter(_ -> path.match().equals(RequestMatch.ANY))
                                 .filter(application -> entrypoints(application)
                                         .filter(each -> each.host() == null
                                                 ? isGeneratedName(application, path.host())
@@ -108,6 +110,7 @@ public record HostClaims(Collection<Application> applications, Collection<Ingres
                                         && IngressNames.held(other).contains(path.host()))
                                 .filter(other -> IngressRules.of(other, zone).paths().stream()
                                         .anyMatch(each -> each.host().equals(path.host())
+                                                && each.match().equals(path.match())
                                                 && path.isAt(each.path(), each.exact()))))
                 .findFirst();
     }

@@ -61,8 +61,10 @@ public record IngressVerdict(List<String> hosts, List<Warning> warnings) {
                         rules.leftOut().stream(),
                         rules.paths().stream()
                                 .filter(path -> hosts.contains(path.host()))
-                                .flatMap(path ->
-                                        shadowed(ingress, path, claims).or(() -> deadEnd(path, services)).stream()))
+                                .flatMap(path -> shadowed(ingress, path, claims)
+                                        .map(Stream::of)
+                                        .orElseGet(() -> path.toEachService().stream()
+                                                .flatMap(each -> deadEnd(each, services).stream()))))
                 .distinct()
                 .forEach(message -> warnings.add(new Warning(Reason.INGRESS_NOT_SERVED, message)));
         return new IngressVerdict(List.copyOf(hosts), List.copyOf(warnings));

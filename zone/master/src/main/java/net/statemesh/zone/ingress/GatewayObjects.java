@@ -1,0 +1,120 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.zone.ingress;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.fabric8.kubernetes.api.model.APIResource;
+import io.fabric8.kubernetes.api.model.APIResourceList;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResourceBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.Resource;
+import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
+import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import net.statemesh.zone.cache.ChangeHandler;
+import net.statemesh.zone.plan.gateway.GatewayApi;
+
+/** The objects of the Gateway API, from the moment on at which somebody has installed its definitions. */
+final class GatewayObjects implements AutoCloseable {
+    private static final long NO_RESYNC = 0;
+    private static final String API = GatewayApi.GROUP + "/" + GatewayApi.VERSION;
+    private static final List<String> KINDS =
+            List.of(GatewayApi.CLASS, GatewayApi.GATEWAY, GatewayApi.HTTP_ROUTE, GatewayApi.GRPC_ROUTE);
+
+    private final KubernetesClient client;
+    private final Map<String, Watched> kinds = new ConcurrentHashMap<>();
+
+    private record Watched(ResourceDefinitionContext type, SharedIndexInformer<GenericKubernetesResource> informer) {}
+
+    GatewayObjects(KubernetesClient client) {
+        this.client = client;
+    }
+
+    /**
+     * Begins to watch the kinds that the API server has got since the last look.
+     *
+     * @param changed told of an object as it was, and as it is
+     * @param listed told when all of a kind are known
+     */
+    void look(Consumer<GenericKubernetesResource> changed, Runnable listed) {
+        APIResourceList offered = kinds.size() == KINDS.size() ? null : client.getApiResources(API);
+        for (APIResource resource : offered == null ? List.<APIResource>of() : offered.getResources()) {
+            if (KINDS.contains(resource.getKind())
+                    && !resource.getName().contains("/")
+                    && !kinds.containsKey(resource.getKind())) {
+                ResourceDefinitionContext type = ResourceDefinitionContext.fromApiResource(API, resource);
+                SharedIndexInformer<GenericKubernetesResource> informer =
+                        client.genericKubernetesResources(type).inAnyNamespace().runnableInformer(NO_RESYNC);
+                informer.exceptionHandler((_, _) -> true);
+                informer.addEventHandler(ChangeHandler.comparing(
+                        (before, now) ->
+                                Stream.of(before, now).filter(Objects::nonNull).forEach(changed),
+                        changed));
+                kinds.put(resource.getKind(), new Watched(type, informer));
+                var _ = informer.start().whenComplete((_, _) -> listed.run());
+            }
+        }
+    }
+
+    /** Whether what is not found of this kind is not there. */
+    boolean knows(String kind) {
+        Watched watched = kinds.get(kind);
+        return watched != null && watched.informer().hasSynced();
+    }
+
+    List<GenericKubernetesResource> all(String kind) {
+        return Stream.ofNullable(kinds.get(kind))
+                .flatMap(watched -> watched.informer().getStore().list().stream())
+                .toList();
+    }
+
+    /** @param key {@code namespace/name}, or the name of a class */
+    Optional<JsonNode> find(String kind, String key) {
+        return Optional.ofNullable(kinds.get(kind))
+                .map(watched -> watched.informer().getStore().getByKey(key))
+                .map(this::tree);
+    }
+
+    JsonNode tree(GenericKubernetesResource object) {
+        return client.getKubernetesSerialization().convertValue(object, JsonNode.class);
+    }
+
+    void createClass(String name) {
+        GenericKubernetesResource own = new GenericKubernetesResourceBuilder()
+                .withApiVersion(API)
+                .withKind(GatewayApi.CLASS)
+                .withNewMetadata()
+                .withName(name)
+                .endMetadata()
+                .addToAdditionalProperties("spec", Map.of("controllerName", GatewayApi.CONTROLLER))
+                .build();
+        resource(own).create();
+    }
+
+    /** Only where it is another; fails with a conflict when somebody has changed the object meanwhile. */
+    void writeStatus(JsonNode object, JsonNode status) {
+        if (!status.equals(object.path("status"))) {
+            JsonNode changed = object.<ObjectNode>deepCopy().set("status", status);
+            resource(client.getKubernetesSerialization().convertValue(changed, GenericKubernetesResource.class))
+                    .updateStatus();
+        }
+    }
+
+    private Resource<GenericKubernetesResource> resource(GenericKubernetesResource object) {
+        return client.genericKubernetesResources(
+                        Objects.requireNonNull(kinds.get(object.getKind())).type())
+                .resource(object);
+    }
+
+    @Override
+    public void close() {
+        kinds.values().forEach(watched -> watched.informer().stop());
+    }
+}

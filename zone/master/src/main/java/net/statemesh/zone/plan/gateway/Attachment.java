@@ -1,0 +1,112 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.zone.plan.gateway;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.fabric8.kubernetes.api.model.LabelSelector;
+import java.util.List;
+import java.util.Map;
+import net.statemesh.zone.plan.LabelSelectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What comes of one item of a route's {@code parentRefs}.
+ *
+ * @param listeners names of those that take the route
+ * @param hosts what listeners and route have in common; an empty one stands for a generated name
+ * @param refusal why no listener takes it
+ */
+record Attachment(
+        List<String> listeners,
+        List<String> hosts,
+        @Nullable Finding refusal) {
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    /** @param labels of the route's namespace */
+    static Attachment of(JsonNode route, JsonNode parent, JsonNode gateway, Map<String, String> labels) {
+        List<JsonNode> named = gateway.at("/spec/listeners")
+                .valueStream()
+                .filter(listener -> isSameOrUnsaid(parent.path("sectionName"), listener.path("name"))
+                        && isSameOrUnsaid(parent.path("port"), listener.path("port")))
+                .toList();
+        if (named.isEmpty()) {
+            return refused("NoMatchingParent", "the Gateway has no listener of that sectionName and port");
+        }
+        List<JsonNode> open = named.stream()
+                .filter(listener ->
+                        kinds(listener).contains(GatewayApi.kind(route)) && admits(listener, gateway, route, labels))
+                .toList();
+        if (open.isEmpty()) {
+            return refused(
+                    "NotAllowedByListeners",
+                    "no listener for HTTP or HTTPS allows routes of this kind and namespace; see allowedRoutes of the Gateway");
+        }
+        List<JsonNode> taking = open.stream()
+                .filter(listener -> !hosts(route, listener).isEmpty())
+                .toList();
+        return taking.isEmpty()
+                ? refused("NoMatchingListenerHostname", "none of its hostnames fits that of a listener")
+                : new Attachment(
+                        taking.stream()
+                                .map(listener -> listener.path("name").asText())
+                                .toList(),
+                        taking.stream()
+                                .flatMap(listener -> hosts(route, listener).stream())
+                                .distinct()
+                                .toList(),
+                        null);
+    }
+
+    private static Attachment refused(String reason, String message) {
+        return new Attachment(List.of(), List.of(), Finding.refused(reason, message));
+    }
+
+    private static boolean isSameOrUnsaid(JsonNode wanted, JsonNode found) {
+        return wanted.isMissingNode() || wanted.asText().equals(found.asText());
+    }
+
+    static boolean speaksHttp(JsonNode listener) {
+        return List.of("HTTP", "HTTPS").contains(listener.path("protocol").asText());
+    }
+
+    /** The kinds of routes that it takes. */
+    static List<String> kinds(JsonNode listener) {
+        JsonNode allowed = listener.at("/allowedRoutes/kinds");
+        return GatewayApi.ROUTES.stream()
+                .filter(kind -> speaksHttp(listener)
+                        && (allowed.isEmpty()
+                                || allowed.valueStream()
+                                        .anyMatch(each -> GatewayApi.kind(each).equals(kind))))
+                .toList();
+    }
+
+    private static boolean admits(JsonNode listener, JsonNode gateway, JsonNode route, Map<String, String> labels) {
+        JsonNode namespaces = listener.at("/allowedRoutes/namespaces");
+        return switch (namespaces.path("from").asText("Same")) {
+            case "All" -> true;
+            case "Same" -> GatewayApi.namespace(gateway).equals(GatewayApi.namespace(route));
+            case "Selector" ->
+                namespaces.has("selector")
+                        && LabelSelectors.matches(
+                                JSON.convertValue(namespaces.path("selector"), LabelSelector.class), labels);
+            default -> false;
+        };
+    }
+
+    private static List<String> hosts(JsonNode route, JsonNode listener) {
+        String offered = listener.path("hostname").asText();
+        JsonNode wanted = route.at("/spec/hostnames");
+        if (wanted.isEmpty()) {
+            return List.of(offered.startsWith("*") ? "" : offered);
+        }
+        return wanted.valueStream()
+                .map(JsonNode::asText)
+                .filter(host -> offered.isEmpty() || covers(offered, host) || covers(host, offered))
+                .map(host -> offered.isEmpty() || covers(offered, host) ? host : offered)
+                .toList();
+    }
+
+    private static boolean covers(String pattern, String host) {
+        return pattern.equals(host) || (pattern.startsWith("*.") && host.endsWith(pattern.substring(1)));
+    }
+}

@@ -1,0 +1,97 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.zone;
+
+import static net.statemesh.zone.TestZone.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fabric8.kubernetes.api.model.networking.v1.Ingress;
+import java.util.List;
+import net.statemesh.api.Hostnames;
+import net.statemesh.api.application.Phase;
+import net.statemesh.api.ingress.IngressNames;
+import net.statemesh.api.project.ProjectSpec;
+import net.statemesh.zone.plan.gateway.GatewayApi;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** The Gateway API over a real API server, whose definitions come after the master has started. */
+class MasterGatewayTest extends MasterFixture {
+    private static final String ROUTE = GatewayApi.HTTP_ROUTE;
+    private static final String SUFFIX = "." + Hostnames.suffix(TestZone.SETTINGS);
+    private static final String TO_SHOP =
+            "parentRefs: [{name: edge}], rules: [{backendRefs: [{name: shop, port: 8080}]}]";
+
+    private GatewayFixture api;
+
+    @BeforeEach
+    void addGateway() {
+        api = new GatewayFixture(zone.admin(), project);
+        api.install();
+        api.apply(
+                GatewayApi.GATEWAY,
+                "edge",
+                "gatewayClassName: statemesh, listeners: [{name: web, port: 80, protocol: HTTP}]");
+    }
+
+    private List<Ingress> ingresses() {
+        return zone.admin()
+                .network()
+                .v1()
+                .ingresses()
+                .inNamespace(project)
+                .list()
+                .getItems();
+    }
+
+    private void awaitAttached(int routes) {
+        await().until(() -> api.status(GatewayApi.GATEWAY, "edge")
+                        .at("/listeners/0/attachedRoutes")
+                        .asInt(-1)
+                == routes);
+    }
+
+    @Test
+    void routeIsServedFromItsMakingToItsEnd() {
+        api.apply(ROUTE, "shop", TO_SHOP);
+        assertThat(api.awaitVerdict(ROUTE, "shop", "served at"))
+                .contains("https://shop-httproute-", "Service 'shop' is not in this namespace");
+        awaitAttached(1);
+
+        zone.deploy(project, "shop", web("web:1").build());
+        await().until(() -> api.status(ROUTE, "shop")
+                .at("/parents/0/conditions/1/status")
+                .asText()
+                .equals("True"));
+        api.apply(ROUTE, "shop", "hostnames: [" + project + SUFFIX + "], " + TO_SHOP);
+        api.awaitVerdict(ROUTE, "shop", "served at https://" + project + SUFFIX);
+        assertThat(IngressNames.held(ingresses().getFirst())).containsExactly(project + SUFFIX);
+
+        api.delete(ROUTE, "shop");
+        await().until(() -> ingresses().isEmpty());
+        awaitAttached(0);
+    }
+
+    @Test
+    void routeEndsWithItsGateway() {
+        api.apply(ROUTE, "shop", TO_SHOP);
+        api.awaitVerdict(ROUTE, "shop", "served at");
+
+        api.delete(GatewayApi.GATEWAY, "edge");
+        await().until(() -> ingresses().isEmpty()
+                && api.status(ROUTE, "shop").path("parents").isEmpty());
+    }
+
+    @Test
+    void hostOfAnotherProjectIsNotServed() {
+        String other = project + "-other";
+        zone.addProject(other, ProjectSpec.ownedBy("bob"));
+        zone.deploy(
+                other,
+                "first",
+                web("web:1").entrypoints(List.of(at("taken" + SUFFIX))).build());
+        await().until(() -> zone.application(other, "first").getStatus().phase() == Phase.SERVING);
+
+        api.apply(ROUTE, "shop", "hostnames: [taken" + SUFFIX + "], " + TO_SHOP);
+        assertThat(api.awaitVerdict(ROUTE, "shop", "nothing is served")).contains("project '" + other + "' has it");
+    }
+}
