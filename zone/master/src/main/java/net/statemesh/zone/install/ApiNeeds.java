@@ -14,12 +14,13 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import net.statemesh.api.ApiGroup;
 import net.statemesh.api.ZoneSettings;
+import net.statemesh.zone.plan.gateway.GatewayApi;
 
 /** What a server must offer before a zone is installed on it: each resource that is installed, or that a role of the zone names. */
 public final class ApiNeeds {
     private static final String VERSION = "v1";
-    /** What the zone brings itself, and what it does without where nobody measures pods. */
-    private static final Set<String> NOT_NEEDED = Set.of(ApiGroup.GROUP, Roles.METRICS);
+    /** What the zone brings itself, and what it does without: figures of pods, and the Gateway API. */
+    private static final Set<String> NOT_NEEDED = Set.of(ApiGroup.GROUP, Roles.METRICS, GatewayApi.GROUP);
 
     private ApiNeeds() {}
 

@@ -7,7 +7,6 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.text.ParseException;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import net.statemesh.api.route.RouteRules;
 import net.statemesh.api.route.RulesJson;
 import org.jspecify.annotations.Nullable;
@@ -16,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 final class RouteFilters {
     private static final int REDIRECT_STATUS = 302;
     private static final int HTTPS_PORT = 443;
+    private static final long MILLIS_PER_SECOND = 1000;
     private static final String HTTPS = "https";
 
     private final ObjectNode rules = JsonNodeFactory.instance.objectNode();
@@ -119,7 +119,7 @@ final class RouteFilters {
             long millis = io.fabric8.kubernetes.api.model.Duration.parse(written)
                     .getDuration()
                     .toMillis();
-            long seconds = Math.ceilDiv(millis, TimeUnit.SECONDS.toMillis(1));
+            long seconds = Math.ceilDiv(millis, MILLIS_PER_SECOND);
             rules.put(
                     "timeoutSeconds",
                     seconds == 0 ? RouteRules.MAX_TIMEOUT_SECONDS : Math.min(seconds, RouteRules.MAX_TIMEOUT_SECONDS));
