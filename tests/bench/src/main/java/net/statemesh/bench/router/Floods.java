@@ -49,6 +49,7 @@ record Floods(ZoneApi zone, ProxyProcess router, Site site) {
             one("resets", flooder("resets", router.tlsPort()), neighbour, out);
             one("slow-headers", flooder("slow-headers", router.plainPort()), neighbour, out);
             one("requests", flooder("requests", router.plainPort()), neighbour, out);
+            zone.reconnectIfClosed();
             ZoneApi.require(zone.change(site, VICTIM, SiteObjects.limited(site)));
             one("limited-requests", flooder("requests", router.plainPort()), neighbour, out);
             ZoneApi.require(zone.moveOtherPath(site, VICTIM, Site.OTHER_PATH));
