@@ -109,7 +109,11 @@ public final class NodeShieldCommand implements Callable<Integer> {
                 .distinct()
                 .toList()
                 .size();
-        require((!off && !counts) || options == 1, off ? "--off" : "--counts", "given with other options", "it alone");
+        require(
+                (!off && !counts) || options == 1,
+                off ? "--off" : "--counts",
+                "not alone",
+                "no other option beside it");
         Set<Integer> guarded = new TreeSet<>();
         ports.forEach(text -> portsOf(text).forEach(guarded::add));
         require(

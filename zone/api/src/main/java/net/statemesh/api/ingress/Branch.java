@@ -4,6 +4,7 @@ package net.statemesh.api.ingress;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import net.statemesh.api.application.Absent;
 import net.statemesh.api.application.Entrypoint;
@@ -29,6 +30,8 @@ public record Branch(
         boolean wholePath) {
     public static final int MAX_BACKENDS = 16;
     public static final int MAX_WEIGHT = 1_000_000;
+    /** Headers, and parameters of the query; as the Gateway API has it. */
+    public static final int MAX_CONDITIONS = 16;
 
     /**
      * A Service of the Ingress's namespace.
@@ -48,21 +51,31 @@ public record Branch(
         return RulesJson.text(branches);
     }
 
-    /**
-     * IllegalArgumentException says what is wrong.
-     *
-     * @param common rules of the whole Ingress, which hold where a branch says nothing else
-     */
-    public static List<Branch> read(String text, @Nullable RouteRules common) {
-        if (text.length() > RuleValidation.MAX_CHARS) {
-            throw new IllegalArgumentException("accepted are " + RuleValidation.MAX_CHARS + " characters at most");
-        }
+    /** IllegalArgumentException says what is wrong. */
+    public static List<Branch> read(String text) {
+        require(
+                text.length() <= RuleValidation.MAX_CHARS,
+                "it has " + text.length() + " characters",
+                RuleValidation.MAX_CHARS + " at most");
         List<Branch> branches = Arrays.asList(RulesJson.read(text, Branch[].class));
+        require(
+                branches.size() <= IngressRules.MAX_PATHS,
+                "it has " + branches.size() + " branches",
+                IngressRules.MAX_PATHS + " at most");
         require(!branches.contains(null), "a branch is null", "an object");
-        return branches.stream().map(branch -> branch.checked(common)).toList();
+        branches.forEach(Branch::check);
+        return branches;
     }
 
-    private Branch checked(@Nullable RouteRules common) {
+    /** Its own, and where they say nothing those of the whole Ingress. */
+    public @Nullable RouteRules rulesOver(@Nullable RouteRules common) {
+        if (rules == null || common == null) {
+            return rules == null ? common : rules;
+        }
+        return RulesJson.over(common, rules);
+    }
+
+    private void check() {
         require(path.startsWith("/"), "a path is '" + path + "'", "one that begins with /");
         require(
                 backends.size() <= MAX_BACKENDS,
@@ -78,11 +91,17 @@ public record Branch(
                     "a weight of " + path + " is " + backend.weight(),
                     "0 to " + MAX_WEIGHT);
         }
-        RouteRules all = rules == null ? common : common == null ? rules : RulesJson.over(common, rules);
-        if (all != null) {
-            RuleValidation.require(all, Entrypoint.Protocol.HTTP);
+        for (Map<String, String> values : List.of(match.headers(), match.query())) {
+            require(
+                    values.size() <= MAX_CONDITIONS,
+                    path + " asks for " + values.size() + " values",
+                    MAX_CONDITIONS + " headers and as many parameters");
+            values.forEach((name, value) -> require(
+                    value != null && !value.isEmpty(), "the value of " + name + " is empty", "one character or more"));
         }
-        return new Branch(path, exact, match, backends, all, wholePath);
+        if (rules != null) {
+            RuleValidation.require(rules, Entrypoint.Protocol.HTTP);
+        }
     }
 
     private static void require(boolean holds, String found, String accepted) {

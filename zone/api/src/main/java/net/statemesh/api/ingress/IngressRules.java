@@ -97,11 +97,11 @@ public record IngressRules(List<IngressPath> paths, List<String> leftOut) {
         return rules;
     }
 
-    /** Those of {@link Annotations#BRANCHES}, each with all rules that hold for it; IllegalArgumentException says what is wrong with them. */
+    /** Those of {@link Annotations#BRANCHES}; IllegalArgumentException says what is wrong with them. */
     public static List<Branch> branchesOf(Ingress ingress) {
         return Optional.ofNullable(ingress.getMetadata().getAnnotations())
                 .map(annotations -> annotations.get(Annotations.BRANCHES))
-                .map(text -> Branch.read(text, rulesOf(ingress).orElse(null)))
+                .map(Branch::read)
                 .orElse(List.of());
     }
 

@@ -27,7 +27,8 @@ public record Branching(RequestMatch match, List<Share> shares, boolean wholePat
         shares = Absent.list(shares);
     }
 
-    boolean fits(RequestHead request) {
+    /** @param query the request's {@link #parameters} */
+    boolean fits(RequestHead request, Map<String, List<String>> query) {
         if (match.method() != null && !request.is(match.method())) {
             return false;
         }
@@ -36,20 +37,19 @@ public record Branching(RequestMatch match, List<Share> shares, boolean wholePat
                 return false;
             }
         }
-        return match.query().isEmpty() || hasQuery(request);
+        return match.query().entrySet().stream()
+                .allMatch(
+                        wanted -> query.getOrDefault(wanted.getKey(), List.of()).indexOf(wanted.getValue()) == 0);
     }
 
-    private boolean hasQuery(RequestHead request) {
+    static Map<String, List<String>> parameters(RequestHead request) {
         try {
-            Map<String, List<String>> sent = QueryStringDecoder.builder()
+            return QueryStringDecoder.builder()
                     .semicolonIsNormalChar(true)
                     .build(request.query())
                     .parameters();
-            return match.query().entrySet().stream()
-                    .allMatch(wanted ->
-                            sent.getOrDefault(wanted.getKey(), List.of()).indexOf(wanted.getValue()) == 0);
         } catch (IllegalArgumentException _) {
-            return false; // a % without its two digits
+            return Map.of(); // a % without its two digits
         }
     }
 }

@@ -53,8 +53,9 @@ public record Handling(
         return new Handling(protocol, proxyProtocol, rules, replicas, percent, branching);
     }
 
-    Handling with(Branching branch) {
-        return new Handling(protocol, proxyProtocol, rules, canary, canaryPercent, branch);
+    /** Of a branch, whose rules were checked. */
+    Handling with(@Nullable RouteRules own, Branching branch) {
+        return new Handling(protocol, proxyProtocol, own, canary, canaryPercent, branch);
     }
 
     static Branching branchingOf(@Nullable Handling handling) {

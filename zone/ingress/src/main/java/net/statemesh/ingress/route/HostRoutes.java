@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -26,6 +27,7 @@ public final class HostRoutes {
     private final PathRoute[] routes;
     private final boolean isHttp;
     private final boolean hasRules;
+    private final boolean readsQuery;
     private final boolean asksForCertificates;
 
     private HostRoutes(String host, List<PathRoute> routes) {
@@ -37,6 +39,7 @@ public final class HostRoutes {
         List<Rules> rules =
                 routes.stream().map(PathRoute::rules).filter(Objects::nonNull).toList();
         hasRules = !rules.isEmpty();
+        readsQuery = routes.stream().anyMatch(route -> !route.match().query().isEmpty());
         asksForCertificates = rules.stream().anyMatch(each -> each.authority() != null);
     }
 
@@ -112,8 +115,9 @@ public final class HostRoutes {
     }
 
     private @Nullable PathRoute find(byte[] bytes, int from, int to, @Nullable RequestHead request) {
+        Map<String, List<String>> query = readsQuery && request != null ? Branching.parameters(request) : Map.of();
         for (PathRoute route : routes) {
-            if (isHttp && route.matches(bytes, from, to) && route.fits(request)) {
+            if (isHttp && route.matches(bytes, from, to) && route.fits(request, query)) {
                 return route;
             }
         }

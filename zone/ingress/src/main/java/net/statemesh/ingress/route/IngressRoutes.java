@@ -80,11 +80,7 @@ record IngressRoutes(
             }
             Branching branching =
                     new Branching(branch.match(), shares.size() > 1 ? shares : List.of(), branch.wholePath());
-            claims.add(claim(
-                    path,
-                    used,
-                    balancing,
-                    Handling.of(Entrypoint.Protocol.HTTP, null, branch.rules()).with(branching)));
+            claims.add(claim(path, used, balancing, common.with(branch.rulesOver(common.rules()), branching)));
         }
         return new ApplicationRoutes(
                 ingress.getMetadata().getNamespace(),

@@ -95,9 +95,9 @@ public final class PathRoute {
     }
 
     /** Whether a request for this path has what else it needs; without one, whether it needs nothing. */
-    boolean fits(@Nullable RequestHead request) {
+    boolean fits(@Nullable RequestHead request, Map<String, List<String>> query) {
         return handling.branching() == null
-                || (request == null ? match().equals(RequestMatch.ANY) : branching.fits(request));
+                || (request == null ? match().equals(RequestMatch.ANY) : branching.fits(request, query));
     }
 
     RequestMatch match() {

@@ -55,7 +55,9 @@ public final class RoutePlan {
         }
         try {
             branches = RouteBranches.of(route);
-            IngressRules.branchesOf(ingress());
+            Ingress made = ingress();
+            IngressRules.rulesOf(made);
+            IngressRules.branchesOf(made);
         } catch (IllegalArgumentException e) {
             flaw = String.valueOf(e.getMessage());
         }

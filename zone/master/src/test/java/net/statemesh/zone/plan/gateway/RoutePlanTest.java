@@ -116,7 +116,10 @@ class RoutePlanTest {
         route.withObject("/metadata/annotations")
                 .put(Annotations.RULES, "{allowFrom: ['192.0.2.1'], timeoutSeconds: 9}");
 
-        assertThat(branches(plan(route, WEB)).getFirst().rules())
+        Ingress made = plan(route, WEB).wanted(null).orElseThrow();
+        assertThat(IngressRules.branchesOf(made)
+                        .getFirst()
+                        .rulesOver(IngressRules.rulesOf(made).orElseThrow()))
                 .isEqualTo(RulesJson.read("{allowFrom: ['192.0.2.1'], timeoutSeconds: 5}"));
     }
 
