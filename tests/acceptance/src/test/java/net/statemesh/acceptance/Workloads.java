@@ -71,7 +71,8 @@ abstract class Workloads extends ZoneSubject<Zone> {
                 "",
                 ", volumeMounts: [{name: data, mountPath: /data}]",
                 "sleep 3600");
-        kubectl("rollout", "status", "statefulset/kept", WAIT);
+        // the zone's storage wakes for it, which has taken over two minutes beside other zones
+        kubectl("rollout", "status", "statefulset/kept", "--timeout=" + 2 * LIMIT.toSeconds() + "s");
         kubectl("exec", "kept-0", "--", "sh", "-c", "hostname > /data/name && sync");
         String node = kubectl("get", "pod/kept-0", "-o", "jsonpath={.spec.nodeName}");
 

@@ -29,10 +29,12 @@ final class CustomerLife {
     private static final int NOT_AUTHORISED = 4;
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
+    private final PlayedCloud zone;
     private final Path home;
     private final StateMeshCommand statemesh;
 
     CustomerLife(PlayedCloud zone) {
+        this.zone = zone;
         this.home = zone.home(NAME);
         this.statemesh = zone.commands(NAME);
     }
@@ -54,10 +56,12 @@ final class CustomerLife {
             type("apps", verb, "played-mine");
         }
         type("list");
-        for (String verb : List.of("add", "check", "remove")) {
-            type(("domains " + verb + " played-mine.example" + (verb.equals("add") ? " --app played-mine" : ""))
-                    .split(" "));
-        }
+        // a master that is quick leaves the command nothing to watch
+        zone.stopMaster();
+        type("domains", "add", "played-mine.example", "--app", "played-mine");
+        zone.startMaster();
+        type("domains", "check", "played-mine.example");
+        type("domains", "remove", "played-mine.example");
         type("scale", "played-mine", "1");
         kubectl("scale", "application/played-mine", "--replicas=2");
         kubectl("get", "releases,histories");

@@ -16,23 +16,24 @@ record PlayedGateways(PlayedCloud zone, String project) {
     void run() {
         GatewayFixture api = new GatewayFixture(zone.admin(), project);
         api.install();
+        api.apply(GatewayApi.CLASS, NAME, "controllerName: " + GatewayApi.CONTROLLER);
         api.apply(
                 GatewayApi.GATEWAY,
-                "edge",
-                "gatewayClassName: statemesh, listeners: [{name: web, port: 443, protocol: HTTPS}]");
-        api.apply(GatewayApi.GRPC_ROUTE, NAME, "parentRefs: [{name: edge}]");
+                NAME,
+                "gatewayClassName: played-route, listeners: [{name: web, port: 443, protocol: HTTPS}]");
+        api.apply(GatewayApi.GRPC_ROUTE, NAME, "parentRefs: [{name: played-route}]");
         api.awaitVerdict(GatewayApi.GRPC_ROUTE, NAME, "served at");
         for (int status : List.of(HttpURLConnection.HTTP_MOVED_PERM, HttpURLConnection.HTTP_MOVED_TEMP)) {
             api.apply(
                     GatewayApi.HTTP_ROUTE,
                     NAME,
-                    "parentRefs: [{name: edge}], rules: [{filters: [{type: RequestRedirect, requestRedirect: {hostname: a.test, statusCode: "
+                    "parentRefs: [{name: played-route}], rules: [{filters: [{type: RequestRedirect, requestRedirect: {hostname: a.test, statusCode: "
                             + status + "}}]}]");
             await().until(() -> zone.askRouter(host(api)) == status);
         }
         String host = host(api);
         // Kubernetes would take the Ingress away with its route
-        api.apply(GatewayApi.HTTP_ROUTE, NAME, "parentRefs: [{name: edge, sectionName: none}]");
+        api.apply(GatewayApi.HTTP_ROUTE, NAME, "parentRefs: [{name: played-route, sectionName: none}]");
         await().until(() -> zone.askRouter(host) == HttpURLConnection.HTTP_NOT_FOUND);
     }
 
