@@ -30,28 +30,22 @@ final class Hooks {
     private static final int INFO_LINK = 16;
 
     private final Path files;
+    private final Pins pins;
     private final MethodHandle createHook;
     private final MethodHandle destroyHook;
     private final MethodHandle attach;
     private final MethodHandle createLink;
-    private final MethodHandle updateLink;
-    private final MethodHandle pin;
-    private final MethodHandle open;
     private final MethodHandle tell;
-    private final MethodHandle close;
 
     /** @param files folder on a BPF file system */
     Hooks(Libbpf libbpf, Path files) {
         this.files = files;
+        pins = new Pins(libbpf);
         createHook = libbpf.code("bpf_tc_hook_create", ADDRESS);
         destroyHook = libbpf.code("bpf_tc_hook_destroy", ADDRESS);
         attach = libbpf.code("bpf_tc_attach", ADDRESS, ADDRESS);
         createLink = libbpf.code("bpf_link_create", JAVA_INT, JAVA_INT, JAVA_INT, ADDRESS);
-        updateLink = libbpf.code("bpf_link_update", JAVA_INT, JAVA_INT, ADDRESS);
-        pin = libbpf.code("bpf_obj_pin", JAVA_INT, ADDRESS);
-        open = libbpf.code("bpf_obj_get", ADDRESS);
         tell = libbpf.code("bpf_obj_get_info_by_fd", JAVA_INT, ADDRESS, ADDRESS);
-        close = Libbpf.ofSystem("close", JAVA_INT);
     }
 
     void attach(int link, int fromPod, int toPod) {
@@ -85,11 +79,11 @@ final class Hooks {
 
     private boolean isOnLink(Path file) {
         try (Arena arena = Arena.ofConfined()) {
-            int hook = Libbpf.call(open, arena.allocateFrom(file.toString()));
+            int hook = pins.open(file);
             MemorySegment info = arena.allocate(INFO_BYTES, Long.BYTES);
             MemorySegment length = arena.allocateFrom(JAVA_INT, INFO_BYTES);
             int code = Libbpf.call(tell, hook, info, length);
-            Libbpf.call(close, hook);
+            pins.close(hook);
             return code != 0 || info.get(JAVA_INT, INFO_LINK) != 0;
         }
     }
@@ -97,28 +91,17 @@ final class Hooks {
     /** Says whether the kernel has such hooks. */
     private boolean attachTcx(int link, int where, int program) {
         Path file = files.resolve(link + (where == TCX_INGRESS ? "-from-pod" : "-to-pod"));
-        try (Arena arena = Arena.ofConfined()) {
-            MemorySegment path = arena.allocateFrom(file.toString());
-            int known = Libbpf.call(open, path);
-            if (known >= 0) {
-                int code = Libbpf.call(updateLink, known, program, MemorySegment.NULL);
-                Libbpf.call(close, known);
-                if (code == 0) {
-                    return true;
-                }
-                Files.deleteIfExists(file);
-            }
+        if (pins.replaceProgram(file, program)) {
+            return true;
+        }
+        try {
+            Files.deleteIfExists(file);
             int made = Libbpf.call(createLink, program, link, where, MemorySegment.NULL);
             if (made < 0) {
                 return false;
             }
             Files.createDirectories(files);
-            int code = Libbpf.call(pin, made, path);
-            Libbpf.call(close, made);
-            if (code != 0) {
-                throw new KernelException(
-                        "the program on link " + link + " cannot be kept in " + file + ": error " + -code);
-            }
+            pins.keep(made, file);
             return true;
         } catch (IOException e) {
             throw new KernelException("the programs on link " + link + " cannot be kept in " + files, e);

@@ -6,7 +6,6 @@ import static java.lang.foreign.ValueLayout.JAVA_INT;
 
 import java.io.IOException;
 import java.lang.foreign.Arena;
-import java.lang.foreign.MemorySegment;
 import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
@@ -36,6 +35,7 @@ public final class Shield {
     private static final int IPV6_BITS = 128;
 
     private final Libbpf libbpf = new Libbpf();
+    private final Pins kept = new Pins(libbpf);
     private final Path folder;
     private final int link;
 
@@ -80,12 +80,12 @@ public final class Shield {
         fill(object, settings);
         try {
             Files.createDirectories(folder);
-            if (!replace(object.program("shield"))) {
+            if (!kept.replaceProgram(hook(), object.program("shield"))) {
                 Files.deleteIfExists(hook());
                 attach(object.program("shield"), hasDevice);
             }
             Files.deleteIfExists(outcomes());
-            pin(object.descriptorOfMap("outcomes"), outcomes());
+            kept.pin(object.descriptorOfMap("outcomes"), outcomes());
         } catch (IOException e) {
             throw new KernelException("the shield cannot be kept in " + folder, e);
         }
@@ -112,17 +112,6 @@ public final class Shield {
         return source.put(address).flip();
     }
 
-    private boolean replace(int program) {
-        int known = open(hook());
-        if (known < 0) {
-            return false;
-        }
-        int code = Libbpf.call(
-                libbpf.code("bpf_link_update", JAVA_INT, JAVA_INT, ADDRESS), known, program, MemorySegment.NULL);
-        close(known);
-        return code == 0;
-    }
-
     private void attach(int program, boolean hasDevice) {
         int made = hasDevice ? create(program, IN_THE_DRIVER) : -1;
         made = made < 0 ? create(program, BEHIND_THE_DRIVER) : made;
@@ -130,11 +119,7 @@ public final class Shield {
             throw new KernelException(
                     "the interface does not take the program (error " + -made + "); it can have only one of XDP");
         }
-        try {
-            pin(made, hook());
-        } finally {
-            close(made);
-        }
+        kept.keep(made, hook());
     }
 
     private int create(int program, int where) {
@@ -150,7 +135,7 @@ public final class Shield {
 
     /** Packets since it was raised; empty where it is not. */
     public Optional<Map<Outcome, Long>> counts() {
-        int descriptor = open(outcomes());
+        int descriptor = kept.open(outcomes());
         if (descriptor < 0) {
             return Optional.empty();
         }
@@ -166,17 +151,17 @@ public final class Shield {
             counts.put(
                     outcome, IntStream.range(0, processors).mapToLong(each::get).sum());
         }
-        close(descriptor);
+        kept.close(descriptor);
         return Optional.of(counts);
     }
 
     /** Says whether there was one. */
     public boolean lower() {
-        int known = open(hook());
+        int known = kept.open(hook());
         if (known >= 0) {
             // without its file it would go too, but some time later
             Libbpf.call(libbpf.code("bpf_link_detach", JAVA_INT), known);
-            close(known);
+            kept.close(known);
         }
         try {
             for (Path each : List.of(hook(), outcomes(), folder)) {
@@ -194,25 +179,5 @@ public final class Shield {
 
     private Path outcomes() {
         return folder.resolve("outcomes");
-    }
-
-    private int open(Path file) {
-        try (Arena arena = Arena.ofConfined()) {
-            return Libbpf.call(libbpf.code("bpf_obj_get", ADDRESS), arena.allocateFrom(file.toString()));
-        }
-    }
-
-    private void pin(int descriptor, Path file) {
-        try (Arena arena = Arena.ofConfined()) {
-            int code = Libbpf.call(
-                    libbpf.code("bpf_obj_pin", JAVA_INT, ADDRESS), descriptor, arena.allocateFrom(file.toString()));
-            if (code != 0) {
-                throw new KernelException(file + " cannot be made: error " + -code);
-            }
-        }
-    }
-
-    private static void close(int descriptor) {
-        Libbpf.call(Libbpf.ofSystem("close", JAVA_INT), descriptor);
     }
 }
