@@ -54,7 +54,7 @@ public final class HelmChart {
                             .replace(SETTINGS.domain(), "{{ .Values.domain }}")
                     + "\"",
             "  chain: \"" + SETTINGS.chain() + "\"",
-            "{{- with .Values.chain }}\n  chain: {{ . | quote }}\n{{- end }}",
+            "{{- with .Values.chain }}\n  chain: {{ . | quote }}\n{{- end }}" + EdgeTemplates.SETTINGS,
             "\"" + IMAGE + "\"",
             "{{ required \"image: of masters and routers\" .Values.image | quote }}",
             "\"" + HTTPS_PORT + "\"",
@@ -107,7 +107,7 @@ public final class HelmChart {
                 appVersion: "%s"
                 kubeVersion: ">=1.20.0-0"
                 """.formatted(Commands.VERSION, Commands.VERSION));
-        Files.writeString(folder.resolve("values.yaml"), VALUES);
+        Files.writeString(folder.resolve("values.yaml"), VALUES + EdgeTemplates.VALUES);
         for (HasMetadata object : ZoneManifests.portable(SETTINGS, Programs.pods(SETTINGS, IMAGE))) {
             boolean definition = object.getKind().equals("CustomResourceDefinition");
             String yaml = Serialization.asYaml(object);
@@ -142,7 +142,7 @@ public final class HelmChart {
     }
 
     private static String template(HasMetadata object, String yaml) {
-        String template = yaml;
+        String template = EdgeTemplates.withPorts(yaml);
         for (Map.Entry<String, String> reference : REFERENCES.entrySet()) {
             template = template.replace(reference.getKey(), reference.getValue());
         }

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import net.statemesh.api.EdgeSettings;
 import net.statemesh.api.ZoneSettings;
 import net.statemesh.launcher.program.Programs;
 import net.statemesh.zone.install.StorageSettings;
@@ -30,13 +31,32 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Helm itself is the judge. */
 class HelmChartTest {
     private static final String IMAGE = "registry.example.net:5000/statemesh/zone:1";
-    private static final ZoneSettings SETTINGS =
-            new ZoneSettings("prod", "example.net", 8443, 8080, "registry.example.net:5000");
+    private static final String PUBLIC = """
+            udpPorts: 20000-20002
+            dnsPort: 53
+            addresses: [192.0.2.1, 192.0.2.2]
+            nameServers: 192.0.2.53
+            acme: [https://acme.example.net/directory]
+            acmeRoots: "two\\nlines"
+            caa: [ca.example]
+            resolver: 192.0.2.9:53
+            proxyFrom: [10.0.0.0/8]
+            """;
+    private static final EdgeSettings EDGE = new EdgeSettings(
+            "20000-20002",
+            53,
+            List.of("192.0.2.1", "192.0.2.2"),
+            List.of("192.0.2.53"),
+            List.of("https://acme.example.net/directory"),
+            "two\nlines",
+            List.of("ca.example"),
+            "192.0.2.9:53",
+            List.of("10.0.0.0/8"));
     private static final ObjectMapper YAML = new YAMLMapper();
 
     @TempDir
@@ -54,28 +74,38 @@ class HelmChartTest {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void helmMakesOfItWhatZoneInstallApplies(boolean storage) throws IOException {
-        List<HasMetadata> pods = new ArrayList<>(Programs.pods(SETTINGS, IMAGE));
+    @CsvSource({"false,false", "true,false", "false,true"})
+    void helmMakesOfItWhatZoneInstallApplies(boolean storage, boolean isPublic) throws IOException {
+        ZoneSettings settings = new ZoneSettings(
+                "prod",
+                "example.net",
+                8443,
+                8080,
+                "registry.example.net:5000",
+                "",
+                "",
+                isPublic ? EDGE : EdgeSettings.NONE);
+        List<HasMetadata> pods = new ArrayList<>(Programs.pods(settings, IMAGE));
         if (storage) {
             pods.addAll(
-                    VolumeManifests.onCluster(SETTINGS, IMAGE, new StorageSettings("/srv/kubelet", true), List.of()));
+                    VolumeManifests.onCluster(settings, IMAGE, new StorageSettings("/srv/kubelet", true), List.of()));
         }
         String rendered = template()
+                .withValuesFile(Files.writeString(folder.resolve("own.yaml"), isPublic ? PUBLIC : "{}"))
                 .set("storage", storage)
                 .set("kubeletFolder", "/srv/kubelet")
                 .set("nearBuckets", true)
-                .set("name", SETTINGS.name())
-                .set("domain", SETTINGS.domain())
-                .set("httpsPort", SETTINGS.httpsPort())
-                .set("httpPort", SETTINGS.httpPort())
-                .set("registry", SETTINGS.registry())
+                .set("name", settings.name())
+                .set("domain", settings.domain())
+                .set("httpsPort", settings.httpsPort())
+                .set("httpPort", settings.httpPort())
+                .set("registry", settings.registry())
                 .set("image", IMAGE)
                 .call();
         Map<String, JsonNode> made = new TreeMap<>();
         YAML.readerFor(JsonNode.class).<JsonNode>readValues(rendered).readAll().forEach(object -> put(made, object));
         Map<String, JsonNode> applied = new TreeMap<>();
-        for (HasMetadata object : ZoneManifests.portable(SETTINGS, pods)) {
+        for (HasMetadata object : ZoneManifests.portable(settings, pods)) {
             put(applied, YAML.readTree(Serialization.asYaml(object)));
         }
         try (Stream<Path> definitions = Files.list(folder.resolve("crds"))) {
@@ -107,6 +137,24 @@ class HelmChartTest {
                     .forEach(given -> command.set(given, "x"));
             assertThatThrownBy(command::call).hasMessageContaining(left + ":");
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "udpPorts,20000",
+        "udpPorts,20009-20000",
+        "udpPorts,20000-29999",
+        "dnsPort,53",
+        "acme,https://ca.example"
+    })
+    void publicSettingsThatAMasterWouldRefuseAreNotInstalled(String key, String value) {
+        TemplateCommand command = template()
+                .set("name", "x")
+                .set("domain", "x")
+                .set("image", IMAGE)
+                .set(key, value);
+
+        assertThatThrownBy(command::call).hasMessageContaining(key + ":");
     }
 
     private TemplateCommand template() {

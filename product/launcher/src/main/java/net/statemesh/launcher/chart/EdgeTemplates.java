@@ -1,0 +1,79 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.launcher.chart;
+
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import net.statemesh.api.EdgeSettings;
+import net.statemesh.zone.install.RouterPods;
+
+/** What the chart has of the {@link EdgeSettings}. They add entries and ports, so no replacement of a value will do. */
+final class EdgeTemplates {
+    static final String VALUES = """
+            # How the zone meets the public, as the options of `statemesh zone install` of these names. All are optional.
+            # Ports for UDP entrypoints, FIRST-LAST.
+            udpPorts: ""
+            # Where routers answer for the zone's names; 0: they do not.
+            dnsPort: 0
+            # IP addresses of the routers, and of the zone's name servers.
+            addresses: []
+            nameServers: []
+            # Directories of certificate authorities, to whose terms you agree, and the PEM by which they are trusted (--set-file).
+            acme: []
+            acmeRoots: ""
+            # Domains of the authorities that alone may certify the zone's names.
+            caa: []
+            # IP:PORT that is asked about customers' domains.
+            resolver: ""
+            # Ranges of balancers whose connections begin with a PROXY header.
+            proxyFrom: []
+            """;
+
+    /** For the end of a line of the data of the zone's ConfigMap. */
+    static final String SETTINGS = """
+
+            {{- if and .Values.dnsPort (not (or .Values.nameServers .Values.addresses)) }}
+            {{- fail "dnsPort: needs nameServers, the addresses of routers that the parent domain names as its servers" }}
+            {{- else if and .Values.acme (not .Values.dnsPort) }}
+            {{- fail "acme: needs dnsPort, since authorities ask the zone's own name servers" }}
+            {{- end }}
+            {{- range $key := list %s }}
+            {{- with index $.Values $key }}
+              {{ $key }}: {{ join "," . | quote }}
+            {{- end }}
+            {{- end }}""".formatted(Stream.of(EdgeSettings.class.getRecordComponents())
+            .map(setting -> '"' + setting.getName() + '"')
+            .collect(Collectors.joining(" ")));
+
+    private static final Pattern LAST_PORT =
+            Pattern.compile("( *)- containerPort: " + RouterPods.HTTP3_PORT + "\n.*\n.*\n");
+
+    private EdgeTemplates() {}
+
+    /** The routers' pods get the ports that {@link RouterPods} would give them; other objects stay as they are. */
+    static String withPorts(String yaml) {
+        return LAST_PORT
+                .matcher(yaml)
+                .replaceFirst(last -> Matcher.quoteReplacement(last.group() + ports(last.group(1))));
+    }
+
+    private static String ports(String indent) {
+        return """
+            {{- with .Values.dnsPort }}
+            %1$s- {containerPort: %2$d, hostPort: {{ . }}, protocol: UDP}
+            %1$s- {containerPort: %3$d, hostPort: {{ . }}, protocol: TCP}
+            {{- end }}
+            {{- with .Values.udpPorts }}
+            {{- $ends := splitList "-" (toString .) }}
+            {{- $ports := untilStep (atoi (first $ends)) (atoi (last $ends) | add1 | int) 1 }}
+            {{- if or (ne (len $ends) 2) (not $ports) (gt (len $ports) %4$d) }}
+            {{- fail (print "udpPorts: a range like 20000-20099, of %4$d at most, not " .) }}
+            {{- end }}
+            {{- range $ports }}
+            %1$s- {containerPort: {{ . }}, hostPort: {{ . }}, protocol: UDP}
+            {{- end }}
+            {{- end }}
+            """.formatted(indent, RouterPods.DNS_UDP_PORT, RouterPods.DNS_TCP_PORT, EdgeSettings.MAX_UDP_PORTS);
+    }
+}
