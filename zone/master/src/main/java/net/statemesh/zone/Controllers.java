@@ -140,8 +140,11 @@ final class Controllers implements AutoCloseable {
                 config.identity(),
                 clock));
         parts.keep(new ServiceController(guarded, cache));
-        parts.keep(new IngressController(guarded, cache, view.settings(), events, view.applications()::add));
-        parts.keep(new GatewayController(guarded, cache, view.settings(), clock));
+        IngressController ingresses =
+                parts.keep(new IngressController(guarded, cache, view.settings(), events, view.applications()::add));
+        GatewayController gateways = parts.keep(new GatewayController(guarded, cache, view.settings(), clock));
+        view.settings().onChange(ingresses::judgeAll);
+        view.settings().onChange(gateways::judgeAll);
         parts.keep(new AutoscaleController(guarded, cache, events, clock));
         parts.keep(new RunController(guarded, cache, view.settings(), nodes::life, events, clock));
         parts.keep(new DomainController(guarded, cache, view.settings(), clock));

@@ -2,8 +2,10 @@
 package net.statemesh.zone.cache;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import net.statemesh.api.SystemNames;
@@ -16,14 +18,19 @@ import org.slf4j.LoggerFactory;
 public final class SettingsView implements Supplier<ZoneSettings> {
     private static final Logger LOG = LoggerFactory.getLogger(SettingsView.class);
 
-    private final Consumer<ZoneSettings> changed;
+    private final List<Consumer<ZoneSettings>> listeners = new CopyOnWriteArrayList<>();
     private final CompletableFuture<ZoneSettings> first = new CompletableFuture<>();
     private volatile @Nullable ZoneSettings current;
 
     /** @param changed told the new ones after good settings were replaced by others */
     public SettingsView(ZoneCache cache, Consumer<ZoneSettings> changed) {
-        this.changed = changed;
+        listeners.add(changed);
         cache.settings().addEventHandler(ChangeHandler.of(this::take, this::gone));
+    }
+
+    /** Told after good settings were replaced by others. */
+    public void onChange(Runnable listener) {
+        listeners.add(_ -> listener.run());
     }
 
     /** Completes with the first good settings. */
@@ -47,7 +54,7 @@ public final class SettingsView implements Supplier<ZoneSettings> {
                 first.complete(read);
             } else if (!before.equals(read)) {
                 LOG.info("settings={} replace={}", read, before);
-                changed.accept(read);
+                listeners.forEach(listener -> listener.accept(read));
             }
         } catch (IllegalArgumentException e) {
             LOG.warn("the zone's settings are malformed; {}: {}", effect(), e.getMessage());

@@ -60,6 +60,7 @@ public final class ZoneCache implements AutoCloseable {
     private final SharedIndexInformer<NetworkPolicy> policies;
     private final SharedIndexInformer<RoleBinding> roleBindings;
     private final SharedIndexInformer<Service> services;
+    private final EveryService everyService;
     private final SharedIndexInformer<Ingress> ingresses;
     private final SharedIndexInformer<IngressClass> ingressClasses;
     private final SharedIndexInformer<ConfigMap> settings;
@@ -95,6 +96,7 @@ public final class ZoneCache implements AutoCloseable {
                 client.network().v1().networkPolicies().inAnyNamespace().withLabel(Labels.MANAGED_BY, "statemesh"));
         roleBindings = prepare(client.rbac().roleBindings().inAnyNamespace().withField(NAME, ProjectObjects.NAME));
         services = prepare(client.services().inAnyNamespace().withLabel(Labels.APPLICATION));
+        everyService = new EveryService(prepare(client.services().inAnyNamespace()));
         ingresses = prepare(client.network().v1().ingresses().inAnyNamespace());
         ingressClasses = prepare(client.network().v1().ingressClasses());
         settings =
@@ -157,6 +159,10 @@ public final class ZoneCache implements AutoCloseable {
         return services;
     }
 
+    public EveryService everyService() {
+        return everyService;
+    }
+
     public SharedIndexInformer<Ingress> ingresses() {
         return ingresses;
     }
@@ -212,6 +218,7 @@ public final class ZoneCache implements AutoCloseable {
     @Override
     public void close() {
         all().forEach(SharedIndexInformer::stop);
+        everyService.stop();
     }
 
     private List<SharedIndexInformer<? extends HasMetadata>> all() {

@@ -3,21 +3,16 @@ package net.statemesh.zone.ingress;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
-import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.networking.v1.Ingress;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import io.fabric8.kubernetes.client.informers.cache.Cache;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import net.statemesh.api.ZoneSettings;
@@ -30,26 +25,20 @@ import net.statemesh.zone.plan.gateway.GatewayStatus;
 import net.statemesh.zone.plan.gateway.RoutePlan;
 import net.statemesh.zone.queue.WorkQueue;
 import net.statemesh.zone.queue.Workers;
-import org.jspecify.annotations.Nullable;
 
 /** Keeps an Ingress for each route of the Gateway API that a Gateway of the zone takes, and the status of routes, Gateways and classes. */
 public final class GatewayController implements AutoCloseable {
-    /** For the definitions, which a cluster may get at any time, and for other settings. */
+    /** For the definitions, which a cluster may get at any time. */
     private static final Duration LOOKS = Duration.ofSeconds(10);
-
-    private static final long NO_RESYNC = 0;
 
     private final KubernetesClient client;
     private final ZoneCache cache;
     private final Supplier<ZoneSettings> zone;
     private final InstantSource clock;
     private final GatewayObjects objects;
-    private final SharedIndexInformer<Service> services;
     private final WorkQueue<Key> queue = new WorkQueue<>();
     private final Workers<Key> worker;
     private final Daemon looks;
-    private final AtomicBoolean watchesServices = new AtomicBoolean();
-    private volatile @Nullable ZoneSettings judgedBy;
 
     /** @param name with its namespace before it, where it has one */
     private record Key(String kind, String name) {}
@@ -62,10 +51,7 @@ public final class GatewayController implements AutoCloseable {
         this.zone = zone;
         this.clock = clock;
         objects = new GatewayObjects(client);
-        services = client.services().inAnyNamespace().runnableInformer(NO_RESYNC);
-        services.exceptionHandler((_, _) -> true);
-        Consumer<Service> service = changed -> addRoutesIn(changed.getMetadata().getNamespace());
-        services.addEventHandler(ChangeHandler.of(service, service));
+        cache.everyService().listen(this::addRoutesIn, this::judgeAll);
         cache.namespaces()
                 .addEventHandler(ChangeHandler.of(
                         changed -> addRoutesIn(changed.getMetadata().getName()), _ -> {}));
@@ -75,36 +61,17 @@ public final class GatewayController implements AutoCloseable {
     }
 
     private Duration look() {
-        objects.look(this::changed, this::addAll);
-        ZoneSettings before = judgedBy;
-        if (before != null && !before.equals(zone.get())) {
-            judgedBy = zone.get();
-            addAll();
-        }
+        objects.look(this::add, this::addDependents, this::judgeAll);
         return LOOKS;
     }
 
-    private void changed(GenericKubernetesResource object) {
-        String name = Cache.metaNamespaceKeyFunc(object);
-        queue.add(new Key(object.getKind(), name));
+    private void addDependents(GenericKubernetesResource object) {
         switch (object.getKind()) {
-            case GatewayApi.CLASS -> addAll();
-            case GatewayApi.GATEWAY -> routesOf(name).forEach(this::add);
-            default -> gatewaysOf(object).forEach(gateway -> queue.add(new Key(GatewayApi.GATEWAY, gateway)));
+            case GatewayApi.CLASS -> judgeAll();
+            case GatewayApi.GATEWAY ->
+                objects.routesOf(Cache.metaNamespaceKeyFunc(object)).forEach(this::add);
+            default -> objects.gatewaysOf(object).forEach(gateway -> queue.add(new Key(GatewayApi.GATEWAY, gateway)));
         }
-    }
-
-    private Stream<GenericKubernetesResource> routes() {
-        return GatewayApi.ROUTES.stream().map(objects::all).flatMap(List::stream);
-    }
-
-    private Stream<GenericKubernetesResource> routesOf(String gateway) {
-        return routes().filter(route -> gatewaysOf(route).anyMatch(gateway::equals));
-    }
-
-    private Stream<String> gatewaysOf(GenericKubernetesResource route) {
-        JsonNode tree = objects.tree(route);
-        return tree.at("/spec/parentRefs").valueStream().flatMap(parent -> GatewayApi.gatewayOf(tree, parent).stream());
     }
 
     private void add(GenericKubernetesResource object) {
@@ -112,38 +79,35 @@ public final class GatewayController implements AutoCloseable {
     }
 
     private void addRoutesIn(String namespace) {
-        routes().filter(route -> route.getMetadata().getNamespace().equals(namespace))
-                .forEach(this::add);
+        objects.routesIn(namespace).forEach(this::add);
     }
 
     /** Its own route may be gone; the others may have waited for its name or for one of its paths. */
     private void addRoutesBeside(Ingress ingress) {
+        addRouteOf(ingress);
+        addRoutesIn(ingress.getMetadata().getNamespace());
+    }
+
+    private void addRouteOf(Ingress ingress) {
         String namespace = ingress.getMetadata().getNamespace();
         RoutePlan.routeOf(ingress)
                 .ifPresent(route ->
                         queue.add(new Key(route.getKind(), Cache.namespaceKeyFunc(namespace, route.getName()))));
-        addRoutesIn(namespace);
     }
 
-    private void addAll() {
+    /** For when the zone has other settings. */
+    public void judgeAll() {
         queue.add(new Key(GatewayApi.CLASS, IngressClasses.NAME));
-        Stream.of(objects.all(GatewayApi.CLASS).stream(), objects.all(GatewayApi.GATEWAY).stream(), routes())
-                .flatMap(each -> each)
-                .forEach(this::add);
-        for (Ingress ingress : cache.ingresses().getStore().list()) {
-            RoutePlan.routeOf(ingress)
-                    .ifPresent(route -> queue.add(new Key(
-                            route.getKind(),
-                            Cache.namespaceKeyFunc(ingress.getMetadata().getNamespace(), route.getName()))));
-        }
+        objects.all().forEach(this::add);
+        cache.ingresses().getStore().list().forEach(this::addRouteOf);
     }
 
     private void reconcile(Key key) {
         // half a picture would take Ingresses away; when the rest is there, everything comes again
-        if (!Stream.of(GatewayApi.CLASS, GatewayApi.GATEWAY, key.kind()).allMatch(objects::knows) || !knowsServices()) {
+        if (!Stream.of(GatewayApi.CLASS, GatewayApi.GATEWAY, key.kind()).allMatch(objects::knows)
+                || !cache.everyService().areKnown()) {
             return;
         }
-        judgedBy = Objects.requireNonNullElse(judgedBy, zone.get());
         switch (key.kind()) {
             case GatewayApi.CLASS -> reconcileClass(key.name());
             case GatewayApi.GATEWAY ->
@@ -152,7 +116,7 @@ public final class GatewayController implements AutoCloseable {
                                 gateway,
                                 GatewayStatus.of(
                                         gateway,
-                                        routesOf(key.name())
+                                        objects.routesOf(key.name())
                                                 .map(objects::tree)
                                                 .map(this::plan)
                                                 .toList(),
@@ -160,13 +124,6 @@ public final class GatewayController implements AutoCloseable {
                                         clock.instant())));
             default -> reconcileRoute(key);
         }
-    }
-
-    private boolean knowsServices() {
-        if (!watchesServices.getAndSet(true)) {
-            var _ = services.start().whenComplete((_, _) -> addAll());
-        }
-        return services.hasSynced();
     }
 
     private void reconcileClass(String name) {
@@ -215,7 +172,7 @@ public final class GatewayController implements AutoCloseable {
             plan.status(
                             present,
                             IngressHosts.claims(cache, zone.get()),
-                            service -> services.getStore().getByKey(Cache.namespaceKeyFunc(namespace, service)),
+                            service -> cache.everyService().find(namespace, service),
                             clock.instant())
                     .ifPresent(status -> objects.writeStatus(route, status));
         } else if (wanted == null) {
@@ -232,6 +189,5 @@ public final class GatewayController implements AutoCloseable {
         looks.close();
         worker.close();
         objects.close();
-        services.stop();
     }
 }

@@ -11,6 +11,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
+import io.fabric8.kubernetes.client.informers.cache.Cache;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -18,12 +19,15 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import net.statemesh.api.ConsistentIndex;
 import net.statemesh.zone.cache.ChangeHandler;
 import net.statemesh.zone.plan.gateway.GatewayApi;
+import org.jspecify.annotations.Nullable;
 
 /** The objects of the Gateway API, from the moment on at which somebody has installed its definitions. */
 final class GatewayObjects implements AutoCloseable {
     private static final long NO_RESYNC = 0;
+    private static final String BY_GATEWAY = "gateway";
     private static final String API = GatewayApi.GROUP + "/" + GatewayApi.VERSION;
     private static final List<String> KINDS =
             List.of(GatewayApi.CLASS, GatewayApi.GATEWAY, GatewayApi.HTTP_ROUTE, GatewayApi.GRPC_ROUTE);
@@ -40,10 +44,12 @@ final class GatewayObjects implements AutoCloseable {
     /**
      * Begins to watch the kinds that the API server has got since the last look.
      *
-     * @param changed told of an object as it was, and as it is
+     * @param touched told of every change, also of a status
+     * @param changed told of an object that came or went, and of one with another spec as it was, and as it is
      * @param listed told when all of a kind are known
      */
-    void look(Consumer<GenericKubernetesResource> changed, Runnable listed) {
+    void look(
+            Consumer<GenericKubernetesResource> touched, Consumer<GenericKubernetesResource> changed, Runnable listed) {
         APIResourceList offered = kinds.size() == KINDS.size() ? null : client.getApiResources(API);
         for (APIResource resource : offered == null ? List.<APIResource>of() : offered.getResources()) {
             if (KINDS.contains(resource.getKind())
@@ -53,9 +59,14 @@ final class GatewayObjects implements AutoCloseable {
                 SharedIndexInformer<GenericKubernetesResource> informer =
                         client.genericKubernetesResources(type).inAnyNamespace().runnableInformer(NO_RESYNC);
                 informer.exceptionHandler((_, _) -> true);
+                informer.addIndexers(Map.of(BY_GATEWAY, this::gatewaysOf));
+                informer.addEventHandler(ChangeHandler.of(touched, touched));
                 informer.addEventHandler(ChangeHandler.comparing(
-                        (before, now) ->
-                                Stream.of(before, now).filter(Objects::nonNull).forEach(changed),
+                        (before, now) -> {
+                            if (before == null || !Objects.equals(spec(before), spec(now))) {
+                                Stream.of(before, now).filter(Objects::nonNull).forEach(changed);
+                            }
+                        },
                         changed));
                 kinds.put(resource.getKind(), new Watched(type, informer));
                 var _ = informer.start().whenComplete((_, _) -> listed.run());
@@ -69,10 +80,37 @@ final class GatewayObjects implements AutoCloseable {
         return watched != null && watched.informer().hasSynced();
     }
 
-    List<GenericKubernetesResource> all(String kind) {
-        return Stream.ofNullable(kinds.get(kind))
-                .flatMap(watched -> watched.informer().getStore().list().stream())
+    Stream<GenericKubernetesResource> all() {
+        return kinds.values().stream().flatMap(watched -> watched.informer().getStore().list().stream());
+    }
+
+    /** @param gateway {@code namespace/name} */
+    Stream<GenericKubernetesResource> routesOf(String gateway) {
+        return routes(BY_GATEWAY, gateway);
+    }
+
+    Stream<GenericKubernetesResource> routesIn(String namespace) {
+        return routes(Cache.NAMESPACE_INDEX, namespace);
+    }
+
+    private Stream<GenericKubernetesResource> routes(String index, String key) {
+        return GatewayApi.ROUTES.stream()
+                .map(kinds::get)
+                .filter(Objects::nonNull)
+                .flatMap(watched -> ConsistentIndex.read(watched.informer().getIndexer(), index, key).stream());
+    }
+
+    /** Those that a route names, each as {@code namespace/name}. */
+    List<String> gatewaysOf(GenericKubernetesResource route) {
+        JsonNode tree = tree(route);
+        return tree.at("/spec/parentRefs")
+                .valueStream()
+                .flatMap(parent -> GatewayApi.gatewayOf(tree, parent).stream())
                 .toList();
+    }
+
+    private static @Nullable Object spec(GenericKubernetesResource object) {
+        return object.getAdditionalProperties().get("spec");
     }
 
     /** @param key {@code namespace/name}, or the name of a class */

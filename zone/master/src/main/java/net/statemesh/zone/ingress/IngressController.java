@@ -1,14 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.zone.ingress;
 
-import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.networking.v1.Ingress;
 import io.fabric8.kubernetes.api.model.networking.v1.IngressBuilder;
 import io.fabric8.kubernetes.api.model.networking.v1.IngressClass;
 import io.fabric8.kubernetes.api.model.networking.v1.IngressLoadBalancerIngress;
 import io.fabric8.kubernetes.api.model.networking.v1.IngressLoadBalancerIngressBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import io.fabric8.kubernetes.client.informers.cache.Cache;
 import java.time.Duration;
 import java.util.HashMap;
@@ -29,7 +27,6 @@ import net.statemesh.api.application.ApplicationStatus;
 import net.statemesh.api.application.Entrypoint;
 import net.statemesh.api.ingress.IngressClasses;
 import net.statemesh.api.ingress.IngressNames;
-import net.statemesh.daemon.Daemon;
 import net.statemesh.zone.cache.ChangeHandler;
 import net.statemesh.zone.cache.ObjectKey;
 import net.statemesh.zone.cache.ZoneCache;
@@ -37,33 +34,25 @@ import net.statemesh.zone.event.EventRecorder;
 import net.statemesh.zone.plan.ingress.IngressVerdict;
 import net.statemesh.zone.queue.WorkQueue;
 import net.statemesh.zone.queue.Workers;
-import org.jspecify.annotations.Nullable;
 
 /** Keeps the status of every Ingress of the zone's class: the hosts that it holds. */
 public final class IngressController implements AutoCloseable {
     /** Kubernetes forgets an Event after an hour, and an Ingress has no conditions: what is still wrong is said again. */
     private static final Duration REMINDER = Duration.ofMinutes(30);
 
-    private static final Duration SETTINGS_LOOKS = Duration.ofSeconds(5);
     /** Events about one Ingress at a time. */
     private static final int MAX_WARNINGS = 16;
-
-    private static final long NO_RESYNC = 0;
 
     private final KubernetesClient client;
     private final ZoneCache cache;
     private final Supplier<ZoneSettings> zone;
     private final EventRecorder events;
     private final Consumer<ObjectKey> applications;
-    private final SharedIndexInformer<Service> services;
     private final WorkQueue<ObjectKey> queue = new WorkQueue<>();
     private final HostIndex ingressHosts = new HostIndex();
     private final HostIndex applicationHosts = new HostIndex();
     private final Map<ObjectKey, Said> said = new HashMap<>();
     private final Workers<ObjectKey> worker;
-    private final Daemon settings;
-    private volatile @Nullable ZoneSettings judgedBy;
-    private boolean watchesServices;
 
     private record Said(String uid, List<IngressVerdict.Warning> warnings, long sinceNanos) {}
 
@@ -83,24 +72,14 @@ public final class IngressController implements AutoCloseable {
         this.zone = zone;
         this.events = events;
         this.applications = applications;
-        services = client.services().inAnyNamespace().runnableInformer(NO_RESYNC);
-        services.exceptionHandler((_, _) -> true);
-        services.addEventHandler(ChangeHandler.of(this::addNeighbours, this::addNeighbours));
+        cache.everyService().listen(this::addAllIn, this::judgeAll);
         cache.ingresses()
                 .addEventHandler(ChangeHandler.of(each -> changed(each, hosts(each)), gone -> changed(gone, Set.of())));
-        cache.ingressClasses().addEventHandler(ChangeHandler.of(_ -> addAll(), _ -> addAll()));
+        cache.ingressClasses().addEventHandler(ChangeHandler.of(_ -> judgeAll(), _ -> judgeAll()));
         cache.applications()
                 .addEventHandler(ChangeHandler.of(each -> changed(each, hosts(each)), gone -> changed(gone, Set.of())));
         // one grant at a time
         worker = Workers.start("ingress", 1, queue, this::reconcile);
-        settings = Daemon.start("ingress-settings", Set.of(), () -> {
-            ZoneSettings before = judgedBy;
-            if (before != null && !before.equals(zone.get())) {
-                judgedBy = zone.get();
-                addAll();
-            }
-            return SETTINGS_LOOKS;
-        });
     }
 
     private void changed(Ingress ingress, Set<String> hosts) {
@@ -137,15 +116,13 @@ public final class IngressController implements AutoCloseable {
                 .collect(Collectors.toSet());
     }
 
-    private void addNeighbours(Service service) {
-        ConsistentIndex.read(
-                        cache.ingresses().getIndexer(),
-                        Cache.NAMESPACE_INDEX,
-                        service.getMetadata().getNamespace())
+    private void addAllIn(String namespace) {
+        ConsistentIndex.read(cache.ingresses().getIndexer(), Cache.NAMESPACE_INDEX, namespace)
                 .forEach(ingress -> queue.add(ObjectKey.of(ingress)));
     }
 
-    private void addAll() {
+    /** For when the zone has other settings. */
+    public void judgeAll() {
         cache.ingresses().getStore().list().forEach(ingress -> queue.add(ObjectKey.of(ingress)));
     }
 
@@ -156,17 +133,16 @@ public final class IngressController implements AutoCloseable {
             return;
         }
         ZoneSettings now = zone.get();
-        judgedBy = Objects.requireNonNullElse(judgedBy, now);
         List<IngressClass> classes = cache.ingressClasses().getStore().list();
         boolean ours = IngressClasses.isOurs(ingress, classes);
-        if (ours && !knowsServices()) {
+        if (ours && !cache.everyService().areKnown()) {
             return;
         }
         IngressVerdict verdict = ours
                 ? IngressVerdict.of(
                         ingress,
                         IngressHosts.claims(cache, now),
-                        name -> services.getStore().getByKey(new ObjectKey(key.namespace(), name).toString()))
+                        name -> cache.everyService().find(key.namespace(), name))
                 : IngressVerdict.ofForeign(ingress, classes, now);
         if (!verdict.hosts().equals(IngressNames.held(ingress))) {
             write(ingress, verdict.hosts(), ours);
@@ -180,15 +156,6 @@ public final class IngressController implements AutoCloseable {
             }
         }
         warn(key, ingress, verdict.warnings().stream().limit(MAX_WARNINGS).toList());
-    }
-
-    /** They are watched from the first Ingress on that is the zone's; when they are there, every Ingress comes again. */
-    private boolean knowsServices() {
-        if (!watchesServices) {
-            watchesServices = true;
-            var _ = services.start().whenComplete((_, _) -> addAll());
-        }
-        return services.hasSynced();
     }
 
     /** Fails with a conflict when somebody has changed the Ingress meanwhile. */
@@ -230,8 +197,6 @@ public final class IngressController implements AutoCloseable {
 
     @Override
     public void close() {
-        settings.close();
         worker.close();
-        services.stop();
     }
 }

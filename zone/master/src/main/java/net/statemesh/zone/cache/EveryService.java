@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.zone.cache;
+
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
+import io.fabric8.kubernetes.client.informers.cache.Cache;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** All Services of the cluster. They are watched from the first question on: most zones have no Ingress that would need them. */
+public final class EveryService {
+    private final SharedIndexInformer<Service> informer;
+    private final AtomicBoolean isWatched = new AtomicBoolean();
+    private final CompletableFuture<Void> listed = new CompletableFuture<>();
+
+    EveryService(SharedIndexInformer<Service> informer) {
+        this.informer = informer;
+    }
+
+    /**
+     * Tells of what happens from now on.
+     *
+     * @param changedIn told the namespace of one that came, changed or went
+     * @param known told once, when {@link #areKnown} has become true
+     */
+    public void listen(Consumer<String> changedIn, Runnable known) {
+        Consumer<Service> changed =
+                service -> changedIn.accept(service.getMetadata().getNamespace());
+        informer.addEventHandler(ChangeHandler.of(changed, changed));
+        var _ = listed.thenRun(known);
+    }
+
+    /** Whether what is not found is not there. */
+    public boolean areKnown() {
+        if (!isWatched.getAndSet(true)) {
+            var _ = informer.start().whenComplete((_, _) -> listed.complete(null));
+        }
+        return informer.hasSynced();
+    }
+
+    public @Nullable Service find(String namespace, String name) {
+        return informer.getStore().getByKey(Cache.namespaceKeyFunc(namespace, name));
+    }
+
+    void stop() {
+        informer.stop();
+    }
+}
