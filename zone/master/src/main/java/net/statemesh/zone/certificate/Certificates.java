@@ -99,15 +99,12 @@ final class Certificates {
             if (login.getSession().resourceUrlOptional(Resource.RENEWAL_INFO).isPresent()) {
                 RenewalInfo window = login.bindRenewalInfo(certificate);
                 retryAfter = window.fetch();
-                if (!window.getSuggestedWindowEnd().isAfter(window.getSuggestedWindowStart())) {
-                    throw new AcmeException("its window does not end after it begins");
-                }
                 renewAt = Renewal.within(
                         window.getSuggestedWindowStart(),
                         window.getSuggestedWindowEnd(),
                         certificate.getSerialNumber());
             }
-        } catch (AcmeException | IOException | AcmeProtocolException e) {
+        } catch (AcmeException | IOException | AcmeProtocolException | IllegalArgumentException e) {
             LOG.warn("event=no-renewal-window domain={} cause=\"{}\"", kept.domain(), e.getMessage());
         }
         kept.write(Map.of(

@@ -23,6 +23,9 @@ public final class Renewal {
 
     /** A moment in the window that the authority suggests (RFC 9773, 4.2); the same whenever it is asked, and another for each certificate. */
     public static Instant within(Instant start, Instant end, BigInteger serial) {
+        if (!end.isAfter(start)) {
+            throw new IllegalArgumentException("the window does not end after it begins");
+        }
         return start.plus(Duration.between(start, end)
                 .dividedBy(SPREAD)
                 .multipliedBy(serial.mod(BigInteger.valueOf(SPREAD)).longValue()));

@@ -2,6 +2,7 @@
 package net.statemesh.zone.plan.certificate;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.math.BigInteger;
 import java.time.Duration;
@@ -36,6 +37,7 @@ class RenewalTest {
 
         assertThat(Renewal.within(T0, end, BigInteger.valueOf(7_250))).isEqualTo(T0.plusSeconds(250));
         assertThat(Renewal.within(T0, end, BigInteger.valueOf(999))).isBefore(end);
+        assertThatThrownBy(() -> Renewal.within(end, T0, BigInteger.ONE)).isInstanceOf(IllegalArgumentException.class);
     }
 
     @Test
