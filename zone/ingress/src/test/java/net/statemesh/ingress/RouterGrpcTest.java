@@ -7,7 +7,9 @@ import static org.awaitility.Awaitility.await;
 
 import com.google.common.util.concurrent.ListenableFuture;
 import io.grpc.CallOptions;
+import io.grpc.ClientInterceptors;
 import io.grpc.ManagedChannel;
+import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Server;
 import io.grpc.ServerServiceDefinition;
@@ -17,6 +19,7 @@ import io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.ClientCalls;
+import io.grpc.stub.MetadataUtils;
 import io.grpc.stub.ServerCalls;
 import io.grpc.stub.StreamObserver;
 import java.io.ByteArrayInputStream;
@@ -39,6 +42,12 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import net.statemesh.api.application.Entrypoint;
+import net.statemesh.api.route.RequestMatch;
+import net.statemesh.ingress.route.ApplicationRoutes;
+import net.statemesh.ingress.route.Balancing;
+import net.statemesh.ingress.route.Branching;
+import net.statemesh.ingress.route.Handling;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -126,6 +135,31 @@ class RouterGrpcTest {
         answers.forEachRemaining(received::add);
 
         assertThat(received).hasSize(MESSAGES).containsOnly("hello");
+    }
+
+    /** As a GRPCRoute has it: a method is an exact path, and metadata are headers. */
+    @Test
+    void callTakesTheBranchOfItsMethodAndMetadata() {
+        Branching canary = new Branching(new RequestMatch(null, Map.of("env", "canary"), Map.of()), List.of(), false);
+        fixture.serve(new ApplicationRoutes.PathClaim(
+                RouterFixture.SHOP,
+                "/test.Echo/Echo",
+                true,
+                80,
+                Balancing.ROUND_ROBIN,
+                RouterFixture.endpoints(server.getPort()),
+                null,
+                new Handling(Entrypoint.Protocol.HTTP, null, null, List.of(), 0, canary)));
+        Metadata metadata = new Metadata();
+        metadata.put(Metadata.Key.of("env", Metadata.ASCII_STRING_MARSHALLER), "canary");
+        var ofCanary = ClientInterceptors.intercept(channel, MetadataUtils.newAttachHeadersInterceptor(metadata));
+
+        assertThat(ClientCalls.blockingUnaryCall(ofCanary, ECHO, CallOptions.DEFAULT, "hi"))
+                .isEqualTo("hi");
+        assertThatThrownBy(() -> ClientCalls.blockingUnaryCall(channel, ECHO, CallOptions.DEFAULT, "hi"))
+                .hasMessageStartingWith("UNIMPLEMENTED");
+        assertThatThrownBy(() -> ClientCalls.blockingUnaryCall(ofCanary, REFUSE, CallOptions.DEFAULT, "hi"))
+                .hasMessageStartingWith("UNIMPLEMENTED");
     }
 
     @Test

@@ -36,7 +36,7 @@ final class GrpcRelay {
     private static final String GRPC = "application/grpc";
     private static final String UNAVAILABLE = "14";
     /** By the status of HTTP; else {@link #UNAVAILABLE}, which clients try again. */
-    private static final Map<Integer, String> CODES = Map.of(401, "16", 403, "7", 413, "8", 429, "8");
+    private static final Map<Integer, String> CODES = Map.of(401, "16", 403, "7", 404, "12", 413, "8", 429, "8");
 
     private static final int MAX_WAITING_FRAMES = 64;
     private static final int MAX_TIMES_TURNED_DOWN = 3;

@@ -37,9 +37,12 @@ public record Branching(RequestMatch match, List<Share> shares, boolean wholePat
                 return false;
             }
         }
-        return match.query().entrySet().stream()
-                .allMatch(
-                        wanted -> query.getOrDefault(wanted.getKey(), List.of()).indexOf(wanted.getValue()) == 0);
+        for (Map.Entry<String, String> wanted : match.query().entrySet()) {
+            if (query.getOrDefault(wanted.getKey(), List.of()).indexOf(wanted.getValue()) != 0) {
+                return false;
+            }
+        }
+        return true;
     }
 
     static Map<String, List<String>> parameters(RequestHead request) {
