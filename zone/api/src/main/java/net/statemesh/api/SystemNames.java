@@ -12,6 +12,8 @@ public final class SystemNames {
     public static final String NODE_SET_CONFIG_MAP = "node-set";
     /** ConfigMap with a {@link net.statemesh.api.traffic.TrafficReport} of each router. */
     public static final String TRAFFIC_CONFIG_MAP = "traffic";
+    /** ConfigMap with the project that has each UDP port, or had it within a day. */
+    public static final String UDP_PORTS_CONFIG_MAP = "udp-ports";
     /** Secret with the key of the health protocol, from which those of nodes are derived; the master's alone. */
     public static final String HEALTH_SECRET = "health";
     /** {@code spec.schedulerName} of every pod that the master makes. */

@@ -5,8 +5,10 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -40,6 +42,7 @@ import net.statemesh.zone.plan.application.ApplicationPlanner;
 import net.statemesh.zone.plan.application.Claims;
 import net.statemesh.zone.plan.application.Observation;
 import net.statemesh.zone.plan.application.Plan;
+import net.statemesh.zone.plan.application.UdpPortUse;
 import net.statemesh.zone.plan.application.UdpPorts;
 import net.statemesh.zone.plan.project.ProjectBandwidth;
 import net.statemesh.zone.queue.WorkQueue;
@@ -67,6 +70,7 @@ public final class ApplicationController implements AutoCloseable {
     private final Refusals refusals = new Refusals(System::nanoTime, new Backoff(Refusals.PAUSE, Refusals.PAUSE));
     private final WrittenApplications written = new WrittenApplications();
     private final ReentrantLock hostGrants = new ReentrantLock();
+    private final UdpPortLedger udpPorts;
     private final WorkQueue<ObjectKey> queue;
     private final Replacements replacements;
     private final Workers<ObjectKey> workers;
@@ -142,6 +146,7 @@ public final class ApplicationController implements AutoCloseable {
         this.drainedBy = drainedBy;
         this.actions = new ReplicaActions(client, events, clock);
         this.mounts = new MountWriter(client, events);
+        this.udpPorts = new UdpPortLedger(client);
         this.releases = new WrittenReleases(cache);
         this.releaseActions = new ReleaseActions(client, events, releases);
         this.replacements = replacements;
@@ -166,6 +171,9 @@ public final class ApplicationController implements AutoCloseable {
             written.forget(key);
             releases.forget(key);
             replacements.forget(key);
+            if (!zone.get().edge().udpPorts().isEmpty()) {
+                notePorts();
+            }
             return;
         }
         ApplicationStatus status = application.getStatus();
@@ -183,16 +191,42 @@ public final class ApplicationController implements AutoCloseable {
         // one grant at a time: two applications that ask for the same host or port must not both find it free
         hostGrants.lock();
         try {
-            Map<String, Integer> ports = UdpPorts.allot(
-                    application, written.over(cache.applications().getIndexer().list()), zone.get());
-            if (ports.equals(status.udpPorts())) {
+            if (hasItsPorts(key, application, status)) {
                 carryOut(key, application, status, status.id());
-            } else {
-                writeStatus(application, status.withUdpPorts(ports)); // which brings the application back here
             }
         } finally {
             hostGrants.unlock();
         }
+    }
+
+    /** Where it has not, they are written, which brings the application back. */
+    private boolean hasItsPorts(ObjectKey key, Application application, ApplicationStatus status) {
+        ZoneSettings settings = zone.get();
+        Map<Integer, Instant> closed = notePorts().closedTo(key.namespace());
+        Map<String, Integer> ports = UdpPorts.allot(application, applications(), settings, closed.keySet());
+        if (!ports.equals(status.udpPorts())) {
+            writeStatus(application, status.withUdpPorts(ports));
+            notePorts();
+            return false;
+        }
+        if (!closed.isEmpty()
+                && UdpPorts.missing(application, settings).findAny().isPresent()) {
+            queue.addAfter(key, Duration.between(clock.instant(), Collections.min(closed.values())));
+        }
+        return true;
+    }
+
+    private UdpPortUse notePorts() {
+        hostGrants.lock();
+        try {
+            return udpPorts.update(applications(), clock.instant());
+        } finally {
+            hostGrants.unlock();
+        }
+    }
+
+    private List<Application> applications() {
+        return written.over(cache.applications().getIndexer().list());
     }
 
     private void carryOut(ObjectKey key, Application application, ApplicationStatus status, String id) {

@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import net.statemesh.api.Reason;
@@ -20,11 +21,19 @@ import net.statemesh.api.validation.Violation;
 public final class UdpPorts {
     private UdpPorts() {}
 
+    /** In a zone where no port rests. */
+    public static Map<String, Integer> allot(Application application, Collection<Application> all, ZoneSettings zone) {
+        return allot(application, all, zone, Set.of());
+    }
+
     /**
      * By the entrypoint's own port; one for which none is left is missing. What it has it keeps. The search for a new one begins at a place that
-     * its id gives, so that a port that was just given up is seldom the next to be given out, while old clients still send to it.
+     * its id gives, so that a port which its project has just given up is seldom the next to be given out.
+     *
+     * @param closed as {@link UdpPortUse#closedTo} its project
      */
-    public static Map<String, Integer> allot(Application application, Collection<Application> all, ZoneSettings zone) {
+    public static Map<String, Integer> allot(
+            Application application, Collection<Application> all, ZoneSettings zone, Set<Integer> closed) {
         List<String> wanted = wanted(application).toList();
         if (wanted.isEmpty()) {
             return Map.of();
@@ -36,6 +45,7 @@ public final class UdpPorts {
         Collections.rotate(free, Objects.hashCode(application.getStatus().id()));
         all.stream().map(UdpPorts::held).forEach(ports -> free.removeAll(ports.values()));
         free.removeAll(allotted.values());
+        free.removeAll(closed);
         wanted.forEach(port -> allotted.computeIfAbsent(port, _ -> free.isEmpty() ? null : free.removeFirst()));
         return allotted;
     }
@@ -49,7 +59,7 @@ public final class UdpPorts {
                         "spec.entrypoints",
                         "UDP " + port,
                         "none more: the zone's ports " + zone.edge().udpPorts()
-                                + " are all taken; its administrator widens --udp-ports",
+                                + " are all taken, or were given up by another project within a day; its administrator widens --udp-ports",
                         Reason.HOST_TAKEN));
     }
 
@@ -59,7 +69,7 @@ public final class UdpPorts {
                 .map(entrypoint -> String.valueOf(entrypoint.port()));
     }
 
-    private static Map<String, Integer> held(Application application) {
+    static Map<String, Integer> held(Application application) {
         return Objects.requireNonNullElse(application.getStatus(), ApplicationStatus.NONE)
                 .udpPorts();
     }

@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.zone.application;
+
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.NonDeletingOperation;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.Map;
+import net.statemesh.api.SystemNames;
+import net.statemesh.api.application.Application;
+import net.statemesh.zone.plan.application.UdpPortUse;
+import org.jspecify.annotations.Nullable;
+
+/** Keeps the {@link UdpPortUse} where the next master finds it. For one thread at a time. */
+final class UdpPortLedger {
+    private final KubernetesClient client;
+    private @Nullable UdpPortUse kept;
+
+    UdpPortLedger(KubernetesClient client) {
+        this.client = client;
+    }
+
+    /** Writes only when a port has changed hands, or has rested enough. */
+    UdpPortUse update(Collection<Application> all, Instant now) {
+        UdpPortUse before = kept == null ? read() : kept;
+        UdpPortUse next = before.after(all, now);
+        if (!next.equals(before)) {
+            client.resource(configMap(next.toData())).createOr(NonDeletingOperation::update);
+        }
+        kept = next;
+        return next;
+    }
+
+    private UdpPortUse read() {
+        ConfigMap found = client.resource(configMap(Map.of())).get();
+        return UdpPortUse.from(found == null ? Map.of() : found.getData());
+    }
+
+    private static ConfigMap configMap(Map<String, String> data) {
+        return new ConfigMapBuilder()
+                .withNewMetadata()
+                .withNamespace(SystemNames.NAMESPACE)
+                .withName(SystemNames.UDP_PORTS_CONFIG_MAP)
+                .endMetadata()
+                .withData(data)
+                .build();
+    }
+}

@@ -1,0 +1,70 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.zone;
+
+import static net.statemesh.zone.TestZone.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Map;
+import net.statemesh.api.ConditionTypes;
+import net.statemesh.api.EdgeSettings;
+import net.statemesh.api.ZoneSettings;
+import net.statemesh.api.application.ApplicationSpec;
+import net.statemesh.api.application.ContainerSpec;
+import net.statemesh.api.application.Entrypoint;
+import net.statemesh.api.application.Phase;
+import net.statemesh.api.application.PortSpec;
+import net.statemesh.api.project.ProjectSpec;
+import org.junit.jupiter.api.Test;
+
+/** A zone with one UDP port. */
+class MasterUdpTest extends MasterFixture {
+    private void deployGame(String where) {
+        Entrypoint udp =
+                new Entrypoint(null, "/", Entrypoint.PathType.PREFIX, 7777, Entrypoint.Protocol.UDP, null, null);
+        zone.deploy(
+                where,
+                "game",
+                ApplicationSpec.of(ContainerSpec.of("game", "game:1")
+                                .withPorts(List.of(new PortSpec(null, 7777, PortSpec.Protocol.UDP))))
+                        .entrypoints(List.of(udp))
+                        .drainSeconds(1)
+                        .build());
+    }
+
+    private void awaitPort() {
+        await().untilAsserted(() -> assertThat(
+                        zone.application(project, "game").getStatus().udpPorts())
+                .containsEntry("7777", 20_000));
+    }
+
+    @Test
+    void portThatWasGivenUpIsKeptFromOtherProjectsAlsoByTheNextMaster() {
+        ZoneSettings was = TestZone.SETTINGS;
+        zone.settings(new ZoneSettings(
+                was.name(),
+                was.domain(),
+                was.httpsPort(),
+                was.httpPort(),
+                was.registry(),
+                "",
+                "",
+                EdgeSettings.from(Map.of("udpPorts", "20000-20000"))));
+        String other = project + "-other";
+        zone.addProject(other, ProjectSpec.ownedBy("bob"));
+        deployGame(project);
+        awaitPort();
+        awaitPhase("game", Phase.SERVING);
+
+        zone.killMaster();
+        zone.admin().resource(zone.application(project, "game")).delete();
+        zone.startMaster();
+        deployGame(other);
+
+        await().untilAsserted(() -> assertThat(
+                        condition(other, "game", ConditionTypes.ACCEPTED).message())
+                .contains("20000-20000", "given up by another project"));
+        deployGame(project);
+        awaitPort();
+    }
+}
