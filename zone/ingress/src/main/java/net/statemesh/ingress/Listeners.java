@@ -10,11 +10,16 @@ import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.ServerChannel;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
 import net.statemesh.api.error.StateMeshException;
+import net.statemesh.ingress.proxy.DatagramListener;
 import net.statemesh.ingress.proxy.FrontInitializer;
 
 /** The open listening sockets. */
@@ -24,6 +29,7 @@ final class Listeners {
     private final EventLoopGroup group;
     private final Class<? extends ServerChannel> type;
     private final List<Channel> open = new ArrayList<>();
+    private final List<DatagramListener> datagrams = new CopyOnWriteArrayList<>();
 
     Listeners(EventLoopGroup group, Class<? extends ServerChannel> type) {
         this.group = group;
@@ -50,12 +56,19 @@ final class Listeners {
     }
 
     /** A socket for datagrams; it stays until its event loop ends, for requests that are under way. */
-    static InetSocketAddress open(InetSocketAddress address, Bootstrap bootstrap) {
-        ChannelFuture bound = bootstrap.bind(address).awaitUninterruptibly();
+    InetSocketAddress open(InetSocketAddress address, Supplier<Bootstrap> sockets) {
+        DatagramListener listener = new DatagramListener(sockets, address);
+        ChannelFuture bound = listener.bound().awaitUninterruptibly();
         if (!bound.isSuccess()) {
             throw failure(address, bound.cause());
         }
+        datagrams.add(listener);
         return (InetSocketAddress) bound.channel().localAddress();
+    }
+
+    /** As {@link DatagramListener#answerFrom}. */
+    void answerFrom(Set<InetAddress> addresses) {
+        datagrams.forEach(listener -> listener.answerFrom(addresses));
     }
 
     /** The same refusals as those of {@link #open}, before there is anything to serve. */

@@ -54,6 +54,7 @@ public final class Router implements AutoCloseable {
     private static final int MAX_WAITING_HANDSHAKES = 4096;
     private static final int MAX_WAITING_PASSWORDS = 64;
     private static final int HANDSHAKE_THREADS = 2;
+    private static final int ADDRESS_LOOK_SECONDS = 5;
     private static final int CLOSE_GRACE_MILLIS = 5000;
     private static final int CLOSE_POLL_MILLIS = 20;
 
@@ -193,6 +194,7 @@ public final class Router implements AutoCloseable {
         ConnectionLimits limits = ConnectionLimits.of(config.limits());
         listen(config, contexts, limits);
         serveNames(config, limits, watch == null ? List::of : watch::healthyRouters);
+        followAddresses();
         listening = true;
         if (environment.sweepsItself()) {
             // ends with the group
@@ -221,15 +223,12 @@ public final class Router implements AutoCloseable {
 
     /** Where it cannot be had, it is not announced, and nobody misses it. */
     private void serveHttp3(InetSocketAddress address, SniContexts contexts, ConnectionLimits limits) {
+        ConnectionLimits own = limits.forAnotherListener();
         try {
-            http3Addresses.add(Listeners.open(
+            http3Addresses.add(listeners.open(
                     address,
-                    Http3Listener.bootstrap(
-                            anyLoop(),
-                            environment.natives().datagramType(),
-                            limits.forAnotherListener(),
-                            contexts,
-                            environment.random())));
+                    () -> Http3Listener.bootstrap(
+                            anyLoop(), environment.natives().datagramType(), own, contexts, environment.random())));
         } catch (StateMeshException | LinkageError e) {
             LOG.warn("event=no-http3 address={} cause=\"{}\"", address, e.toString());
         }
@@ -241,13 +240,20 @@ public final class Router implements AutoCloseable {
             InetSocketAddress bound = listeners.open(
                     ListenAddress.parse(address),
                     FrontInitializer.of(loops, limits.forAnotherListener(), server::overTcp));
-            dnsAddresses.add(Listeners.open(
+            dnsAddresses.add(listeners.open(
                     bound,
-                    new Bootstrap()
+                    () -> new Bootstrap()
                             .group(group)
                             .channel(environment.natives().datagramType())
                             .handler(server.overUdp())));
         }
+    }
+
+    private void followAddresses() {
+        MachineAddresses.ambiguous().ifPresent(addresses -> {
+            listeners.answerFrom(addresses);
+            udpPorts.answerFrom(addresses);
+        });
     }
 
     private RouterLoop anyLoop() {
@@ -289,6 +295,9 @@ public final class Router implements AutoCloseable {
         udpPorts.follow();
         if (store.isStale() && slowWork.getQueue().isEmpty()) {
             slowWork.execute(store::save);
+        }
+        if (now % ADDRESS_LOOK_SECONDS == 0 && slowWork.getQueue().size() < MAX_WAITING_HANDSHAKES / 2) {
+            slowWork.execute(this::followAddresses);
         }
     }
 

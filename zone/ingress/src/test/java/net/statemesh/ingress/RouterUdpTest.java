@@ -17,6 +17,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
+import java.util.stream.IntStream;
 import net.statemesh.api.application.Entrypoint;
 import net.statemesh.api.route.RulesJson;
 import net.statemesh.ingress.route.Handling;
@@ -111,6 +112,24 @@ class RouterUdpTest extends RoutedTest {
         String large = "x".repeat(60_000);
 
         assertThat(ask(socket(), large)).isEqualTo(large);
+    }
+
+    @Test
+    void datagramsThatComeAtOnceDoNotOverwriteEachOther() throws IOException {
+        route(null, "{}", replica((text, _) -> List.of(text)));
+        DatagramSocket client = socket();
+        client.setSoTimeout(20_000);
+        List<String> burst = IntStream.range(0, 26)
+                .mapToObj(number -> Character.toString('a' + number).repeat(26 - number))
+                .toList();
+
+        for (String each : burst) {
+            send(client, each, port);
+        }
+
+        for (String each : burst) {
+            assertThat(text(receive(client))).isEqualTo(each);
+        }
     }
 
     @Test

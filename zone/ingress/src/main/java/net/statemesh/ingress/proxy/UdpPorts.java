@@ -5,6 +5,7 @@ import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.socket.DatagramChannel;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -24,8 +25,9 @@ public final class UdpPorts implements AutoCloseable {
     private final Class<? extends DatagramChannel> type;
     private final InetAddress address;
     private final Supplier<Routes> routes;
-    private final Map<Integer, ChannelFuture> sockets = new HashMap<>();
+    private final Map<Integer, DatagramListener> sockets = new HashMap<>();
     private final Set<Integer> taken = new HashSet<>();
+    private Set<InetAddress> sources = Set.of();
     private boolean isClosed;
 
     public UdpPorts(
@@ -49,7 +51,7 @@ public final class UdpPorts implements AutoCloseable {
                         .filter(port -> now.table().ofUdp(port) != null)
                         .toList();
         sockets.entrySet().removeIf(each -> {
-            ChannelFuture bound = each.getValue();
+            ChannelFuture bound = each.getValue().bound();
             if (bound.cause() != null && taken.add(each.getKey())) {
                 LOG.warn(
                         "event=udp-port-not-open port={} cause=\"{}\"",
@@ -58,17 +60,26 @@ public final class UdpPorts implements AutoCloseable {
             }
             boolean goes = bound.cause() != null || !wanted.contains(each.getKey());
             if (goes) {
-                var _ = bound.channel().close();
+                each.getValue().close();
             }
             return goes;
         });
         wanted.forEach(port -> sockets.computeIfAbsent(port, this::open));
     }
 
-    private ChannelFuture open(int port) {
+    /** As {@link DatagramListener#answerFrom}. */
+    public synchronized void answerFrom(Set<InetAddress> addresses) {
+        sources = addresses;
+        sockets.values().forEach(listener -> listener.answerFrom(addresses));
+    }
+
+    private DatagramListener open(int port) {
         RouterLoop loop = loops.get(port % loops.size());
         Bootstrap sockets = UdpSession.bootstrap(loop, type);
-        return sockets.clone().handler(new UdpPort(loop, port, sockets)).bind(address, port);
+        DatagramListener listener = new DatagramListener(
+                () -> sockets.clone().handler(new UdpPort(loop, port, sockets)), new InetSocketAddress(address, port));
+        listener.answerFrom(sources);
+        return listener;
     }
 
     @Override

@@ -1,0 +1,37 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.ingress;
+
+import java.net.Inet4Address;
+import java.net.InetAddress;
+import java.net.NetworkInterface;
+import java.net.SocketException;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The addresses by which others may reach this machine. */
+final class MachineAddresses {
+    private MachineAddresses() {}
+
+    /** Those among which the kernel would have to choose the source of an answer; empty where they cannot be listed. */
+    static Optional<Set<InetAddress>> ambiguous() {
+        try {
+            return Optional.of(
+                    ambiguous(NetworkInterface.networkInterfaces().flatMap(NetworkInterface::inetAddresses)));
+        } catch (SocketException _) {
+            return Optional.empty(); // a link went away meanwhile
+        }
+    }
+
+    static Set<InetAddress> ambiguous(Stream<InetAddress> all) {
+        return all
+                .filter(address -> !address.isLoopbackAddress() && !address.isLinkLocalAddress())
+                .collect(Collectors.partitioningBy(Inet4Address.class::isInstance, Collectors.toSet()))
+                .values()
+                .stream()
+                .filter(family -> family.size() > 1)
+                .flatMap(Set::stream)
+                .collect(Collectors.toUnmodifiableSet());
+    }
+}
