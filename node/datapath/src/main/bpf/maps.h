@@ -70,7 +70,7 @@ struct target {
 
 struct state {
     __u64 last;
-    struct target as; /* the Service that the pod takes the other side for */
+    struct target as; /* the Service that the pod takes the other side for; in `clients`, the other name of that side */
 };
 
 struct service_port {
@@ -183,6 +183,7 @@ MAP(targets, BPF_MAP_TYPE_HASH, struct target_key, struct target, 262144, BPF_F_
 MAP(serving, BPF_MAP_TYPE_HASH, struct serving, __u8, 262144, BPF_F_NO_PREALLOC);
 MAP(choices, BPF_MAP_TYPE_LRU_HASH, struct flow, struct choice, 65536, 0);
 MAP(stickies, BPF_MAP_TYPE_LRU_HASH, struct sticky, struct choice, 16384, 0);
+MAP(clients, BPF_MAP_TYPE_LRU_HASH, struct flow, struct state, 32768, 0); /* two entries for each */
 MAP(fragments, BPF_MAP_TYPE_LRU_HASH, struct fragment, __be32, 4096, 0);
 MAP(ways, BPF_MAP_TYPE_LRU_HASH, struct like, struct way, 65536, 0);
 MAP(questions, BPF_MAP_TYPE_LRU_HASH, __u32, __u64, 4096, 0);

@@ -15,6 +15,8 @@
 #define TCP_CHECKSUM 16
 #define UDP_LENGTH 8
 #define UDP_CHECKSUM 6
+#define ICMP_CHECKSUM 2
+#define ICMP_LENGTH 8
 #define TCP_SYN 0x02
 #define TCP_ACK 0x10
 
@@ -99,6 +101,37 @@ static __always_inline void rewrite(struct __sk_buff *skb, struct packet *packet
         packet->target = to->address;
         packet->target_port = to->port;
     }
+}
+
+/* The beginning of the packet that an error is about. */
+struct quote {
+    struct iphdr ip;
+    __be16 source_port, target_port;
+};
+
+static __always_inline bool read_quote(struct __sk_buff *skb, const struct packet *error, struct quote *quote)
+{
+    __u32 at = error->at + ICMP_LENGTH;
+    return bpf_skb_load_bytes(skb, at, &quote->ip, sizeof(quote->ip)) == 0
+        && bpf_skb_load_bytes(skb, at + quote->ip.ihl * 4, &quote->source_port, 2 * sizeof(__be16)) == 0;
+}
+
+/* The sum of the quoted header stays as it is, so only the port changes that of the error. */
+static __always_inline void rewrite_quote(struct __sk_buff *skb, const struct packet *error, const struct quote *quote, bool source,
+                                          const struct target *to)
+{
+    __u32 at = error->at + ICMP_LENGTH;
+    bpf_l3_csum_replace(skb, at + offsetof(struct iphdr, check), source ? quote->ip.saddr : quote->ip.daddr, to->address,
+                        sizeof(to->address));
+    bpf_skb_store_bytes(skb, at + (source ? offsetof(struct iphdr, saddr) : offsetof(struct iphdr, daddr)), &to->address,
+                        sizeof(to->address), 0);
+    bpf_l4_csum_replace(skb, error->at + ICMP_CHECKSUM, source ? quote->source_port : quote->target_port, to->port, sizeof(to->port));
+    bpf_skb_store_bytes(skb, at + quote->ip.ihl * 4 + (source ? 0 : sizeof(to->port)), &to->port, sizeof(to->port), 0);
+}
+
+static __always_inline bool is_error(const struct packet *packet)
+{
+    return packet->follows && packet->protocol == IPPROTO_ICMP && packet->at;
 }
 
 /* As it crosses the wire: a bundle of segments is as many packets there, each with its headers. */

@@ -3,9 +3,6 @@
 #pragma once
 #include "policy.h"
 
-#define ICMP_CHECKSUM 2
-#define ICMP_LENGTH 8
-
 static __always_inline struct fragment fragment_of(__u32 link, const struct packet *packet, bool outgoing)
 {
     return (struct fragment){
@@ -15,6 +12,20 @@ static __always_inline struct fragment fragment_of(__u32 link, const struct pack
         .protocol = packet->protocol,
         .outgoing = outgoing,
     };
+}
+
+/* A first fragment leaves word of the address that it is given, if any, and the later ones get the same. */
+static __always_inline void like_first_fragment(const struct fragment *fragment, const struct packet *packet, struct target *given)
+{
+    if (packet->follows) {
+        __be32 *address = bpf_map_lookup_elem(&fragments, fragment);
+        if (address)
+            given->address = *address;
+    } else if (packet->has_more && given->address) {
+        bpf_map_update_elem(&fragments, fragment, &given->address, BPF_ANY);
+    } else if (packet->has_more) {
+        bpf_map_delete_elem(&fragments, fragment); /* of an earlier datagram with the same number */
+    }
 }
 
 static __always_inline bool serves(const struct service *service, const struct target *target)
@@ -135,26 +146,19 @@ static __always_inline int to_itself(struct __sk_buff *skb, __u32 link, const st
 /* An error about a packet that went to a replica is told of the Service, or the pod would not know what it is about. */
 static __always_inline void translate_error(struct __sk_buff *skb, __u32 link, const struct packet *packet)
 {
-    __u32 at = packet->at + ICMP_LENGTH;
-    struct iphdr ip;
-    __be16 ports[2];
-    if (bpf_skb_load_bytes(skb, at, &ip, sizeof(ip)) < 0
-        || bpf_skb_load_bytes(skb, at + ip.ihl * 4, ports, sizeof(ports)) < 0)
+    struct quote quote;
+    if (!read_quote(skb, packet, &quote))
         return;
     struct flow flow = {
         .link = link,
-        .remote = ip.daddr,
-        .local_port = ports[0],
-        .remote_port = ports[1],
-        .protocol = ip.protocol,
+        .remote = quote.ip.daddr,
+        .local_port = quote.source_port,
+        .remote_port = quote.target_port,
+        .protocol = quote.ip.protocol,
     };
     struct state *state = bpf_map_lookup_elem(&flows, &flow);
     if (!state || !state->as.address)
         return;
     struct target as = state->as;
-    /* the sum of the inner header stays as it is, so only the port changes that of the message */
-    bpf_l3_csum_replace(skb, at + offsetof(struct iphdr, check), ip.daddr, as.address, sizeof(as.address));
-    bpf_skb_store_bytes(skb, at + offsetof(struct iphdr, daddr), &as.address, sizeof(as.address), 0);
-    bpf_l4_csum_replace(skb, packet->at + ICMP_CHECKSUM, ports[1], as.port, sizeof(as.port));
-    bpf_skb_store_bytes(skb, at + ip.ihl * 4 + sizeof(as.port), &as.port, sizeof(as.port), 0);
+    rewrite_quote(skb, packet, &quote, false, &as);
 }

@@ -4,6 +4,7 @@
  * pod sends, to_pod what it is sent from elsewhere. A pod without an entry in `pods` neither sends nor receives. What a pod sends to a
  * Service goes on to one of its replicas, and what comes back looks as if the Service had sent it; all of that happens at the pod that asked.
  */
+#include "clients.h"
 #include "service.h"
 #include "ways.h"
 
@@ -55,6 +56,10 @@ __noinline int leave(struct __sk_buff *skb)
             return to_itself(skb, link, &ethernet, &packet, &choice);
         as = (struct target){.address = packet.target, .port = packet.target_port};
         rewrite(skb, &packet, false, &choice.to);
+    } else if (packet.protocol == IPPROTO_UDP && is_beyond_zone(node, packet.target)) {
+        datagram_to_router(skb, link, &packet);
+    } else if (is_error(&packet) && is_beyond_zone(node, packet.target)) {
+        error_to_router(skb, link, &packet);
     }
     int verdict = decide(link, pod, node, &packet, true, &as);
     if (verdict == TC_ACT_OK)
@@ -76,20 +81,20 @@ __noinline int enter(struct __sk_buff *skb, __u32 link)
     /* a bridge sends to everybody what it cannot place */
     if (!node || skb->protocol != bpf_htons(ETH_P_IP) || !read_packet(skb, &packet) || packet.target != pod->address)
         return TC_ACT_SHOT;
+    bool may_be_relayed = packet.protocol == IPPROTO_UDP && !packet.follows && is_node(node, packet.source);
+    if (may_be_relayed && take_introduction(skb, link, node, &packet))
+        return TC_ACT_SHOT;
     struct target as = {};
     if (decide(link, pod, node, &packet, false, &as) != TC_ACT_OK)
         return TC_ACT_SHOT;
     add(pod->counter, false, traffic_with(pod, node, packet.source), wire_bytes(skb, packet.headers));
+    if (may_be_relayed)
+        find_other(link, packet.source, packet.source_port, packet.target_port, &as);
     struct fragment fragment = fragment_of(link, &packet, false);
-    if (packet.follows && packet.protocol == IPPROTO_ICMP && packet.at) {
+    if (is_error(&packet))
         translate_error(skb, link, &packet);
-    } else if (packet.follows) {
-        __be32 *service = bpf_map_lookup_elem(&fragments, &fragment);
-        if (service)
-            as.address = *service;
-    } else if (as.address && packet.has_more) {
-        bpf_map_update_elem(&fragments, &fragment, &as.address, BPF_ANY);
-    }
+    else
+        like_first_fragment(&fragment, &packet, &as);
     if (as.address)
         rewrite(skb, &packet, true, &as);
     return TC_ACT_OK;

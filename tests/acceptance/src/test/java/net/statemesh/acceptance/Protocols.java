@@ -5,7 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
+import java.net.DatagramPacket;
+import java.net.DatagramSocket;
+import java.net.InetAddress;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -129,6 +133,37 @@ abstract class Protocols extends ZoneSubject<EmbeddedZone> {
         assertThat(zone.url("echo")).isEqualTo(url.toString());
         assertEchoes(url);
         delete("echo");
+    }
+
+    @Test
+    void gameSeesItsPlayersAddressAndAnswersFromTheOneThatWasAsked() throws IOException {
+        int port = deploy("caller", 7777, "udp").getPort();
+        String route =
+                zone.shell().run("ip", "-4", "route", "get", "198.51.100.1").succeeded();
+        InetAddress machine = InetAddress.ofLiteral(route.replaceFirst("(?s).* src (\\S+).*", "$1"));
+        String inFragments = "x".repeat(5000) + "\n";
+
+        try (DatagramSocket player = new DatagramSocket(0, machine)) {
+            await().ignoreExceptionsInstanceOf(IOException.class)
+                    .untilAsserted(() -> assertThat(ask(player, machine, port, inFragments))
+                            .isEqualTo(machine.getHostAddress() + ":" + player.getLocalPort() + " " + inFragments));
+        }
+        // left to the kernel, this answer would come from 127.0.0.1
+        try (DatagramSocket player = new DatagramSocket(0, InetAddress.ofLiteral("127.0.0.1"))) {
+            assertThat(ask(player, machine, port, "move\n")).endsWith(" move\n");
+        }
+        delete("caller");
+    }
+
+    /** Takes an answer only from where it asks. */
+    private static String ask(DatagramSocket client, InetAddress server, int port, String text) throws IOException {
+        byte[] bytes = text.getBytes(StandardCharsets.US_ASCII);
+        DatagramPacket answer = new DatagramPacket(new byte[8192], 8192);
+        client.connect(server, port);
+        client.setSoTimeout(10_000);
+        client.send(new DatagramPacket(bytes, bytes.length));
+        client.receive(answer);
+        return new String(answer.getData(), 0, answer.getLength(), StandardCharsets.US_ASCII);
     }
 
     private void assertEchoes(URI url) {

@@ -77,6 +77,13 @@ record Packet(byte[] bytes) {
         return new Packet(bytes);
     }
 
+    /** The same datagram, beginning with these bytes. */
+    Packet carrying(byte[] data) {
+        ByteBuffer packet = ByteBuffer.wrap(bytes.clone()).put(PORTS + 8, data);
+        packet.putShort(ETHERNET + 10, (short) 0).putShort(PORTS + checksum(UDP), (short) 0);
+        return finish(packet, UDP, bytes.length - ETHERNET);
+    }
+
     String source() {
         return address(SOURCE) + ":" + port(PORTS);
     }
@@ -92,6 +99,11 @@ record Packet(byte[] bytes) {
     /** Whom an ICMP message is about. */
     String aboutTarget() {
         return address(PORTS + 8 + 16) + ":" + port(PORTS + 8 + IP + 2);
+    }
+
+    /** Who sent what an ICMP message is about. */
+    String aboutSource() {
+        return address(PORTS + 8 + 12) + ":" + port(PORTS + 8 + IP);
     }
 
     /** Whether all its checksums are right. */

@@ -116,5 +116,6 @@ final class UdpPort extends Swept {
     @Override
     void sweep(int tick) {
         sessions.values().removeIf(session -> session.isIdle() && session.close());
+        sessions.values().forEach(UdpSession::sweep);
     }
 }

@@ -47,6 +47,7 @@ final class UdpSession extends ChannelInboundHandlerAdapter {
     private long creditBytes;
     private long sentBytes;
     private int quietSinceTick;
+    private int introducedTick;
 
     UdpSession(
             RouterLoop loop,
@@ -65,6 +66,21 @@ final class UdpSession extends ChannelInboundHandlerAdapter {
         throttle = new Throttle(loop, route.rules(), client.getAddress(), () -> {});
         replica.requestStarted();
         back = sockets.clone().handler(this).connect(replica.address());
+        introduce();
+    }
+
+    private void introduce() {
+        introducedTick = loop.tick();
+        if (route.handling().proxyProtocol() == null && Introduction.canBeMadeOf(client)) {
+            back.addListener(_ -> send(back.channel(), Introduction.of(client, replica.address())));
+        }
+    }
+
+    /** Once a second. */
+    void sweep() {
+        if (loop.tick() - introducedTick >= Introduction.REPEAT_SECONDS) {
+            introduce();
+        }
     }
 
     /** Netty would cut datagrams at 2 KiB. */
@@ -90,6 +106,10 @@ final class UdpSession extends ChannelInboundHandlerAdapter {
     /** Takes over the buffer. */
     void fromClient(ByteBuf data) {
         quietSinceTick = loop.tick();
+        if (Introduction.isImitatedBy(data, replica.address())) {
+            data.release();
+            return;
+        }
         Rules rules = route.rules();
         Integer factor = rules == null ? null : rules.written().maxAmplification();
         creditBytes += (long) Objects.requireNonNullElse(factor, AMPLIFICATION) * (HEAD_BYTES + data.readableBytes());
