@@ -8,18 +8,22 @@ import java.util.List;
 import java.util.Map;
 import net.statemesh.api.ConditionTypes;
 import net.statemesh.api.EdgeSettings;
+import net.statemesh.api.SystemNames;
 import net.statemesh.api.ZoneSettings;
+import net.statemesh.api.application.Application;
 import net.statemesh.api.application.ApplicationSpec;
 import net.statemesh.api.application.ContainerSpec;
 import net.statemesh.api.application.Entrypoint;
 import net.statemesh.api.application.Phase;
 import net.statemesh.api.application.PortSpec;
 import net.statemesh.api.project.ProjectSpec;
+import net.statemesh.zone.plan.application.UdpPortUse;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** A zone with one UDP port. */
 class MasterUdpTest extends MasterFixture {
-    private void deployGame(String where) {
+    private void deployGame(String where, int replicas) {
         Entrypoint udp =
                 new Entrypoint(null, "/", Entrypoint.PathType.PREFIX, 7777, Entrypoint.Protocol.UDP, null, null);
         zone.deploy(
@@ -28,18 +32,18 @@ class MasterUdpTest extends MasterFixture {
                 ApplicationSpec.of(ContainerSpec.of("game", "game:1")
                                 .withPorts(List.of(new PortSpec(null, 7777, PortSpec.Protocol.UDP))))
                         .entrypoints(List.of(udp))
+                        .replicas(replicas)
                         .drainSeconds(1)
                         .build());
     }
 
-    private void awaitPort() {
+    private void awaitPort(int port) {
         await().untilAsserted(() -> assertThat(
                         zone.application(project, "game").getStatus().udpPorts())
-                .containsEntry("7777", 20_000));
+                .containsEntry("7777", port));
     }
 
-    @Test
-    void portThatWasGivenUpIsKeptFromOtherProjectsAlsoByTheNextMaster() {
+    private void open(int port) {
         ZoneSettings was = TestZone.SETTINGS;
         zone.settings(new ZoneSettings(
                 was.name(),
@@ -49,22 +53,51 @@ class MasterUdpTest extends MasterFixture {
                 was.registry(),
                 "",
                 "",
-                EdgeSettings.from(Map.of("udpPorts", "20000-20000"))));
+                EdgeSettings.from(Map.of("udpPorts", port + "-" + port))));
+    }
+
+    @AfterEach
+    void leaveNobodyWhoWantsAPort() {
+        zone.admin().resources(Application.class).inAnyNamespace().delete();
+    }
+
+    @Test
+    void restBeginsWithTheEndOfAnApplicationThatHasNoReplicas() {
+        open(20_001);
+        deployGame(project, 0);
+        awaitPort(20_001);
+        awaitPhase("game", Phase.STOPPED);
+
+        zone.admin().resource(zone.application(project, "game")).delete();
+
+        await().untilAsserted(() -> assertThat(UdpPortUse.from(zone.admin()
+                                .configMaps()
+                                .inNamespace(SystemNames.NAMESPACE)
+                                .withName(SystemNames.UDP_PORTS_CONFIG_MAP)
+                                .get()
+                                .getData())
+                        .closedTo("another"))
+                .containsKey(20_001));
+    }
+
+    @Test
+    void portThatWasGivenUpIsKeptFromOtherProjectsAlsoByTheNextMaster() {
+        open(20_000);
         String other = project + "-other";
         zone.addProject(other, ProjectSpec.ownedBy("bob"));
-        deployGame(project);
-        awaitPort();
+        deployGame(project, 1);
+        awaitPort(20_000);
         awaitPhase("game", Phase.SERVING);
 
         zone.killMaster();
         zone.admin().resource(zone.application(project, "game")).delete();
         zone.startMaster();
-        deployGame(other);
+        deployGame(other, 1);
 
         await().untilAsserted(() -> assertThat(
                         condition(other, "game", ConditionTypes.ACCEPTED).message())
                 .contains("20000-20000", "given up by another project"));
-        deployGame(project);
-        awaitPort();
+        deployGame(project, 1);
+        awaitPort(20_000);
     }
 }

@@ -42,7 +42,6 @@ import net.statemesh.zone.plan.application.ApplicationPlanner;
 import net.statemesh.zone.plan.application.Claims;
 import net.statemesh.zone.plan.application.Observation;
 import net.statemesh.zone.plan.application.Plan;
-import net.statemesh.zone.plan.application.UdpPortUse;
 import net.statemesh.zone.plan.application.UdpPorts;
 import net.statemesh.zone.plan.project.ProjectBandwidth;
 import net.statemesh.zone.queue.WorkQueue;
@@ -181,17 +180,17 @@ public final class ApplicationController implements AutoCloseable {
             giveId(application);
             return;
         }
-        if (status.udpPorts().isEmpty()
-                && application.getSpec().entrypoints().stream()
-                        .allMatch(entrypoint ->
-                                entrypoint.host() == null && entrypoint.speaks() != Entrypoint.Protocol.UDP)) {
+        List<Entrypoint> entrypoints = application.getSpec().entrypoints();
+        boolean usesPorts = !status.udpPorts().isEmpty()
+                || entrypoints.stream().anyMatch(entrypoint -> entrypoint.speaks() == Entrypoint.Protocol.UDP);
+        if (!usesPorts && entrypoints.stream().allMatch(entrypoint -> entrypoint.host() == null)) {
             carryOut(key, application, status, status.id());
             return;
         }
         // one grant at a time: two applications that ask for the same host or port must not both find it free
         hostGrants.lock();
         try {
-            if (hasItsPorts(key, application, status)) {
+            if (!usesPorts || hasItsPorts(key, application, status)) {
                 carryOut(key, application, status, status.id());
             }
         } finally {
@@ -202,8 +201,9 @@ public final class ApplicationController implements AutoCloseable {
     /** Where it has not, they are written, which brings the application back. */
     private boolean hasItsPorts(ObjectKey key, Application application, ApplicationStatus status) {
         ZoneSettings settings = zone.get();
-        Map<Integer, Instant> closed = notePorts().closedTo(key.namespace());
-        Map<String, Integer> ports = UdpPorts.allot(application, applications(), settings, closed.keySet());
+        List<Application> all = applications();
+        Map<Integer, Instant> closed = udpPorts.update(all, clock.instant()).closedTo(key.namespace());
+        Map<String, Integer> ports = UdpPorts.allot(application, all, settings, closed.keySet());
         if (!ports.equals(status.udpPorts())) {
             writeStatus(application, status.withUdpPorts(ports));
             notePorts();
@@ -216,10 +216,10 @@ public final class ApplicationController implements AutoCloseable {
         return true;
     }
 
-    private UdpPortUse notePorts() {
+    private void notePorts() {
         hostGrants.lock();
         try {
-            return udpPorts.update(applications(), clock.instant());
+            udpPorts.update(applications(), clock.instant());
         } finally {
             hostGrants.unlock();
         }
@@ -297,8 +297,7 @@ public final class ApplicationController implements AutoCloseable {
     }
 
     private List<Violation> violations(Application application, @Nullable ProjectSpec project) {
-        Claims claims = new Claims(
-                application, written.over(cache.applications().getIndexer().list()));
+        Claims claims = new Claims(application, applications());
         List<Violation> violations = new ArrayList<>(ApplicationValidation.check(
                 application.getMetadata().getName(),
                 application.getSpec(),

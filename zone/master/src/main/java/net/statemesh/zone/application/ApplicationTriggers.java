@@ -34,7 +34,10 @@ public final class ApplicationTriggers {
 
     /** From now on changes reach the queue; everything that is there already is added. */
     public void register() {
-        cache.applications().addEventHandler(ChangeHandler.comparing(this::changed, application -> addWaiting()));
+        cache.applications().addEventHandler(ChangeHandler.comparing(this::changed, application -> {
+            add(application);
+            addWaiting();
+        }));
         cache.pods().addEventHandler(ChangeHandler.of(this::addOwner, pod -> {
             addOwner(pod);
             addWaiting();
