@@ -47,7 +47,7 @@ public record EdgeSettings(
     public static final int MAX_UDP_PORTS = 1000;
 
     /** Routers have ports of their own below. */
-    private static final int FIRST_FREE_PORT = 10_000;
+    public static final int FIRST_FREE_PORT = 10_000;
 
     private static final int MAX_PORT = 65_535;
     private static final Pattern RANGE = Pattern.compile("(\\d{1,5})-(\\d{1,5})");

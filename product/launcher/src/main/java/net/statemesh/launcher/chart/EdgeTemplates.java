@@ -67,13 +67,18 @@ final class EdgeTemplates {
             {{- with .Values.udpPorts }}
             {{- $ends := splitList "-" (toString .) }}
             {{- $ports := untilStep (atoi (first $ends)) (atoi (last $ends) | add1 | int) 1 }}
-            {{- if or (ne (len $ends) 2) (not $ports) (gt (len $ports) %4$d) }}
-            {{- fail (print "udpPorts: a range like 20000-20099, of %4$d at most, not " .) }}
+            {{- if or (ne (len $ends) 2) (not $ports) (gt (len $ports) %4$d) (lt (atoi (first $ends)) %5$d) (gt (atoi (last $ends)) 65535) }}
+            {{- fail (print "udpPorts: a range like 20000-20099, from %5$d on and of %4$d at most, not " .) }}
             {{- end }}
             {{- range $ports }}
             %1$s- {containerPort: {{ . }}, hostPort: {{ . }}, protocol: UDP}
             {{- end }}
             {{- end }}
-            """.formatted(indent, RouterPods.DNS_UDP_PORT, RouterPods.DNS_TCP_PORT, EdgeSettings.MAX_UDP_PORTS);
+            """.formatted(
+                        indent,
+                        RouterPods.DNS_UDP_PORT,
+                        RouterPods.DNS_TCP_PORT,
+                        EdgeSettings.MAX_UDP_PORTS,
+                        EdgeSettings.FIRST_FREE_PORT);
     }
 }

@@ -144,6 +144,8 @@ class HelmChartTest {
         "udpPorts,20000",
         "udpPorts,20009-20000",
         "udpPorts,20000-29999",
+        "udpPorts,9999-10001",
+        "udpPorts,65535-65536",
         "dnsPort,53",
         "acme,https://ca.example"
     })
