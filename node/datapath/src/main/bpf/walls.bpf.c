@@ -41,17 +41,13 @@ __noinline int leave(struct __sk_buff *skb)
             return TC_ACT_SHOT;
         struct fragment fragment = fragment_of(link, &packet, true);
         struct choice choice = {};
-        if (packet.follows) {
-            __be32 *address = bpf_map_lookup_elem(&fragments, &fragment);
-            if (!address)
-                return TC_ACT_SHOT;
-            choice.to.address = *address;
-        } else {
+        if (!packet.follows) {
             struct flow flow = flow_to_service(link, &packet);
             choose(link, node, &packet, &flow, &choice);
-            if (packet.has_more)
-                bpf_map_update_elem(&fragments, &fragment, &choice.to.address, BPF_ANY);
         }
+        like_first_fragment(&fragment, &packet, &choice.to);
+        if (!choice.to.address) /* a fragment whose first one was not seen */
+            return TC_ACT_SHOT;
         if (choice.to.address == pod->address)
             return to_itself(skb, link, &ethernet, &packet, &choice);
         as = (struct target){.address = packet.target, .port = packet.target_port};
