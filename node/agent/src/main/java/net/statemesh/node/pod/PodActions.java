@@ -26,6 +26,8 @@ import net.statemesh.node.cri.SandboxView;
 import net.statemesh.node.cri.wire.ContainerConfig;
 import net.statemesh.node.cri.wire.PodSandboxConfig;
 import net.statemesh.node.image.ImagePull;
+import net.statemesh.node.probe.ProbeKind;
+import net.statemesh.node.probe.ProbeState;
 import net.statemesh.node.probe.Prober;
 import net.statemesh.node.state.PodPaths;
 import net.statemesh.node.state.PrivateFiles;
@@ -231,20 +233,26 @@ final class PodActions {
             return memory -> memory;
         }
         Prober.Answer answer = node.prober().ask(probe, container, action.containerId(), target.podIp());
-        String probed = ProbePlan.words(action.kind()) + " probe ";
-        if (!answer.success()) {
-            node.events().warning(target.pod(), "Unhealthy", probed + "failed: " + answer.evidence());
-        } else if (answer.warning()) {
-            node.events().warning(target.pod(), "ProbeWarning", probed + "warning: " + answer.evidence());
-        }
         return memory -> Optional.ofNullable(memory.probes().get(action.containerId()))
                 .map(states -> states.get(action.kind()))
-                .map(state -> memory.probed(
-                        action.containerId(),
-                        action.kind(),
-                        state.answered(
-                                action.kind(), probe, answer, node.clock().instant())))
+                .map(before -> {
+                    ProbeState state = before.answered(
+                            action.kind(), probe, answer, node.clock().instant());
+                    if (answer.success() || state.isWorthAnEvent(action.kind(), probe)) {
+                        tell(target.pod(), action.kind(), answer);
+                    }
+                    return memory.probed(action.containerId(), action.kind(), state);
+                })
                 .orElse(memory);
+    }
+
+    private void tell(Pod pod, ProbeKind kind, Prober.Answer answer) {
+        String probed = ProbePlan.words(kind) + " probe ";
+        if (!answer.success()) {
+            node.events().warning(pod, "Unhealthy", probed + "failed: " + answer.evidence());
+        } else if (answer.warning()) {
+            node.events().warning(pod, "ProbeWarning", probed + "warning: " + answer.evidence());
+        }
     }
 
     private References references(Pod pod) {

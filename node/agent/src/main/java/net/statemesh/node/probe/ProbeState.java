@@ -23,7 +23,10 @@ public record ProbeState(
     /** Until a container was ready once, readiness is asked at growing intervals from this one up to its period. */
     private static final Duration WARM_UP = Duration.ofMillis(100);
 
-    private static final int MAX_DOUBLINGS = 16;
+    /** So a container is found ready a twentieth later than it was, at most. */
+    private static final double GROWTH = 1.05;
+    /** A command takes the processor from the program that is starting. */
+    private static final double GROWTH_FOR_COMMANDS = 2;
 
     /** Verdict of a probe. */
     public enum Outcome {
@@ -66,20 +69,32 @@ public record ProbeState(
                 : orDefault(probe.getFailureThreshold(), DEFAULT_FAILURE_THRESHOLD);
         Outcome newOutcome = newStreak < threshold ? outcome : success ? Outcome.SUCCESS : Outcome.FAILURE;
         boolean succeeded = everSucceeded || (success && newOutcome == Outcome.SUCCESS);
-        Duration period = Duration.ofSeconds(Math.max(1, orDefault(probe.getPeriodSeconds(), DEFAULT_PERIOD_SECONDS)));
         boolean warmingUp = kind == ProbeKind.READINESS && !succeeded;
         return new ProbeState(
                 newOutcome,
                 newStreak,
                 success,
                 succeeded,
-                now.plus(warmingUp ? warmUp(newStreak, period) : period),
+                now.plus(warmingUp ? warmUp(probe, newStreak) : period(probe)),
                 answer.evidence());
     }
 
-    private static Duration warmUp(int streak, Duration period) {
-        Duration delay = WARM_UP.multipliedBy(1L << Math.min(streak - 1, MAX_DOUBLINGS));
-        return delay.compareTo(period) < 0 ? delay : period;
+    /** Of the many questions to a container that is starting, few are worth an event: a pod may have only so many. */
+    public boolean isWorthAnEvent(ProbeKind kind, Probe probe) {
+        return kind != ProbeKind.READINESS
+                || everSucceeded
+                || Integer.bitCount(streak) == 1
+                || warmUp(probe, streak).equals(period(probe));
+    }
+
+    private static Duration warmUp(Probe probe, int streak) {
+        double growth = probe.getExec() == null ? GROWTH : GROWTH_FOR_COMMANDS;
+        double millis = WARM_UP.toMillis() * Math.pow(growth, streak - 1);
+        return Duration.ofMillis(Math.min(period(probe).toMillis(), Math.round(millis)));
+    }
+
+    private static Duration period(Probe probe) {
+        return Duration.ofSeconds(Math.max(1, orDefault(probe.getPeriodSeconds(), DEFAULT_PERIOD_SECONDS)));
     }
 
     private static int orDefault(Integer value, int fallback) {

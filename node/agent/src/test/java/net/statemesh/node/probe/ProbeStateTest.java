@@ -52,16 +52,49 @@ class ProbeStateTest {
     @Test
     void readinessIsAskedOftenUntilTheContainerWasReadyOnce() {
         ProbeState state = ProbeState.initial(ProbeKind.READINESS, PROBE, START);
-        long[] waits = new long[10];
-        Instant now = state.nextAt();
-        for (int i = 0; i < waits.length; i++) {
+        Instant first = state.nextAt();
+        int events = 0;
+        Duration wait = Duration.ZERO;
+        while (state.nextAt().isBefore(first.plusSeconds(220))) {
+            Instant now = state.nextAt();
             state = state.answered(ProbeKind.READINESS, PROBE, false, now);
-            waits[i] = Duration.between(now, state.nextAt()).toMillis();
-            now = state.nextAt();
+            wait = Duration.between(now, state.nextAt());
+            assertThat(wait)
+                    .isBetween(
+                            Duration.ofMillis(100),
+                            Duration.between(first, now).dividedBy(20).plusMillis(101));
+            events += state.isWorthAnEvent(ProbeKind.READINESS, PROBE) ? 1 : 0;
+        }
+        assertThat(wait).isEqualTo(Duration.ofSeconds(10));
+        assertThat(events).isLessThanOrEqualTo(10);
+    }
+
+    @Test
+    void containerThatWasReadyOnceIsAskedByThePeriodAndEachFailureIsTold() {
+        ProbeState state = answers(
+                ProbeState.initial(ProbeKind.READINESS, PROBE, START),
+                ProbeKind.READINESS,
+                true,
+                true,
+                false,
+                false,
+                false);
+
+        assertThat(state.nextAt()).isEqualTo(START.plusSeconds(10));
+        assertThat(state.isWorthAnEvent(ProbeKind.READINESS, PROBE)).isTrue();
+    }
+
+    @Test
+    void commandsAreRunSeldomWhileTheContainerStarts() {
+        Probe command =
+                new ProbeBuilder().withNewExec().withCommand("true").endExec().build();
+        ProbeState state = ProbeState.initial(ProbeKind.READINESS, command, START);
+        long[] waits = new long[10];
+        for (int i = 0; i < waits.length; i++) {
+            state = state.answered(ProbeKind.READINESS, command, false, START);
+            waits[i] = Duration.between(START, state.nextAt()).toMillis();
         }
         assertThat(waits).containsExactly(100, 200, 400, 800, 1_600, 3_200, 6_400, 10_000, 10_000, 10_000);
-        state = answers(state, ProbeKind.READINESS, true, true, false);
-        assertThat(Duration.between(START, state.nextAt())).isEqualTo(Duration.ofSeconds(10));
     }
 
     private static ProbeState answers(ProbeState from, ProbeKind kind, boolean... answers) {
