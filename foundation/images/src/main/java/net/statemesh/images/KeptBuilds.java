@@ -44,20 +44,15 @@ final class KeptBuilds {
     }
 
     /** Keeps what the build has made, and lets go of what it had no use for. */
-    void renew(List<String> buildLog) throws IOException {
+    void renew(String builtId, List<String> buildLog) throws IOException {
         Set<String> reused = new HashSet<>();
         buildLog.stream()
                 .map(REUSED::matcher)
                 .filter(java.util.regex.Matcher::matches)
                 .forEach(line -> reused.add(line.group(1)));
-        String last = images().values().stream()
-                .filter(image -> image.names().contains(name()))
-                .map(Image::id)
-                .findFirst()
-                .orElse("");
         for (Image image : before.values()) {
             boolean isOurs = image.names().stream().anyMatch(name -> name.startsWith(repository + ":"));
-            if (isOurs && !image.id().equals(last) && !reused.contains(image.id())) {
+            if (isOurs && !builtId.startsWith(image.id()) && !reused.contains(image.id())) {
                 buildah.attempt("rmi", image.id()); // stays while something else is made of it
             }
         }

@@ -54,7 +54,7 @@ record LocalImage(String id, String repository, JsonNode config, List<String> wa
         String description = String.join("\n", buildah.run("inspect", "--type", "image", id));
         JsonNode config = RegistryExchange.json(description.getBytes(StandardCharsets.UTF_8))
                 .at("/OCIv1/config");
-        kept.renew(build.lines());
+        kept.renew(id.replaceFirst("^sha256:", ""), build.lines());
         return new LocalImage(id, repository, config, hints.warnings(build.lines(), config));
     }
 

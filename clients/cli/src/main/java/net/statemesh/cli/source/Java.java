@@ -17,6 +17,10 @@ final class Java implements Language {
     private static final String GRADLE_WRAPPER = "gradle/wrapper/gradle-wrapper.jar";
     private static final String GRADLE_RELEASE =
             "^[^/\\n]*?(?:JavaLanguageVersion\\.of\\(|jvmToolchain\\(|(?:source|target)Compatibility *=? *(?:JavaVersion\\.VERSION_)?)['\"]?(\\d[\\d._]*)";
+    /** As Spring Boot's manual advises from 3.3 on: jars inside a jar cost every start a third more. Other launchers read paths of their own. */
+    private static final String UNPACK_SPRING =
+            "if grep -q launch.JarLauncher /tmp/main-class && grep -q BOOT-INF/lib/spring-boot-jarmode-tools \"$1\"; "
+                    + "then java -XX:TieredStopAtLevel=1 -Djarmode=tools -jar \"$1\" extract --destination .unpacked --application-filename app.jar && rm \"$1\" && ln -sf .unpacked/app.jar app.jar; fi";
 
     @Override
     public SourceKind kind() {
@@ -98,14 +102,15 @@ final class Java implements Language {
 
     /** Only the build knows the name. Of each module's jars that can be run, the largest has the dependencies in it. */
     private static String startsJar(Recipe recipe, String folder, String quarkus) {
-        recipe.finish = theOnly(
+        String jar = theOnly(
                 "for d in . *; do for f in $(ls -S \"$d\"/" + folder + "/*.[jw]ar \"$d\"/" + quarkus
                         + " 2>/dev/null); do "
                         + "if (cd /tmp && rm -rf META-INF && jar xf \"" + Recipe.FOLDER
-                        + "/$f\" META-INF/MANIFEST.MF && grep -qs ^Main-Class: META-INF/MANIFEST.MF); "
+                        + "/$f\" META-INF/MANIFEST.MF && grep -s ^Main-Class: META-INF/MANIFEST.MF >> main-class); "
                         + "then set -- \"$@\" \"$f\"; break; fi; done; done",
                 "jar with a Main-Class",
                 "app.jar");
+        recipe.finish = Recipe.chain(jar, UNPACK_SPRING);
         return "java -XX:MaxRAMPercentage=75 $JAVA_OPTS -jar app.jar";
     }
 

@@ -13,6 +13,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import net.statemesh.api.run.Run;
 import net.statemesh.machine.FreePorts;
 import net.statemesh.machine.SystemProgram;
 import org.junit.jupiter.api.AfterAll;
@@ -180,6 +181,34 @@ class SourceBuildsTest extends SourcesFixture {
         Files.writeString(project.resolve("src/main/java/Shop.java"), javaServer(201));
         assertThat(answer(project, "java", "--build-command", "mvn --offline package -Dmaven.test.skip=true"))
                 .isEqualTo("201 ");
+    }
+
+    @Test
+    void springBootRunsUnpackedAndFindsItsResources() throws Exception {
+        Path project = project(
+                "by-spring",
+                "pom.xml",
+                """
+                <project>
+                  <modelVersion>4.0.0</modelVersion><artifactId>shop</artifactId>
+                  <parent><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-parent</artifactId><version>3.4.1</version></parent>
+                  <dependencies><dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-web</artifactId></dependency></dependencies>
+                  <build><plugins><plugin><groupId>org.springframework.boot</groupId><artifactId>spring-boot-maven-plugin</artifactId></plugin></plugins></build>
+                </project>
+                """,
+                "src/main/resources/page.txt",
+                "spring",
+                "src/main/java/shop/Shop.java",
+                """
+                package shop;
+                @org.springframework.boot.autoconfigure.SpringBootApplication
+                @org.springframework.web.bind.annotation.RestController
+                public class Shop {
+                  @org.springframework.web.bind.annotation.GetMapping("/") String page() { return "" + Shop.class.getResource("/page.txt"); }
+                  public static void main(String[] arguments) { org.springframework.boot.SpringApplication.run(Shop.class, arguments); }
+                }
+                """);
+        assertThat(answer(project, "java")).isEqualTo("200 jar:file:/app/.unpacked/app.jar!/page.txt");
     }
 
     @Test
