@@ -18,23 +18,32 @@ final class LogFile implements AutoCloseable {
 
     private final @Nullable Object key;
     private final RandomAccessFile file;
+    private final long endBytes;
     private final byte[] buffer = new byte[MAX_ENTRY_BYTES];
     private int from;
     private int to;
 
-    private LogFile(@Nullable Object key, RandomAccessFile file) {
+    private LogFile(@Nullable Object key, RandomAccessFile file, long endBytes) {
         this.key = key;
         this.file = file;
+        this.endBytes = endBytes;
     }
 
     static LogFile open(Path path) throws IOException {
         Object key = key(path);
-        return new LogFile(key, new RandomAccessFile(path.toFile(), "r"));
+        return new LogFile(key, new RandomAccessFile(path.toFile(), "r"), Long.MAX_VALUE);
+    }
+
+    /** Without what is written from now on: a tail has its number of lines, and a slow reader comes to an end. */
+    static LogFile asItIs(Path path) throws IOException {
+        Object key = key(path);
+        long endBytes = Files.size(path);
+        return new LogFile(key, new RandomAccessFile(path.toFile(), "r"), endBytes);
     }
 
     /** Goes to the first of the last {@code count} entries; answers how many of them this file does not have. */
     long seekTail(long count) throws IOException {
-        LogTail.Start start = LogTail.find(file, count);
+        LogTail.Start start = LogTail.find(file, Math.min(endBytes, file.length()), count);
         file.seek(start.offset());
         return start.missing();
     }
@@ -79,7 +88,7 @@ final class LogFile implements AutoCloseable {
         } else if (to == buffer.length) {
             to = 0;
         }
-        int read = file.read(buffer, to, buffer.length - to);
+        int read = file.read(buffer, to, Math.clamp(endBytes - file.getFilePointer(), 0, buffer.length - to));
         to += Math.max(0, read);
         return read > 0;
     }

@@ -54,7 +54,7 @@ public final class LogReader {
         List<Path> parts = LogFiles.oldestFirst(log);
         Beginning beginning = beginning(parts);
         for (int i = beginning.part(); i < parts.size() && leftBytes > 0; i++) {
-            try (LogFile part = LogFile.open(parts.get(i))) {
+            try (LogFile part = options.follow() ? LogFile.open(parts.get(i)) : LogFile.asItIs(parts.get(i))) {
                 if (i == beginning.part() && beginning.tailLines() != null) {
                     part.seekTail(beginning.tailLines());
                 }

@@ -27,7 +27,7 @@ public final class LogTail {
     /** At most {@code maxLines} lines and {@code maxChars} characters of text; empty when the file cannot be read. */
     public static String text(Path log, int maxLines, int maxChars) {
         ByteString text = ByteString.EMPTY;
-        try (LogFile file = LogFile.open(log)) {
+        try (LogFile file = LogFile.asItIs(log)) {
             file.seekTail(maxLines);
             for (Optional<LogLine> line = file.next(); line.isPresent(); line = file.next()) {
                 text = text.concat(line.get().text()).concat(line.get().partial() ? ByteString.EMPTY : LINE_END);
@@ -41,9 +41,8 @@ public final class LogTail {
         return letters.length() <= maxChars ? letters : letters.substring(letters.length() - maxChars);
     }
 
-    /** Finds the first of the last {@code count} lines, with all of its entries. */
-    static Start find(RandomAccessFile file, long count) throws IOException {
-        long length = file.length();
+    /** Finds the first of the last {@code count} lines before {@code length}, with all of its entries. */
+    static Start find(RandomAccessFile file, long length, long count) throws IOException {
         if (count <= 0) {
             return new Start(length, 0);
         }

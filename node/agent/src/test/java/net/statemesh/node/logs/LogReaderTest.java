@@ -72,6 +72,20 @@ class LogReaderTest {
     }
 
     @Test
+    void whatIsWrittenDuringTheReadingIsNotInIt() throws Exception {
+        write("0.log", "1 stdout F a", "2 stdout F b");
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+
+        new LogReader(new LogOptions(false, 1L, null, false, 100L), bytes -> {
+                    out.writeBytes(bytes);
+                    write("0.log", "3 stdout F more");
+                })
+                .read(folder.resolve("0.log"), () -> true);
+
+        assertThat(out.toString(StandardCharsets.UTF_8)).isEqualTo("b\n");
+    }
+
+    @Test
     void tailReachesBackIntoRotatedParts() throws Exception {
         write("0.log.20260101-000000.000", "1 stdout F a", "2 stdout F b");
         write("0.log", "3 stdout F c", "4 stdout F d");
