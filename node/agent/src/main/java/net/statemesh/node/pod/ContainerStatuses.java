@@ -26,7 +26,9 @@ final class ContainerStatuses {
     private ContainerStatuses() {}
 
     static ContainerStatus of(PodInput in, ProbePlan probes, Container spec) {
-        List<ContainerView> views = in.view().named(spec.getName());
+        List<ContainerView> views = in.view().named(spec.getName()).stream()
+                .filter(view -> !isAboutToStart(in, view))
+                .toList();
         Optional<ContainerView> newest = views.stream().findFirst();
         ContainerState state = state(in, spec, newest);
         ContainerStatusBuilder status = new ContainerStatusBuilder()
@@ -47,6 +49,13 @@ final class ContainerStatuses {
                         .build())
                 .ifPresent(status::withLastState);
         return status.build();
+    }
+
+    /** A restart is counted when it has happened, as by kubelets: who sees the count looks at the state that came of it. */
+    private static boolean isAboutToStart(PodInput in, ContainerView container) {
+        return container.state() == ContainerView.State.CREATED
+                && in.memory().isUnderWay(Action.StartContainer.key(container.name()))
+                && container.attempt() > reportedCount(in, container.name());
     }
 
     private static boolean ready(PodInput in, ProbePlan probes, ContainerView container) {

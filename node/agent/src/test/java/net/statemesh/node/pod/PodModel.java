@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import net.statemesh.node.cri.ContainerView;
+import net.statemesh.node.cri.PodView;
 import net.statemesh.node.probe.ProbeKind;
 import net.statemesh.node.probe.Prober;
 
@@ -174,6 +175,32 @@ final class PodModel {
                 .filter(s -> s.getName().equals(name))
                 .findFirst()
                 .orElseThrow();
+    }
+
+    /** What would be said if the runtime had made the next container, and not started it yet. */
+    ContainerStatus statusInTheMiddleOfAStart(String name) {
+        ContainerView last = cri.view().newest(name).orElseThrow();
+        ContainerView made = new ContainerView(
+                "made",
+                last.sandboxId(),
+                name,
+                last.attempt() + 1,
+                ContainerView.State.CREATED,
+                now.plusMillis(1),
+                Instant.EPOCH,
+                Instant.EPOCH,
+                0,
+                "",
+                "",
+                last.image(),
+                last.imageRef(),
+                last.annotations());
+        PodView view = new PodView(cri.sandboxes(), List.of(last, made));
+        PodMemory starting = memory.begun(Action.StartContainer.key(name));
+        return PodPlan.decide(new PodInput(pod, view, starting, false, now, "10.0.0.1", refused))
+                .status()
+                .getContainerStatuses()
+                .getFirst();
     }
 
     String condition(String type) {

@@ -178,6 +178,14 @@ class PodPlanTest {
     }
 
     @Test
+    void restartIsCountedWhenTheContainerRunsAndNotWhenItIsMade() {
+        PodModel model = new PodModel(pod("Always", main("web"))).settle().exit("web", 1);
+
+        assertThat(model.statusInTheMiddleOfAStart("web").getRestartCount()).isZero();
+        assertThat(model.settle().container("web").getRestartCount()).isEqualTo(1);
+    }
+
+    @Test
     void killedAgentTouchesNothingThatRuns() {
         PodModel model = new PodModel(pod("Always", ready(main("web")))).pass(Duration.ofSeconds(5));
         assertThat(model.condition("Ready")).isEqualTo("True");
