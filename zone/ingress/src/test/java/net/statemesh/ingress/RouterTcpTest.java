@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
@@ -144,6 +145,33 @@ class RouterTcpTest extends RoutedTest {
                     .socket
                     .shutdownOutput();
             assertThat(text(client.in.readAllBytes())).isEqualTo(header + hello);
+        }
+    }
+
+    @Test
+    void whoNeverFinishesHandshakesGetsNoMoreAndOthersDo() throws IOException {
+        fixture.edge(Map.of("proxyFrom", "127.0.0.1"));
+        String hello = text(hello(RouterFixture.SHOP));
+        int begun = 0;
+        while (begun < 1000 && isAnsweredAndLeft("192.0.2.1", hello)) {
+            begun++;
+        }
+
+        // the router counts a connection a moment after it has closed it
+        assertThat(begun).isBetween(401, 450);
+        assertThat(isAnsweredAndLeft("192.0.2.2", hello)).isTrue();
+        fixture.clock.advance(Duration.ofSeconds(2));
+        assertThat(isAnsweredAndLeft("192.0.2.1", hello)).isTrue();
+    }
+
+    private boolean isAnsweredAndLeft(String from, String hello) throws IOException {
+        try (RawClient client = RawClient.plain(fixture.port())) {
+            int recordType = client.send("PROXY TCP4 " + from + " 192.0.2.9 1 443\r\n" + hello)
+                    .in
+                    .read();
+            client.socket.shutdownOutput();
+            client.in.readAllBytes();
+            return recordType == hello.charAt(0);
         }
     }
 

@@ -46,14 +46,7 @@ public final class Buckets {
 
     /** Takes one for a client: 0 when it had one, else the nanoseconds until it has. */
     public long take(long subject, InetAddress client, Rate rate) {
-        ByteBuffer address = ByteBuffer.wrap(client.getAddress());
-        if (client instanceof Inet4Address) {
-            return take(mix(subject + 1) ^ address.getInt(), rate);
-        }
-        long network = address.getLong();
-        long wait = take(mix(subject + 2) ^ network, rate);
-        wait = wait > 0 ? wait : take(mix(subject + 3) ^ (network >>> Byte.SIZE), rate.times(OF_A_56));
-        return wait > 0 ? wait : take(mix(subject + 4) ^ (network >>> Short.SIZE), rate.times(OF_A_48));
+        return count(subject, client, rate, 1, false);
     }
 
     /** The same for all clients together. */
@@ -64,6 +57,26 @@ public final class Buckets {
     /** Takes what is sent already, also beyond the burst: the nanoseconds until the debt is paid. */
     public long charge(long subject, Rate rate, long count) {
         return count(subject, rate, count, true);
+    }
+
+    /** The same for one client. */
+    public long charge(long subject, InetAddress client, Rate rate, long count) {
+        return count(subject, client, rate, count, true);
+    }
+
+    private long count(long subject, InetAddress client, Rate rate, long count, boolean onCredit) {
+        ByteBuffer address = ByteBuffer.wrap(client.getAddress());
+        if (client instanceof Inet4Address) {
+            return count(mix(subject + 1) ^ address.getInt(), rate, count, onCredit);
+        }
+        long network = address.getLong();
+        long wait = count(mix(subject + 2) ^ network, rate, count, onCredit);
+        wait = wait > 0
+                ? wait
+                : count(mix(subject + 3) ^ (network >>> Byte.SIZE), rate.times(OF_A_56), count, onCredit);
+        return wait > 0
+                ? wait
+                : count(mix(subject + 4) ^ (network >>> Short.SIZE), rate.times(OF_A_48), count, onCredit);
     }
 
     private long count(long subject, Rate rate, long count, boolean onCredit) {
@@ -78,7 +91,8 @@ public final class Buckets {
             long most = burstNanos + (onCredit ? TimeUnit.MINUTES.toNanos(1) : 0);
             long owed = Math.clamp(fullAtNanos[slot] - now, 0, most);
             long wait = Math.max(0, owed + rate.nanosFor(count) - burstNanos);
-            fullAtNanos[slot] = now + owed + (wait == 0 || onCredit ? rate.nanosFor(count) : 0);
+            owed += wait == 0 || onCredit ? rate.nanosFor(count) : 0;
+            fullAtNanos[slot] = owed == 0 ? 0 : now + owed;
             return wait;
         }
     }

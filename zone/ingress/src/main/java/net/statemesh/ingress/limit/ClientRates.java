@@ -11,17 +11,22 @@ public final class ClientRates {
     /** Of DNS over UDP. More are told to ask over TCP, which no forged address can. */
     public static final Rate QUESTIONS = new Rate(500, 2000);
 
-    private static final int HANDSHAKES_AN_ABUSE = 500;
+    /** Of handshakes that are begun and not finished. The same ClientHello again and again costs its sender nothing. */
+    private static final Rate WASTE = new Rate(40, 400);
+
+    private static final int WASTE_OF_AN_ABUSE = 200;
 
     private final Buckets buckets;
     private final long connections;
     private final long handshakes;
+    private final long waste;
     private final long questions;
 
     public ClientRates(Buckets buckets) {
         this.buckets = buckets;
         connections = buckets.subject("connections");
         handshakes = buckets.subject("handshakes");
+        waste = buckets.subject("waste");
         questions = buckets.subject("questions");
     }
 
@@ -30,15 +35,20 @@ public final class ClientRates {
     }
 
     public boolean mayShakeHands(InetAddress client) {
-        return may(handshakes, client, HANDSHAKES);
+        return waste(client, 0) == 0 && may(handshakes, client, HANDSHAKES);
     }
 
-    /** A connection was ended for a flood of frames. Who comes back for more soon has no handshakes left; one slip costs nothing. */
+    public void leftHandshake(InetAddress client) {
+        waste(client, 1);
+    }
+
+    /** A connection was ended for a flood of frames. Who comes back for more gets no handshake for a while; one slip costs nothing. */
     public void abused(InetAddress client) {
-        int taken = 0;
-        while (taken < HANDSHAKES_AN_ABUSE && mayShakeHands(client)) {
-            taken++;
-        }
+        waste(client, WASTE_OF_AN_ABUSE);
+    }
+
+    private long waste(InetAddress client, int count) {
+        return client.isLoopbackAddress() ? 0 : buckets.charge(waste, client, WASTE, count);
     }
 
     public boolean mayAsk(InetAddress client) {

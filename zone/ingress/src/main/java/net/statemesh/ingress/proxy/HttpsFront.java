@@ -26,6 +26,7 @@ final class HttpsFront extends Swept {
     private final @Nullable PathRoute relayed;
     private final boolean announcesHttp3;
     private int sinceTick;
+    private boolean isFinished;
 
     /** @param askingHost for which the client is asked for a certificate; empty: it is not */
     HttpsFront(
@@ -51,6 +52,9 @@ final class HttpsFront extends Swept {
     @Override
     public void handlerRemoved(ChannelHandlerContext removed) {
         loop.roster().remove(this);
+        if (!isFinished) {
+            loop.meter().clients().leftHandshake(addresses.client().getAddress());
+        }
     }
 
     @Override
@@ -58,6 +62,7 @@ final class HttpsFront extends Swept {
         if (!(event instanceof SslHandshakeCompletionEvent handshake)) {
             ctx.fireUserEventTriggered(event);
         } else if (handshake.isSuccess()) {
+            isFinished = true;
             SslHandler tls = ctx.pipeline().get(SslHandler.class);
             ctx.pipeline().addLast(next(tls, client(tls)));
             ctx.pipeline().remove(this);

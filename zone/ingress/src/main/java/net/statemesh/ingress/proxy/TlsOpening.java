@@ -8,6 +8,7 @@ import io.netty.handler.ssl.SslContext;
 import io.netty.util.concurrent.Future;
 import java.net.InetAddress;
 import java.net.ProtocolException;
+import java.util.concurrent.TimeUnit;
 import net.statemesh.api.application.Entrypoint;
 import net.statemesh.ingress.opening.ClientHello;
 import net.statemesh.ingress.opening.Postgres;
@@ -24,6 +25,9 @@ final class TlsOpening extends Opening {
     private static final byte[] UNKNOWN_NAME = {21, 3, 3, 0, 2, 2, 112};
     /** The same, access_denied. */
     private static final byte[] DENIED = {21, 3, 3, 0, 2, 2, 49};
+
+    /** TLS has no Retry-After, and who is refused at once comes back at once. */
+    private static final long REFUSAL_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
     private final ProxyHeader addresses;
     private final Handshakes handshakes;
@@ -92,7 +96,8 @@ final class TlsOpening extends Opening {
                         .refusals()
                         .count(first.project(), first.application(), ip, "over the router's limit of handshakes");
             }
-            refuse(Unpooled.wrappedBuffer(DENIED));
+            context().channel().config().setAutoRead(false);
+            loop.later(REFUSAL_PAUSE_NANOS, () -> refuse(Unpooled.wrappedBuffer(DENIED)));
         }
     }
 

@@ -40,7 +40,12 @@ class BucketsTest {
         rates.abused(client);
         assertThat(rates.mayShakeHands(client)).isTrue();
         rates.abused(client);
+        rates.abused(client);
         assertThat(rates.mayShakeHands(client)).isFalse();
+        now = now.plusSeconds(4);
+        assertThat(rates.mayShakeHands(client)).as("the debt is not paid").isFalse();
+        now = now.plusSeconds(1);
+        assertThat(rates.mayShakeHands(client)).isTrue();
     }
 
     @Test
@@ -65,6 +70,19 @@ class BucketsTest {
         assertThat(IntStream.range(0, 1 << 16)
                         .filter(i -> buckets.take(1, InetAddress.ofLiteral("2001:db8:1:%x::1".formatted(i)), ONE) == 0))
                 .hasSize(16);
+    }
+
+    @Test
+    void clockThatIsSetBackMakesNoDebtOfNothing() {
+        ClientRates rates = new ClientRates(buckets);
+        InetAddress client = InetAddress.ofLiteral("192.0.2.1");
+        assertThat(rates.mayShakeHands(client)).isTrue();
+        now = now.minus(Duration.ofDays(1));
+        rates.mayShakeHands(client);
+
+        now = now.plusSeconds(1);
+
+        assertThat(rates.mayShakeHands(client)).isTrue();
     }
 
     @Test
