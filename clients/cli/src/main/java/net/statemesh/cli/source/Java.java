@@ -17,10 +17,17 @@ final class Java implements Language {
     private static final String GRADLE_WRAPPER = "gradle/wrapper/gradle-wrapper.jar";
     private static final String GRADLE_RELEASE =
             "^[^/\\n]*?(?:JavaLanguageVersion\\.of\\(|jvmToolchain\\(|(?:source|target)Compatibility *=? *(?:JavaVersion\\.VERSION_)?)['\"]?(\\d[\\d._]*)";
-    /** As Spring Boot's manual advises from 3.3 on: jars inside a jar cost every start a third more. Other launchers read paths of their own. */
-    private static final String UNPACK_SPRING =
-            "if grep -q launch.JarLauncher /tmp/main-class && grep -q BOOT-INF/lib/spring-boot-jarmode-tools \"$1\"; "
-                    + "then java -XX:TieredStopAtLevel=1 -Djarmode=tools -jar \"$1\" extract --destination .unpacked --application-filename app.jar && rm \"$1\" && ln -sf .unpacked/app.jar app.jar; fi";
+    /**
+     * As Spring Boot's manual advises from 3.3 on: jars inside a jar cost every start a third more. One with another launcher, which reads paths of
+     * its own, stays as it is; so does one that Spring will not unpack, such as a jar that is a script too.
+     */
+    private static final String UNPACK_SPRING = "if "
+            + Recipe.chain(
+                    "grep -q launch.JarLauncher /tmp/main-class",
+                    "grep -q BOOT-INF/lib/spring-boot-jarmode-tools \"$1\"",
+                    "java -XX:TieredStopAtLevel=1 -Djarmode=tools -jar \"$1\" extract --destination .unpacked --application-filename app.jar 2>/dev/null",
+                    "[ -s .unpacked/app.jar ]")
+            + "; then ln -sf " + Recipe.FOLDER + "/.unpacked/app.jar \"$1\"; fi";
 
     @Override
     public SourceKind kind() {

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -183,19 +184,24 @@ class SourceBuildsTest extends SourcesFixture {
                 .isEqualTo("201 ");
     }
 
-    @Test
-    void springBootRunsUnpackedAndFindsItsResources() throws Exception {
+    @ParameterizedTest
+    @CsvSource({
+        "false, jar:file:/app/.unpacked/app.jar!/page.txt",
+        "true, jar:nested:/app/target/shop-3.4.1.jar/!BOOT-INF/classes/!/page.txt"
+    })
+    void springBootRunsUnpackedUnlessItsJarIsAScript(boolean isScript, String resource) throws Exception {
         Path project = project(
-                "by-spring",
+                "by-spring-" + isScript,
                 "pom.xml",
                 """
                 <project>
                   <modelVersion>4.0.0</modelVersion><artifactId>shop</artifactId>
                   <parent><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-parent</artifactId><version>3.4.1</version></parent>
                   <dependencies><dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-web</artifactId></dependency></dependencies>
-                  <build><plugins><plugin><groupId>org.springframework.boot</groupId><artifactId>spring-boot-maven-plugin</artifactId></plugin></plugins></build>
+                  <build><plugins><plugin><groupId>org.springframework.boot</groupId><artifactId>spring-boot-maven-plugin</artifactId>
+                    <configuration><executable>%s</executable></configuration></plugin></plugins></build>
                 </project>
-                """,
+                """.formatted(isScript),
                 "src/main/resources/page.txt",
                 "spring",
                 "src/main/java/shop/Shop.java",
@@ -208,7 +214,7 @@ class SourceBuildsTest extends SourcesFixture {
                   public static void main(String[] arguments) { org.springframework.boot.SpringApplication.run(Shop.class, arguments); }
                 }
                 """);
-        assertThat(answer(project, "java")).isEqualTo("200 jar:file:/app/.unpacked/app.jar!/page.txt");
+        assertThat(answer(project, "java")).isEqualTo("200 " + resource);
     }
 
     @Test
