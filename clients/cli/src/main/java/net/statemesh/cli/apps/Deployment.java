@@ -217,10 +217,6 @@ final class Deployment {
     private List<Outcome> roll(List<Ready> all) {
         List<JsonNode> written = new ArrayList<>();
         for (Ready ready : all) {
-            console.progress(
-                    ready.name() + "  project " + applications.project() + "  " + (mode.dryRun() ? "would be " : "")
-                            + ready.plan().kind().name().toLowerCase(Locale.ROOT));
-            ready.plan().changes().forEach(line -> console.progress("    " + line));
             Authorship.sign(ready.manifest(), applications.api());
             written.add(applications
                     .api()
@@ -228,6 +224,11 @@ final class Deployment {
                             ApiPaths.application(applications.project(), ready.name()),
                             ready.manifest(),
                             mode.dryRun()));
+            // only now: a write may be refused, or tried again
+            console.progress(
+                    ready.name() + "  project " + applications.project() + "  " + (mode.dryRun() ? "would be " : "")
+                            + ready.plan().kind().name().toLowerCase(Locale.ROOT));
+            ready.plan().changes().forEach(line -> console.progress("    " + line));
         }
         List<Outcome> outcomes = new ArrayList<>();
         for (int i = 0; i < all.size(); i++) {

@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /**
- * What a deploy changes, before it does. Pure.
+ * What a deploy changes. Pure.
  *
  * @param changes lines for people; empty when everything is as asked for
  */

@@ -191,6 +191,7 @@ class EndToEndTest extends EndToEndFixture {
                     letter -> changes.add(() -> run("apps", "deploy", "shared", "--env", letter + "=1", "--no-wait")));
             for (Future<Run> change : people.invokeAll(changes)) {
                 assertThat(change.get().code()).as(change.get().err()).isZero();
+                assertThat(change.get().err()).containsOnlyOnce("project default  updated");
             }
         }
         JsonNode env = new ObjectMapper()
