@@ -11,6 +11,8 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.ledger.store.KeyValueStore;
 import net.statemesh.ledger.store.KeyValueStore.Durability;
@@ -65,6 +67,10 @@ public final class RocksStore implements KeyValueStore {
     private final WriteOptions forPower = new WriteOptions().setSync(true);
     private final ReadOptions now = new ReadOptions();
     private final RecentWrites recent = new RecentWrites(RECENT_WRITES_BYTES);
+    /** Uses share it, closing takes it alone: a call into a closed RocksDB crashes the process. */
+    private final ReadWriteLock lifetime = new ReentrantReadWriteLock();
+
+    private boolean isClosed;
 
     private RocksStore(RocksDB database, List<ColumnFamilyHandle> handles, List<AutoCloseable> natives) {
         this.database = database;
@@ -152,6 +158,25 @@ public final class RocksStore implements KeyValueStore {
         return part;
     }
 
+    private void enter() {
+        if (!tryEnter()) {
+            throw new IllegalStateException("the chain's store is closed");
+        }
+    }
+
+    private boolean tryEnter() {
+        lifetime.readLock().lock();
+        if (isClosed) {
+            leave();
+            return false;
+        }
+        return true;
+    }
+
+    private void leave() {
+        lifetime.readLock().unlock();
+    }
+
     private ColumnFamilyHandle family(Table table) {
         ColumnFamilyHandle handle = families.get(table);
         if (handle == null) {
@@ -167,10 +192,13 @@ public final class RocksStore implements KeyValueStore {
     }
 
     private byte @Nullable [] get(ReadOptions options, Table table, byte[] key) {
+        enter();
         try {
             return database.get(family(table), options, key);
         } catch (RocksDBException e) {
             throw new BrokenStoreException("reading " + table, e);
+        } finally {
+            leave();
         }
     }
 
@@ -182,6 +210,7 @@ public final class RocksStore implements KeyValueStore {
     }
 
     private void scan(ReadOptions options, Table table, byte[] from, byte @Nullable [] to, Visitor visitor) {
+        enter();
         try (Slice end = to == null ? null : new Slice(to)) {
             if (end != null) {
                 options.setIterateUpperBound(end);
@@ -196,6 +225,8 @@ public final class RocksStore implements KeyValueStore {
             }
         } catch (RocksDBException e) {
             throw new BrokenStoreException("reading " + table, e);
+        } finally {
+            leave();
         }
     }
 
@@ -205,6 +236,7 @@ public final class RocksStore implements KeyValueStore {
     }
 
     private void writeBatch(Writes writes, Durability durability) {
+        enter();
         try (WriteBatch batch = new WriteBatch()) {
             for (Writes.Write write : writes.all()) {
                 byte[] value = write.value();
@@ -217,21 +249,31 @@ public final class RocksStore implements KeyValueStore {
             database.write(durability == Durability.POWER ? forPower : forProcess, batch);
         } catch (RocksDBException e) {
             throw new BrokenStoreException("writing", e);
+        } finally {
+            leave();
         }
     }
 
     /** Makes a copy in a folder that does not exist yet, as of now; on the same disk it costs next to nothing. */
     public void copyTo(Path folder) throws IOException {
+        enter();
         try (Checkpoint checkpoint = Checkpoint.create(database)) {
             checkpoint.createCheckpoint(folder.toString());
         } catch (RocksDBException e) {
             throw new IOException("no copy of the chain's store can be made in " + folder + ": " + e.getMessage(), e);
+        } finally {
+            leave();
         }
     }
 
     @Override
     public Pinned pin() {
-        return new Moment();
+        enter();
+        try {
+            return new Moment();
+        } finally {
+            leave();
+        }
     }
 
     /** The store at one moment. */
@@ -254,13 +296,32 @@ public final class RocksStore implements KeyValueStore {
         @Override
         public void close() {
             options.close();
-            database.releaseSnapshot(snapshot);
+            if (tryEnter()) {
+                try {
+                    database.releaseSnapshot(snapshot);
+                } finally {
+                    leave();
+                }
+            }
             snapshot.close();
         }
     }
 
+    /** Waits for what is being read or written; whoever comes later is refused. */
     @Override
     public void close() {
+        lifetime.writeLock().lock();
+        try {
+            if (!isClosed) {
+                isClosed = true;
+                release();
+            }
+        } finally {
+            lifetime.writeLock().unlock();
+        }
+    }
+
+    private void release() {
         try {
             database.syncWal();
         } catch (RocksDBException e) {

@@ -3,11 +3,14 @@ package net.statemesh.validator.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import java.nio.file.Path;
+import java.util.concurrent.atomic.AtomicInteger;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.ledger.store.KeyValueStore.Durability;
 import net.statemesh.ledger.store.Keys;
+import net.statemesh.ledger.store.Pinned;
 import net.statemesh.ledger.store.Table;
 import net.statemesh.ledger.store.Writes;
 import net.statemesh.validator.ValidatorErrors;
@@ -32,6 +35,46 @@ class RocksStoreTest {
         try (RocksStore store = RocksStore.open(folder)) {
             assertThat(store.get(Table.META, Keys.of("some"))).isEqualTo(Keys.of(5));
         }
+    }
+
+    @Test
+    void closedStoreRefusesAlsoWhatWasPinnedBefore() throws Exception {
+        RocksStore store = RocksStore.open(folder);
+        try (Pinned pinned = store.pin()) {
+            store.close();
+            assertThatIllegalStateException()
+                    .isThrownBy(() -> pinned.get(Table.META, KEY))
+                    .withMessage("the chain's store is closed");
+            assertThatIllegalStateException().isThrownBy(() -> pinned.scan(Table.META, KEY, null, (_, _) -> true));
+        }
+        assertThatIllegalStateException().isThrownBy(store::pin);
+        assertThatIllegalStateException().isThrownBy(() -> store.copyTo(folder.resolve("copy")));
+        assertThatIllegalStateException()
+                .isThrownBy(() -> store.write(new Writes().put(Table.META, KEY, KEY), Durability.PROCESS));
+        RocksStore.open(folder).close();
+    }
+
+    @Test
+    void closingWaitsForAScan() throws Exception {
+        RocksStore store = RocksStore.open(folder);
+        store.write(new Writes().put(Table.META, Keys.of(1), KEY).put(Table.META, Keys.of(2), KEY), Durability.PROCESS);
+        Thread closer = new Thread(store::close);
+        AtomicInteger seen = new AtomicInteger();
+        store.scan(Table.META, Keys.of(1), null, (key, _) -> {
+            if (seen.getAndIncrement() == 0) {
+                closer.start();
+            }
+            while (closer.isAlive() && closer.getState() != Thread.State.WAITING) {
+                Thread.onSpinWait();
+            }
+            assertThat(closer.isAlive()).isTrue();
+            try (Pinned pinned = store.pin()) {
+                assertThat(pinned.get(Table.META, key)).isEqualTo(KEY);
+            }
+            return true;
+        });
+        closer.join();
+        assertThat(seen).hasValue(2);
     }
 
     @Test
