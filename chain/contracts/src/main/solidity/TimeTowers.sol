@@ -6,7 +6,7 @@ import {Elections} from "./Elections.sol";
 import {WHOLE_BASIS_POINTS} from "./StakingTypes.sol";
 import {Election, Rules, Tower} from "./TowerTypes.sol";
 
-/// @notice Machines earn their place in a zone by proven time; docs/towers.md has the rules. Here: the beginning, and what everybody can read.
+/// @notice Machines earn their place in a zone by proven time; docs/chain/towers.md has the rules. Here: the beginning, and what everybody can read.
 contract TimeTowers is Elections {
     uint256 private constant MAX_GRACE_SLOTS = 8;
     uint256 private constant MAX_SQUARINGS = 1 << 40;

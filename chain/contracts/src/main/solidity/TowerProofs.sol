@@ -3,7 +3,7 @@ pragma solidity 0.8.37;
 
 import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
 
-/// @notice Proofs of docs/vdf.md whose key is the sender's address and whose input is hashed from the tip of a tower.
+/// @notice Proofs of docs/internals/vdf.md whose key is the sender's address and whose input is hashed from the tip of a tower.
 library TowerProofs {
     address private constant PRECOMPILE = address(0x564446);
     uint8 private constant KEY_BYTES = 20;

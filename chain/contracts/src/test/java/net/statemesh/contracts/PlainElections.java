@@ -15,7 +15,7 @@ import net.statemesh.contracts.Tower.Verdict;
 import net.statemesh.evm.crypto.Keccak256;
 import net.statemesh.evm.type.Word;
 
-/** The rules of docs/towers.md with sets, loops and a sort: nothing of the contract's bits, heap and steps. */
+/** The rules of docs/chain/towers.md with sets, loops and a sort: nothing of the contract's bits, heap and steps. */
 final class PlainElections {
     static final class Miner {
         final int number;

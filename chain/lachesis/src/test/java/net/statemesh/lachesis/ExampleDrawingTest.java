@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
 /**
- * The drawing in {@code docs/lachesis.md} is what a run gives. After a change of the rules write it anew with
+ * The drawing in {@code docs/internals/lachesis.md} is what a run gives. After a change of the rules write it anew with
  * {@code ./build mvn test -pl lachesis -Dtest=ExampleDrawingTest -Dstatemesh.drawing=write}.
  */
 class ExampleDrawingTest {
@@ -18,7 +18,7 @@ class ExampleDrawingTest {
 
     @Test
     void drawingInTheDocumentIsThatOfARun() throws IOException {
-        Path document = Path.of(System.getProperty("statemesh.root"), "docs", "lachesis.md");
+        Path document = Path.of(System.getProperty("statemesh.root"), "docs", "internals", "lachesis.md");
         String text = Files.readString(document);
         int begin = text.indexOf(BEGIN) + BEGIN.length();
         int end = text.indexOf(END);

@@ -92,6 +92,6 @@ public record TowerConfig(
                 TowerErrors.BAD_CONFIG,
                 "The configuration of the Tower Service cannot be used: " + sentence,
                 List.of(),
-                List.of("correct it: docs/towers.md lists all fields"));
+                List.of("correct it: docs/chain/towers.md lists all fields"));
     }
 }

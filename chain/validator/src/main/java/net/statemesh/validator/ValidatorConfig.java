@@ -131,6 +131,6 @@ public record ValidatorConfig(
                 ValidatorErrors.BAD_CONFIG,
                 "The configuration of the chain's node cannot be used: " + sentence,
                 List.of(),
-                List.of("correct it: docs/chain.md lists all fields"));
+                List.of("correct it: docs/chain/chain.md lists all fields"));
     }
 }

@@ -11,7 +11,7 @@ import java.util.Optional;
 /**
  * The prime that a proof must answer: 264 bits, one of {@value #CANDIDATES} candidates that follow from everything that the proof is about. The prover looks
  * for a prime among them and writes its number into the proof; the verifier tests that one alone, so that a wrong proof costs no more than a
- * true one. {@code docs/vdf.md} has the reasons.
+ * true one. {@code docs/internals/vdf.md} has the reasons.
  *
  * @param number of the candidate
  */

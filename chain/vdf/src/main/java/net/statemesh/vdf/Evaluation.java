@@ -88,7 +88,7 @@ public final class Evaluation {
         return position == statement.squarings();
     }
 
-    /** Everything needed to go on later; its layout is in {@code docs/vdf.md}. */
+    /** Everything needed to go on later; its layout is in {@code docs/internals/vdf.md}. */
     public byte[] checkpoint() {
         return Checkpoint.write(statement, codec, plan, position, current, powers);
     }

@@ -5,7 +5,7 @@ import java.nio.ByteBuffer;
 
 /**
  * The bytes of a proof. Version 1: u8 version | u16 discriminant bits | u64 squarings | u8 key length | key | u16 number of the challenge | y | π,
- * big-endian, forms as in {@link FormCodec}. {@code docs/vdf.md} has the table.
+ * big-endian, forms as in {@link FormCodec}. {@code docs/internals/vdf.md} has the table.
  */
 final class Proof {
     static final byte VERSION = 1;

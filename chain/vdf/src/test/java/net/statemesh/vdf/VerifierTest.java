@@ -161,7 +161,7 @@ class VerifierTest {
         assertThat(primes).isPositive();
     }
 
-    /** As docs/vdf.md has it. */
+    /** As docs/internals/vdf.md has it. */
     private static BigInteger challengeCandidate(Statement statement, byte[] x, byte[] y, int number)
             throws NoSuchAlgorithmException {
         Discriminant d = statement.discriminant();

@@ -14,9 +14,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** docs/errors.md is made of the constants in the sources, and no two of them share a code. */
+/** docs/reference/errors.md is made of the constants in the sources, and no two of them share a code. */
 class ErrorCatalogueTest {
-    private static final Path PAGE = Rooms.ROOT.resolve("docs/errors.md");
+    private static final Path PAGE = Rooms.ROOT.resolve("docs/reference/errors.md");
     private static final String REGENERATE =
             "./build mvn -q test -pl architecture -am -Dtest=ErrorCatalogueTest -Dregenerate=true";
     private static final Pattern CONSTANT = Pattern.compile(

@@ -20,9 +20,9 @@ import java.util.stream.Collectors;
 import net.statemesh.api.Reason;
 import org.junit.jupiter.api.Test;
 
-/** docs/reasons.md lists every reason that the sources can give, and no other but Kubernetes' own; the sources give every reason that there is. */
+/** docs/reference/reasons.md lists every reason that the sources can give, and no other but Kubernetes' own; the sources give every reason that there is. */
 class ReasonCatalogueTest {
-    private static final Path PAGE = Rooms.ROOT.resolve("docs/reasons.md");
+    private static final Path PAGE = Rooms.ROOT.resolve("docs/reference/reasons.md");
     private static final String OF_KUBERNETES = "## Reasons of Kubernetes";
     private static final Pattern ROW = Pattern.compile("^\\| `(\\w+)` \\|", Pattern.MULTILINE);
     /** Rooms that judge or act; the command line only reads reasons, but for what people do with it. */

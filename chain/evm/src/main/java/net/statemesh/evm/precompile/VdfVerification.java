@@ -19,7 +19,7 @@ import net.statemesh.vdf.Verifier;
 /**
  * Verifies a Time Tower proof. Input, big-endian: u16 n, the bits of |D|; |D| in ceil(n / 8) bytes; x as two halves of ceil(n / 16) bytes, a
  * and (b - 1) / 2 in two's complement; u64 squarings; u8 k; a key of k bytes; the proof, to the end. Output: 1 as a word when the proof is
- * that of the statement, 0 in all other cases, whatever the bytes. {@code docs/evm.md} has the table and what the gas was measured by.
+ * that of the statement, 0 in all other cases, whatever the bytes. {@code docs/internals/evm.md} has the table and what the gas was measured by.
  */
 public final class VdfVerification implements Precompile {
     /** "VDF" in ASCII. */

@@ -148,7 +148,7 @@ final class CatchingUp {
     String trouble(EpochRecord epoch) {
         return isForgotten && incomplete == epoch.number()
                 ? "peers that are further do not have all events of epoch " + incomplete
-                        + " any more; where none has them, begin with a snapshot (docs/chain.md)"
+                        + " any more; where none has them, begin with a snapshot (docs/chain/chain.md)"
                 : null;
     }
 

@@ -81,7 +81,7 @@ final class RouteFlags {
             rules.forEach((name, value) -> set(tree, List.of(name.split("\\.", 3)), name, value));
             return tree.isEmpty() ? null : RulesJson.read(tree.toString());
         } catch (IllegalArgumentException e) {
-            throw wrong("--rule is not accepted: " + e.getMessage(), "docs/ingress.md lists the rules");
+            throw wrong("--rule is not accepted: " + e.getMessage(), "docs/internals/ingress.md lists the rules");
         }
     }
 

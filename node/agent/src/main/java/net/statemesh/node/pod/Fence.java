@@ -15,7 +15,7 @@ import net.statemesh.node.event.EventSink;
 
 /**
  * Keeps a StatefulSet's promise of at most one pod of each name. The master gives the name to another node once this one's lease must have
- * run out (docs/health.md), so such pods do not run here without the lease. An agent that has never held one stops nothing.
+ * run out (docs/internals/health.md), so such pods do not run here without the lease. An agent that has never held one stops nothing.
  */
 public final class Fence {
 
