@@ -97,7 +97,7 @@ volumes() {
 leaving() {
   local leaving requests=0
   say "leaving asks, drains without a failed request, and leaves keys and mounted volumes alone"
-  refused 'Nobody is here' node leave
+  refused 'Confirmation is required' node leave
   inside sh -c 'install -D /dev/null /srv/volume/data && mkdir -p "$0" && mount --bind /srv/volume "$0"' /var/lib/kubelet/plugins/example/volume
   started=$SECONDS
   inside statemesh node leave --yes --timeout 3m &

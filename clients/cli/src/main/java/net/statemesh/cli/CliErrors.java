@@ -4,7 +4,7 @@ package net.statemesh.cli;
 import net.statemesh.api.error.ErrorCode;
 import net.statemesh.api.error.ErrorKind;
 
-/** What can go wrong on the command line itself. */
+/** The error codes of the command line itself. */
 public final class CliErrors {
     /** Unknown command or option, missing or malformed argument. */
     public static final ErrorCode USAGE = new ErrorCode("SM-CLI-001", ErrorKind.USER);
@@ -14,7 +14,7 @@ public final class CliErrors {
     public static final ErrorCode CONFIGURATION = new ErrorCode("SM-CLI-003", ErrorKind.USER);
     /** A manifest is malformed or has a field that does not exist. */
     public static final ErrorCode MANIFEST = new ErrorCode("SM-CLI-004", ErrorKind.USER);
-    /** A question needs an answer and nobody is there. */
+    /** The command needs a confirmation or a terminal, and has no terminal. */
     public static final ErrorCode NEEDS_ANSWER = new ErrorCode("SM-CLI-005", ErrorKind.USER);
     /** A file on this machine cannot be read or written. */
     public static final ErrorCode LOCAL_FILE = new ErrorCode("SM-CLI-006", ErrorKind.USER);

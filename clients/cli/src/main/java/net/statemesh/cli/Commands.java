@@ -18,29 +18,34 @@ import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.UnmatchedArgumentException;
 
-/** Runs command lines: the entries of the {@link Menu} as a tree of picocli's. */
+/** Runs command lines: builds a picocli command tree from the entries of the {@link Menu}. */
 public final class Commands {
-    /** Of this StateMesh, as semantic versioning has it. */
+    /** The semantic version of this build. */
     public static final String VERSION = "0.1.0";
 
     private static final int WIDTH = UsageMessageSpec.DEFAULT_USAGE_WIDTH + 20;
 
     private Commands() {}
 
-    /** All commands of this room, for help and completion. */
+    /** All commands of this module, for help and completion. */
     public static CommandLine root() {
         return root(Environment.ofProcess(), List.of());
     }
 
-    /** All commands of this room and {@code more}, by name and summary only. */
+    /** All commands of this module and {@code more}, by name and summary only. */
     public static CommandLine root(Environment environment, List<CommandEntry> more) {
         return tree(environment, Menu.with(more), UnaryOperator.identity(), List.of());
+    }
+
+    /** The parser for a command line with these words. Only the commands that {@code words} name have their options. */
+    public static CommandLine parser(Environment environment, List<CommandEntry> more, List<String> words) {
+        return tree(environment, Menu.with(more), UnaryOperator.identity(), words);
     }
 
     /**
      * Runs one command line and returns its exit code: 0 ok, 1 user, 2 platform, 3 timeout, 4 not authorised.
      *
-     * @param more commands of other rooms
+     * @param more commands of other modules
      */
     public static int run(Environment environment, List<CommandEntry> more, String... arguments) {
         return run(environment, more, UnaryOperator.identity(), arguments);
@@ -87,9 +92,7 @@ public final class Commands {
         for (CommandEntry entry : entries) {
             line.addSubcommand(entry.name(), of(entry, session, words));
         }
-        line.getCommandSpec()
-                .usageMessage()
-                .footer("", "Verbs of apps also work without the noun: statemesh deploy, list, logs, …", "");
+        RootHelp.install(line.getCommandSpec().usageMessage());
         line.setOut(new PrintWriter(environment.out(), true, StandardCharsets.UTF_8));
         line.setErr(new PrintWriter(environment.err(), true, StandardCharsets.UTF_8));
         Failures failures = new Failures(session, advice);
@@ -144,7 +147,7 @@ public final class Commands {
     /** The word {@code statemesh} alone. */
     @Command(
             name = "statemesh",
-            description = "A cloud nobody owns.",
+            description = "Deploy applications to a StateMesh zone, and operate its nodes and its chain.",
             mixinStandardHelpOptions = true,
             version = "statemesh " + Commands.VERSION,
             synopsisSubcommandLabel = "COMMAND")

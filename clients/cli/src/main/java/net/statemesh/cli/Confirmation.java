@@ -11,14 +11,14 @@ import java.util.Locale;
 import net.statemesh.api.error.StateMeshException;
 import picocli.CommandLine.Option;
 
-/** Mixin for commands that destroy: they ask, and {@code --yes} answers. */
+/** Mixin for destructive commands: they ask for confirmation unless {@code --yes} is given. */
 public final class Confirmation {
     @Option(
             names = {"-y", "--yes"},
-            description = "Do not ask.")
+            description = "Do not ask for confirmation.")
     private boolean yes;
 
-    /** Whether to go on. Where nobody can be asked, {@code --yes} is required. */
+    /** Whether the user confirmed. Without a terminal, {@code --yes} is required. */
     public boolean given(Session session, String question) {
         if (yes) {
             return true;
@@ -27,7 +27,7 @@ public final class Confirmation {
         if (!environment.inIsTerminal()) {
             throw new StateMeshException(
                     CliErrors.NEEDS_ANSWER,
-                    question + " Nobody is here to answer.",
+                    question + " Confirmation is required.",
                     List.of("standard input is not a terminal"),
                     List.of("--yes"));
         }

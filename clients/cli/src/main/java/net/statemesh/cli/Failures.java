@@ -56,10 +56,10 @@ final class Failures implements IParameterExceptionHandler, IExecutionExceptionH
                 show(
                         new StateMeshException(
                                 CliErrors.UNEXPECTED,
-                                "StateMesh has a defect here: "
+                                "Internal error in StateMesh: "
                                         + problem.getClass().getSimpleName() + ".",
                                 problem.getMessage() == null ? List.of() : List.of(problem.getMessage()),
-                                List.of("run it again with --debug and report what it prints"),
+                                List.of("run the command again with --debug and report the output"),
                                 problem),
                         json);
         };

@@ -12,23 +12,23 @@ public final class GlobalOptions {
             names = "--data",
             paramLabel = "DIR",
             scope = ScopeType.INHERIT,
-            description = "Folder of the zone (also STATEMESH_DATA; else the current context).")
+            description = "Zone folder (default: STATEMESH_DATA, then the current zone).")
     @Nullable
     Path data;
 
     @Option(
             names = {"-q", "--quiet"},
             scope = ScopeType.INHERIT,
-            description = "Only results and errors.")
+            description = "Print only results and errors.")
     boolean quiet;
 
-    @Option(names = "--debug", scope = ScopeType.INHERIT, description = "Stack traces with errors.")
+    @Option(names = "--debug", scope = ScopeType.INHERIT, description = "Print stack traces with errors.")
     boolean debug;
 
     @Option(
             names = "--show-config",
             scope = ScopeType.INHERIT,
-            description = "Print every setting and where it comes from; do nothing else.")
+            description = "Print every setting and its source, then exit.")
     boolean showConfig;
 
     boolean showConfig() {

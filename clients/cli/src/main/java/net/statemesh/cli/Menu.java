@@ -56,77 +56,71 @@ import net.statemesh.cli.tokens.RevokeToken;
 import net.statemesh.cli.vdf.VdfCommands;
 import net.statemesh.cli.volumes.VolumeCommands;
 
-/** Which commands there are. */
+/** The commands of the CLI. {@link RootHelp} sorts the top-level ones into topics. */
 final class Menu {
     private static final CommandEntry.Group APPS = group(
             "apps",
-            "Deploy applications and look after them.",
-            leaf("deploy", "Create an application, or bring the one of that name to what is asked for.", Deploy::new),
-            leaf("install", "Run an image of a registry as a new application.", Install::new),
-            leaf("remote", "Add a git remote that deploys what is pushed to it.", AddRemote::new),
-            leaf("list", "List the applications of a project.", ListApplications::new),
+            "Deploy and manage applications.",
+            leaf("deploy", "Create or update an application.", Deploy::new),
+            leaf("install", "Create an application from a registry image.", Install::new),
+            leaf("remote", "Add a git remote that deploys on push.", AddRemote::new),
+            leaf("list", "List the applications in a project.", ListApplications::new),
             leaf("info", "Show replicas, nodes, conditions, addresses and events.", InfoCommand::new),
-            leaf(
-                    "usage",
-                    "Show what replicas use of CPU, memory and network, and what they may use.",
-                    UsageCommand::new),
-            leaf("connections", "Show which connections network policies refused.", ConnectionsCommand::new),
-            leaf("traffic", "Show whom routers refused, and by which rule.", TrafficCommand::new),
+            leaf("usage", "Show the CPU, memory and network usage of replicas, and their limits.", UsageCommand::new),
+            leaf("connections", "List connections that network policies denied.", ConnectionsCommand::new),
+            leaf("traffic", "List requests that the router rejected, by client and rule.", TrafficCommand::new),
             leaf("logs", "Print the logs of all replicas, merged by time.", LogsCommand::new),
-            leaf("explain", "Say why: why it serves or not, why here, why it restarted or ended.", Explain::new),
-            leaf("history", "Say what happened in the last 30 days, why, and who did it.", HistoryCommand::new),
-            leaf("scale", "Set how many replicas run, or let the load decide.", Scale::new),
-            leaf(
-                    "releases",
-                    "List what was deployed, what became of it, who did it and what changed.",
-                    ListReleases::new),
-            leaf("promote", "Give a canary all requests.", Promote::new),
-            leaf("rollback", "Go back to an earlier release.", Rollback::new),
-            leaf("restart", "Replace every replica by a new one.", Restart::new),
-            leaf("stop", "End all replicas; name and address stay.", Stop::new),
-            leaf("start", "Run a stopped application again.", Start::new),
+            leaf("explain", "Explain the status, placement and restarts of an application.", Explain::new),
+            leaf("history", "Show the events of the last 30 days, with reason and actor.", HistoryCommand::new),
+            leaf("scale", "Set how many replicas run, or configure autoscaling.", Scale::new),
+            leaf("releases", "List releases with their author, changes and outcome.", ListReleases::new),
+            leaf("promote", "Send all traffic to the canary release.", Promote::new),
+            leaf("rollback", "Roll back to an earlier release.", Rollback::new),
+            leaf("restart", "Replace all replicas with new ones.", Restart::new),
+            leaf("stop", "Stop all replicas. The application keeps its name and URL.", Stop::new),
+            leaf("start", "Start a stopped application.", Start::new),
             leaf("exec", "Run a command in a replica.", Exec::new),
             leaf("terminal", "Open an interactive shell in a replica.", Terminal::new),
-            leaf("copy", "Copy files into a replica or out of it.", Copy::new),
+            leaf("copy", "Copy files to or from a replica.", Copy::new),
             leaf("delete", "Delete applications with their replicas and addresses.", Delete::new));
 
     private static final CommandEntry.Group RUNS = group(
             "runs",
-            "Commands that ran or run: by hand, by a schedule, or before a release.",
-            leaf("list", "List the runs of a project, newest first.", ListRuns::new),
-            leaf("logs", "Print the output of a run until it ends, and end as it did.", FollowRun::new),
-            leaf("cancel", "End a run.", CancelRun::new));
+            "Inspect one-off, scheduled and release commands.",
+            leaf("list", "List the runs in a project, newest first.", ListRuns::new),
+            leaf("logs", "Follow the output of a run and exit with its exit code.", FollowRun::new),
+            leaf("cancel", "Cancel a run.", CancelRun::new));
 
     private static final CommandEntry.Group PROJECTS = group(
             "projects",
-            "Separate applications, with owners and quotas.",
+            "Manage projects: isolated namespaces with an owner and a quota.",
             leaf("list", "List projects; * marks the current one.", ListProjects::new),
-            leaf("create", "Create a project, or change the one of that name.", CreateProject::new),
+            leaf("create", "Create or update a project.", CreateProject::new),
             leaf("use", "Make a project the current one.", UseProject::new),
             leaf("delete", "Delete a project and everything in it.", DeleteProject::new));
 
     private static final CommandEntry.Group TOKENS = group(
             "tokens",
-            "Let a build server deploy one application.",
-            leaf("create", "Make a deploy token, and print it once.", CreateToken::new),
+            "Manage deploy tokens for CI systems.",
+            leaf("create", "Create a deploy token and print it once.", CreateToken::new),
             leaf("list", "List the deploy tokens of a project.", ListTokens::new),
-            leaf("revoke", "End a deploy token.", RevokeToken::new));
+            leaf("revoke", "Revoke a deploy token.", RevokeToken::new));
 
     private static final CommandEntry.Group NODES = group(
             "node",
-            "Machines of the zone.",
+            "Inspect, drain, join and remove nodes.",
             leaf("list", "List the nodes of the zone.", ListNodes::new),
-            leaf("info", "Show class, capabilities, conditions and what runs there.", NodeInfo::new),
-            leaf("history", "Say what happened to a node in the last 30 days, why, and who did it.", NodeHistory::new),
-            leaf("status", "Say whether the chain has elected a node, and why not.", TowerStatus::new),
+            leaf("info", "Show the class, capabilities, conditions and replicas of a node.", NodeInfo::new),
+            leaf("history", "Show the events of a node from the last 30 days.", NodeHistory::new),
+            leaf("status", "Show whether the chain has elected a node, and if not, why.", TowerStatus::new),
             leaf("earnings", "Show what a node's Time Tower has earned.", TowerEarnings::new),
-            leaf("cordon", "Let no new replicas onto a node; those that are there stay.", Cordon::new),
-            leaf("uncordon", "Let replicas onto a node again.", Uncordon::new),
-            leaf("drain", "Move every replica away from a node, replacements first.", Drain::new));
+            leaf("cordon", "Mark a node unschedulable. Running replicas stay.", Cordon::new),
+            leaf("uncordon", "Mark a node schedulable again.", Uncordon::new),
+            leaf("drain", "Move all replicas off a node. Replacements start first.", Drain::new));
 
     private Menu() {}
 
-    /** What this room offers and {@code more} of other rooms, which goes before short forms; groups of the same name become one. */
+    /** This module's commands and {@code more} from other modules, which take precedence over short forms. Groups of the same name are merged. */
     static List<CommandEntry> with(List<CommandEntry> more) {
         Map<String, CommandEntry> all = new LinkedHashMap<>();
         for (List<CommandEntry> source : List.of(more, own())) {
@@ -138,17 +132,14 @@ final class Menu {
     private static List<CommandEntry> own() {
         List<CommandEntry> own = new ArrayList<>(List.of(
                 APPS,
-                leaf(
-                        "run",
-                        "Run a command once, in an image or as an application, and show its output.",
-                        StartRun::new),
+                leaf("run", "Run a one-off command in an image or in an application's environment.", StartRun::new),
                 RUNS,
                 VolumeCommands.group(),
                 DomainCommands.group(),
                 PROJECTS,
                 TOKENS,
                 NODES,
-                leaf("towers", "List the Time Towers of the zone, and who is elected.", ListTowers::new),
+                leaf("towers", "List the Time Towers of the zone and their election status.", ListTowers::new),
                 ChainCommands.group(),
                 VdfCommands.group(),
                 leaf("completion", "Print a completion script for bash, zsh or fish.", Completion::new)));

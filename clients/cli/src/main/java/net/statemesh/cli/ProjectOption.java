@@ -12,7 +12,7 @@ public final class ProjectOption {
     @Option(
             names = {"-p", "--project"},
             paramLabel = "PROJECT",
-            description = "Project (also STATEMESH_PROJECT; else the current one, else 'default').")
+            description = "Project (default: STATEMESH_PROJECT, then the current project, then 'default').")
     private @Nullable String project;
 
     /** The project that the command works in. */
@@ -21,7 +21,7 @@ public final class ProjectOption {
         if (!Hostnames.isDnsLabel(name)) {
             throw new StateMeshException(
                     CliErrors.USAGE,
-                    "project is '" + name + "': accepted is a DNS label (a-z, 0-9 and -; at most 63).",
+                    "The project name '" + name + "' is not a DNS label (a-z, 0-9 and -; at most 63 characters).",
                     List.of(),
                     List.of("statemesh projects list"));
         }

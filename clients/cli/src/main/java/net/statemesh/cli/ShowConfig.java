@@ -15,11 +15,14 @@ final class ShowConfig {
     static int print(Session session, ParseResult parsed) {
         ZoneContext context = session.context();
         Table table = new Table("SETTING", "VALUE", "FROM");
-        Setting data = context.data().orElse(new Setting("-", "nowhere; statemesh up makes a zone"));
+        Setting data = context.data().orElse(new Setting("-", "not set; statemesh up creates a zone"));
         table.row("data", data.value(), data.source());
         if (context.data().isPresent()) {
             Path kubeconfig = context.zoneFolder().resolve("kubeconfig");
-            table.row("kubeconfig", kubeconfig.toString(), Files.exists(kubeconfig) ? "data" : "data; it is not there");
+            table.row(
+                    "kubeconfig",
+                    kubeconfig.toString(),
+                    Files.exists(kubeconfig) ? "data" : "data; the file is missing");
         }
         context.token()
                 .ifPresent(token -> table.row("token", token.name() + " at " + token.server(), DeployToken.VARIABLE));

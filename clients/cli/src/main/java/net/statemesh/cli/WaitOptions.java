@@ -13,7 +13,7 @@ public final class WaitOptions {
     @Option(
             names = "--no-wait",
             negatable = true,
-            description = "Return as soon as the zone knows; otherwise wait until it is so.")
+            description = "Wait for the change to complete (default). With --no-wait, return once it is accepted.")
     private boolean noWait;
 
     @Option(
@@ -21,7 +21,7 @@ public final class WaitOptions {
             paramLabel = "TIME",
             defaultValue = "5m",
             converter = Converter.class,
-            description = "How long to wait: 30s, 5m, 1h (default: ${DEFAULT-VALUE}).")
+            description = "How long to wait, such as 30s, 5m or 1h (default: ${DEFAULT-VALUE}).")
     private Duration timeout = Duration.ofMinutes(5);
 
     public boolean wanted() {
@@ -40,7 +40,7 @@ public final class WaitOptions {
         public Duration convert(String text) {
             Matcher matcher = SHAPE.matcher(text);
             if (!matcher.matches()) {
-                throw new TypeConversionException("'" + text + "' is no time: accepted are 30s, 5m, 1h");
+                throw new TypeConversionException("'" + text + "' is not a duration such as 30s, 5m or 1h");
             }
             long amount = Long.parseLong(matcher.group(1));
             return switch (matcher.group(2)) {

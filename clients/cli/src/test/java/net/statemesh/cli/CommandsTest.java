@@ -89,9 +89,9 @@ class CommandsTest {
     @Test
     void defectsShowNoStackTraceUnlessAsked() {
         assertThat(run("break", "defect").err()).isEqualTo("""
-            error SM-CLI-099: StateMesh has a defect here: IllegalStateException.
+            error SM-CLI-099: Internal error in StateMesh: IllegalStateException.
               index 3
-              try: run it again with --debug and report what it prints
+              try: run the command again with --debug and report the output
             """);
         assertThat(run("break", "defect", "--debug").err()).contains("at net.statemesh.cli.CommandsTest$Break.call");
     }
@@ -124,6 +124,14 @@ class CommandsTest {
                 .startsWith("Usage: statemesh scale")
                 .contains("Set how many replicas");
         assertThat(run("break", "--help").out()).contains("Breaks.");
+    }
+
+    @Test
+    void helpSortsCommandsIntoTopicsAndLosesNone() {
+        assertThat(run("--help").out())
+                .containsSubsequence("Applications:\n", "  apps ", "  volumes ", "Nodes and zones:\n", "  node ")
+                .containsSubsequence("Other:\n", "  break ", "Examples:\n", "  statemesh deploy ");
+        assertThat(run("apps", "--help").out()).contains("Commands:\n").doesNotContain("Other:");
     }
 
     @Test

@@ -59,7 +59,7 @@ class ZoneContextTest {
                 .containsExactly(
                         "SETTING VALUE FROM",
                         "data " + home.resolve("zone") + " " + home.resolve(".statemesh/config.json"),
-                        "kubeconfig " + home.resolve("zone/kubeconfig") + " data; it is not there",
+                        "kubeconfig " + home.resolve("zone/kubeconfig") + " data; the file is missing",
                         "project web --project");
     }
 

@@ -36,8 +36,9 @@ import net.statemesh.launcher.command.ZoneUninstallCommand;
 import net.statemesh.launcher.person.Surroundings;
 import net.statemesh.launcher.person.Typed;
 import net.statemesh.launcher.program.Programs;
+import picocli.CommandLine;
 
-/** The program behind {@code ./statemesh}: the commands of people, and the processes of a zone. */
+/** The entry point of {@code ./statemesh}: runs a CLI command, or becomes one of the processes of a zone. */
 public final class Main {
     private static final String RUN = "run";
     /** Held, so that their levels stay: what matters of these libraries' warnings is in our own errors. */
@@ -88,67 +89,72 @@ public final class Main {
                 arguments);
     }
 
+    /** The parser for a command line with these words. It runs nothing, so that tools can inspect commands and check examples. */
+    public static CommandLine parser(Environment environment, List<String> words) {
+        return Commands.parser(environment, commands(words), words);
+    }
+
     private static List<CommandEntry> commands(List<String> words) {
         List<CommandEntry> commands = new ArrayList<>(List.of(
-                CommandEntry.leaf("up", "Start a zone on this machine, or bring it back to ready.", UpCommand::new),
-                CommandEntry.leaf("down", "Stop a zone on this machine; its data stays.", DownCommand::new),
+                CommandEntry.leaf("up", "Start a local zone, or repair a running one.", UpCommand::new),
+                CommandEntry.leaf("down", "Stop a local zone. Its data is kept.", DownCommand::new),
+                CommandEntry.leaf("status", "Show the components and nodes of a local zone.", StatusCommand::new),
+                CommandEntry.leaf("trust", "Add the zone's CA to the trust stores of this machine.", TrustCommand::new),
                 CommandEntry.leaf(
-                        "status", "Show the processes and nodes of a zone on this machine.", StatusCommand::new),
-                CommandEntry.leaf(
-                        "trust",
-                        "Let browsers and programs of this machine trust the zone's addresses.",
-                        TrustCommand::new),
-                CommandEntry.leaf(
-                        "doctor",
-                        "Check this machine and the zone on it; say how to repair what is wrong.",
-                        DoctorCommand::new),
+                        "doctor", "Check this machine and its zone, and suggest repairs.", DoctorCommand::new),
                 CommandEntry.group(
                         "chain",
                         "",
                         CommandEntry.leaf(
                                 "rollback",
-                                "Take a stopped node of the chain back to the beginning of an epoch.",
+                                "Roll a stopped chain node back to the start of an epoch.",
                                 ChainRollbackCommand::new)),
                 CommandEntry.group(
                         "dev",
-                        "Try out what the zone does when something fails.",
+                        "Inject faults into a local zone.",
                         CommandEntry.group(
                                 "node",
-                                "Take a virtual node's power or link, and give it back.",
-                                CommandEntry.leaf("kill", "Take the power of a virtual node.", DevNodeKill::new),
-                                CommandEntry.leaf("isolate", "Cut the link of a virtual node.", DevNodeIsolate::new),
+                                "Power off, disconnect and restore virtual nodes.",
+                                CommandEntry.leaf("kill", "Power off a virtual node.", DevNodeKill::new),
+                                CommandEntry.leaf(
+                                        "isolate", "Disconnect a virtual node from the network.", DevNodeIsolate::new),
                                 CommandEntry.leaf(
                                         "stop-tower",
                                         "Stop the Tower Service of a virtual node.",
                                         DevNodeStopTower::new),
-                                CommandEntry.leaf("start", "Give power and link back.", DevNodeStart::new))),
+                                CommandEntry.leaf(
+                                        "start", "Power on and reconnect a virtual node.", DevNodeStart::new))),
                 CommandEntry.group(
                         "zone",
-                        "A zone on a Kubernetes of yours.",
+                        "Install and administer a zone.",
                         CommandEntry.leaf(
                                 "install",
-                                "Bring a zone to a Kubernetes, or bring it up to date.",
+                                "Install or upgrade a zone on an existing Kubernetes cluster.",
                                 ZoneInstallCommand::new),
                         CommandEntry.leaf(
-                                "image", "Pack this StateMesh as the image of a zone's pods.", ZoneImageCommand::new),
-                        CommandEntry.leaf("chart", "Write a zone as a Helm chart.", ZoneChartCommand::new),
+                                "image",
+                                "Package this version as the container image for a zone's pods.",
+                                ZoneImageCommand::new),
+                        CommandEntry.leaf("chart", "Write a Helm chart that installs a zone.", ZoneChartCommand::new),
                         CommandEntry.leaf(
                                 "folder",
-                                "Write what a master, a router and commands outside the Kubernetes need.",
+                                "Write a zone folder with credentials for use outside the cluster.",
                                 ZoneFolderCommand::new),
                         CommandEntry.leaf(
-                                "invite", "Write what a machine needs to join the zone.", ZoneInviteCommand::new),
+                                "invite",
+                                "Create an invitation with which a machine joins the zone.",
+                                ZoneInviteCommand::new),
                         CommandEntry.leaf(
-                                "uninstall", "Take a zone away from a Kubernetes again.", ZoneUninstallCommand::new)),
+                                "uninstall", "Remove a zone from a Kubernetes cluster.", ZoneUninstallCommand::new)),
                 CommandEntry.group(
                         "node",
                         "",
-                        CommandEntry.leaf("join", "Make this machine a node of a zone.", NodeJoinCommand::new),
+                        CommandEntry.leaf("join", "Join this machine to a zone.", NodeJoinCommand::new),
                         CommandEntry.leaf(
-                                "leave", "Drain this machine and take it out of its zone.", NodeLeaveCommand::new),
+                                "leave", "Drain this machine and remove it from its zone.", NodeLeaveCommand::new),
                         CommandEntry.leaf(
                                 "shield",
-                                "Filter floods at the outer interface of a machine with a router.",
+                                "Filter packet floods on the external interface of a router's machine.",
                                 NodeShieldCommand::new),
                         CommandEntry.leaf(
                                 "preflight", "Check whether this machine can be a node.", NodePreflightCommand::new))));
@@ -156,7 +162,7 @@ public final class Main {
         if (!words.contains("logs") || words.stream().anyMatch(Programs::isComponent)) {
             commands.add(CommandEntry.leaf(
                     "logs",
-                    "Show the log of a process of the zone: master, ingress, agent-node-1, …",
+                    "Print the log of an application or of a component such as master or ingress.",
                     ComponentLogsCommand::new));
         }
         return commands;

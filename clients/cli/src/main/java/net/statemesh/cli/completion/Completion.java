@@ -45,7 +45,7 @@ public final class Completion implements Callable<Integer> {
 
     private final Session session;
 
-    @Parameters(paramLabel = "SHELL", description = "${COMPLETION-CANDIDATES}.")
+    @Parameters(paramLabel = "SHELL", description = "The shell: ${COMPLETION-CANDIDATES}.")
     private Shell shell = Shell.BASH;
 
     /** Shells that are known. */

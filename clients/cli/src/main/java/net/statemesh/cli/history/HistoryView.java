@@ -50,10 +50,10 @@ public record HistoryView(String name, JsonNode history) {
         List<String> lines = new ArrayList<>();
         JsonNode entries = history.at("/spec/entries");
         if (entries.isEmpty()) {
-            lines.add("Nothing is known to have happened to " + name + " in the last 30 days.");
+            lines.add("No events are recorded for " + name + " in the last 30 days.");
             return lines;
         }
-        lines.add(name + ": the last 30 days, what happened last comes last");
+        lines.add(name + ": events of the last 30 days, oldest first");
         Table table = new Table("TIME", "REASON", "BY", "WHAT");
         entries.forEach(entry ->
                 table.row(entry.path("last").asText(), times(entry), orDash(entry, "actor"), orDash(entry, "about")));
@@ -67,7 +67,8 @@ public record HistoryView(String name, JsonNode history) {
             }
         }
         if (history.at("/spec/forgotten").asInt() > 0) {
-            lines.add("  and " + history.at("/spec/forgotten").asInt() + " older ones, which were too many to keep");
+            lines.add("  and " + history.at("/spec/forgotten").asInt()
+                    + " older events, which exceeded the limit and were dropped");
         }
         return lines;
     }

@@ -65,18 +65,17 @@ public final class FirstAnswer {
                     return Optional.of(answer);
                 }
                 answered = true;
-                last = url + " answers " + answer;
+                last = url + " returned " + answer;
             } catch (UnknownHostException e) {
                 // no matter of the zone's, and nothing that seconds change
                 String host = url.getHost();
-                obstacles.accept(host + " is in no DNS yet: *" + host.substring(host.indexOf('.'))
-                        + " needs a record that leads to the zone's routers");
+                obstacles.accept(host + " does not resolve yet: *" + host.substring(host.indexOf('.'))
+                        + " needs a DNS record that points to the zone's routers");
                 return Optional.empty();
             } catch (IOException e) {
                 if (e instanceof PublicRequest.UnknownAuthority
                         && (authorityPem == null || ordersCertificates.getAsBoolean())) {
-                    obstacles.accept(
-                            url + " was not tried: this machine does not trust the authority of its certificate");
+                    obstacles.accept(url + " was not checked: this machine does not trust the CA of its certificate");
                     return Optional.empty();
                 }
                 last = url + ": " + (e.getMessage() == null ? e.getClass().getSimpleName() : e.getMessage());
@@ -88,7 +87,7 @@ public final class FirstAnswer {
         throw new StateMeshException(
                 UrlErrors.NOT_ROUTED,
                 "The replicas are ready, but "
-                        + (answered ? "the router does not lead to them." : "nobody answers at their address."),
+                        + (answered ? "the router does not forward requests to them." : "their URL does not respond."),
                 List.of(last),
                 List.of("statemesh status", "statemesh logs ingress"));
     }

@@ -23,7 +23,7 @@ public record PublicAnswer(int status, String routerCode) {
         int end = answer.indexOf("\r\n");
         Matcher line = STATUS_LINE.matcher(end < 0 ? answer : answer.substring(0, end));
         if (!line.matches()) {
-            throw new IllegalArgumentException("no answer in HTTP");
+            throw new IllegalArgumentException("the response is not HTTP");
         }
         int headEnd = answer.indexOf("\r\n\r\n");
         String head = headEnd < 0 ? answer : answer.substring(0, headEnd);

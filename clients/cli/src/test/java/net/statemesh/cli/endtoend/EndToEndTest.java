@@ -45,15 +45,15 @@ class EndToEndTest extends EndToEndFixture {
         Run unrouted = run("apps", "deploy", "unrouted", "--image", "ok:1", "--port", "8080", "--timeout", "2s");
         assertThat(unrouted.code()).isEqualTo(3);
         assertThat(unrouted.err())
-                .contains("error SM-URL-001: The replicas are ready, but the router does not lead to them.")
-                .contains("answers 404 (SM-INGRESS-101)", "statemesh logs ingress");
+                .contains("error SM-URL-001: The replicas are ready, but the router does not forward requests to them.")
+                .contains("returned 404 (SM-INGRESS-101)", "statemesh logs ingress");
         assertThat(run("apps", "deploy", "unrouted", "--image", "ok:1", "--no-wait")
                         .code())
                 .isZero();
 
         Run broken = run("apps", "deploy", "broken", "--image", "ok:1", "--port", "8080");
         assertThat(broken.code()).as("what the application answers is its own").isZero();
-        assertThat(broken.err()).containsPattern("! https://broken-\\S+ answers 500\n");
+        assertThat(broken.err()).containsPattern("! https://broken-\\S+ returned 500\n");
     }
 
     @Test
@@ -223,7 +223,8 @@ class EndToEndTest extends EndToEndFixture {
         Run asked = run("apps", "delete", "doomed");
         assertThat(asked.code()).isEqualTo(1);
         assertThat(asked.err())
-                .startsWith("error SM-CLI-005: Delete 'doomed' (1 ready replica) in project 'default'? Nobody is here");
+                .startsWith(
+                        "error SM-CLI-005: Delete 'doomed' (1 ready replica) in project 'default'? Confirmation is");
         assertThat(run("apps", "delete", "doom", "--yes").code())
                 .as("a part of a name destroys nothing")
                 .isEqualTo(1);

@@ -21,14 +21,14 @@ class HistoryViewTest {
     void pageSaysWhenWhyWhoAndWhat() throws IOException {
         assertThat(view(TWO_ENTRIES).lines())
                 .containsExactly(
-                        "shop: the last 30 days, what happened last comes last",
+                        "shop: events of the last 30 days, oldest first",
                         "  TIME                  REASON                                   BY                WHAT",
                         "  2026-05-01T10:00:00Z  ReplicaCreated                           statemesh:master  shop",
                         "      created replica shop-0",
                         "  2026-05-01T11:05:00Z  Unhealthy x4 since 2026-05-01T11:00:00Z  -                 "
                                 + "shop-x7k2p-abcde-0",
                         "      readiness probe failed: no",
-                        "  and 3 older ones, which were too many to keep");
+                        "  and 3 older events, which exceeded the limit and were dropped");
     }
 
     @Test
@@ -43,7 +43,7 @@ class HistoryViewTest {
     @Test
     void nothingKnownIsSaidInASentenceAndInAnEmptyList() {
         assertThat(HistoryView.empty("shop").lines())
-                .containsExactly("Nothing is known to have happened to shop in the last 30 days.");
+                .containsExactly("No events are recorded for shop in the last 30 days.");
         assertThat(HistoryView.empty("shop").document().toString())
                 .isEqualTo("{\"name\":\"shop\",\"entries\":[],\"forgotten\":0}");
     }

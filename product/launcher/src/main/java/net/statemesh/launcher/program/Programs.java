@@ -131,6 +131,13 @@ public final class Programs {
                         program -> program.name().equals(word) && program.role().isPresent());
     }
 
+    /** The processes that {@code run NAME} starts, by name. */
+    public static Map<String, Role> roles() {
+        Map<String, Role> roles = new LinkedHashMap<>();
+        all().forEach(program -> program.role().ifPresent(role -> roles.putIfAbsent(program.name(), role)));
+        return roles;
+    }
+
     /** Becomes the process that {@code run WORDS} names; returns when it was asked to end. */
     public static void run(List<String> words) throws Exception {
         Optional<Role> role = words.isEmpty()
