@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
 /** Nobody grants what they do not hold: checked when roles and bindings are written. */
 public final class Escalation {
     private static final String GROUP = "rbac.authorization.k8s.io";
+    /** Each combination is checked on its own, and a short rule can have billions of them. */
+    private static final int MAX_PERMISSIONS = 10_000;
 
     /** Fields of a rule by the names, and in the order, in which they are printed. */
     private static final Map<String, String> PRINTED = new LinkedHashMap<>();
@@ -51,7 +53,7 @@ public final class Escalation {
         if (before != null && same(before, after, binding)) {
             return;
         }
-        String namespace = Meta.namespace(after);
+        String namespace = call.namespace();
         JsonNode roleRef = after.path("roleRef");
         Attributes explicit = binding
                 ? new Attributes(
@@ -69,12 +71,26 @@ public final class Escalation {
         }
         List<JsonNode> granted = new ArrayList<>();
         if (binding) {
+            if (rbac.role(roleRef, namespace) == null) {
+                // whoever creates the role later would decide what this binding grants
+                throw ApiException.notFound(
+                        GROUP, plural(roleRef), roleRef.path("name").asText());
+            }
             granted.addAll(rbac.rulesOf(roleRef, namespace));
         } else {
             after.path("rules").forEach(granted::add);
             if (!after.path("aggregationRule").isMissingNode()) {
                 granted.add(EVERYTHING);
             }
+        }
+        if (granted.stream().mapToDouble(Rule::permissions).sum() > MAX_PERMISSIONS) {
+            throw ApiException.forbidden(
+                    GROUP,
+                    call.type().plural(),
+                    Meta.name(after),
+                    "the rules expand to more than " + MAX_PERMISSIONS
+                            + " combinations of verb, API group, resource and name;"
+                            + " split them into several roles");
         }
         List<JsonNode> held = rbac.rules(user, namespace);
         List<JsonNode> missing =

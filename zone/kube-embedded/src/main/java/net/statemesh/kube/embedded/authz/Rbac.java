@@ -11,6 +11,7 @@ import net.statemesh.kube.embedded.object.Meta;
 import net.statemesh.kube.embedded.store.ObjectKey;
 import net.statemesh.kube.embedded.store.ObjectStore;
 import net.statemesh.kube.embedded.store.StoredObject;
+import org.jspecify.annotations.Nullable;
 
 /** Role-based access control from the stored roles and bindings. */
 public final class Rbac implements Authorizer {
@@ -43,11 +44,7 @@ public final class Rbac implements Authorizer {
 
     /** The rules of a role that a binding in a namespace refers to. */
     List<JsonNode> rulesOf(JsonNode roleRef, String namespace) {
-        boolean clusterWide = roleRef.path("kind").asText().equals("ClusterRole");
-        ObjectKey key = clusterWide
-                ? new ObjectKey("clusterroles" + GROUP, "", roleRef.path("name").asText())
-                : new ObjectKey("roles" + GROUP, namespace, roleRef.path("name").asText());
-        StoredObject role = store.get(key);
+        StoredObject role = role(roleRef, namespace);
         List<JsonNode> rules = new ArrayList<>();
         if (role != null) {
             role.tree().path("rules").forEach(rules::add);
@@ -57,6 +54,16 @@ public final class Rbac implements Authorizer {
                     .forEach(selector -> aggregate(selector, rules));
         }
         return rules;
+    }
+
+    /** The role that a binding in a namespace refers to; null when it does not exist. */
+    @Nullable
+    StoredObject role(JsonNode roleRef, String namespace) {
+        String name = roleRef.path("name").asText();
+        return store.get(
+                roleRef.path("kind").asText().equals("ClusterRole")
+                        ? new ObjectKey("clusterroles" + GROUP, "", name)
+                        : new ObjectKey("roles" + GROUP, namespace, name));
     }
 
     private void aggregate(JsonNode selector, List<JsonNode> rules) {
@@ -79,7 +86,7 @@ public final class Rbac implements Authorizer {
 
     private boolean visit(User user, String bindings, String namespace, BiPredicate<JsonNode, String> found) {
         for (StoredObject binding : store.list(bindings + GROUP, namespace).objects()) {
-            if (!binds(binding.tree(), user)) {
+            if (!binds(binding.tree(), namespace, user)) {
                 continue;
             }
             for (JsonNode rule : rulesOf(binding.tree().path("roleRef"), namespace)) {
@@ -91,14 +98,18 @@ public final class Rbac implements Authorizer {
         return false;
     }
 
-    private static boolean binds(JsonNode binding, User user) {
+    private static boolean binds(JsonNode binding, String namespace, User user) {
         for (JsonNode subject : binding.path("subjects")) {
             String name = subject.path("name").asText();
             boolean bound = switch (subject.path("kind").asText()) {
                 case "User" -> user.name().equals(name);
                 case "Group" -> user.inGroup(name);
-                case "ServiceAccount" ->
-                    user.name().equals("system:serviceaccount:" + Json.text(subject, "namespace") + ":" + name);
+                case "ServiceAccount" -> {
+                    // without a namespace, the subject is in the binding's own
+                    String named = Json.text(subject, "namespace");
+                    yield user.name()
+                            .equals("system:serviceaccount:" + (named.isEmpty() ? namespace : named) + ":" + name);
+                }
                 default -> false;
             };
             if (bound) {

@@ -29,6 +29,15 @@ final class Rule {
         return single(wanted).stream().allMatch(one -> held.stream().anyMatch(rule -> contains(rule, one)));
     }
 
+    /** How many single permissions a rule expands to. A double, because the product can exceed a long. */
+    static double permissions(JsonNode rule) {
+        double objects = (double) rule.path("apiGroups").size()
+                * rule.path("resources").size()
+                * Math.max(1, rule.path("resourceNames").size());
+        return rule.path("verbs").size()
+                * (objects + rule.path("nonResourceURLs").size());
+    }
+
     /** A rule as rules of one verb on one thing each. */
     private static List<ObjectNode> single(JsonNode rule) {
         List<ObjectNode> all = new ArrayList<>();

@@ -80,6 +80,7 @@ final class RoleRules implements KindRules {
             if (!List.of("ServiceAccount", "User", "Group").contains(subjectKind)) {
                 causes.add(Cause.notSupported(at + ".kind", subjectKind, List.of("ServiceAccount", "User", "Group")));
             } else if (subjectKind.equals("ServiceAccount")
+                    && !object.path("kind").asText().equals("RoleBinding")
                     && subject.path("namespace").asText("").isEmpty()) {
                 causes.add(Cause.required(at + ".namespace", ""));
             }
