@@ -4,7 +4,8 @@
 
 usage: derive.py MODULES ADDITIONS_JSON OUT_DIR
 MODULES holds api, apimachinery, apiextensions-apiserver and metrics of k8s.io at v0.32.0, as staging/src/k8s.io of the release does.
-ADDITIONS_JSON has what the types do not say: constant defaults, and the schemas of types with a JSON form of their own.
+ADDITIONS_JSON has what the types do not say: constant defaults, the schemas of types with a JSON form of their own, and
+fields that Kubernetes has removed and that old manifests may still contain (x-removed).
 
 builtin-types.json has an OpenAPI schema for each type, with two lists that say how Go writes it as JSON: x-omitted-if-empty and
 x-always-written. builtin-protobuf.json has, for each type, NUMBER: [json name, type, shape], where shape is one, pointer, list, map or

@@ -124,7 +124,11 @@ final class FieldTable {
     }
 
     static Optional<Refusal> refusal(JsonNode spec) {
-        return below("PodSpec", "spec", spec).findFirst();
+        return refusals(spec).findFirst();
+    }
+
+    static Stream<Refusal> refusals(JsonNode spec) {
+        return below("PodSpec", "spec", spec);
     }
 
     private static Stream<Refusal> below(String type, String path, JsonNode object) {

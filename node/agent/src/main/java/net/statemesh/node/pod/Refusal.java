@@ -54,8 +54,12 @@ record Refusal(String reason, String message) {
             "net.ipv4.tcp_syncookies");
 
     static Optional<Refusal> of(Pod pod) {
-        PodSpec spec = pod.getSpec();
-        boolean trusted = SYSTEM_NAMESPACE.equals(pod.getMetadata().getNamespace());
+        return all(pod.getMetadata().getNamespace(), pod.getSpec()).findFirst();
+    }
+
+    /** The first refusal of each kind. */
+    static Stream<Refusal> all(String namespace, PodSpec spec) {
+        boolean trusted = SYSTEM_NAMESPACE.equals(namespace);
         return Stream.of(
                         host(spec.getHostNetwork(), "hostNetwork"),
                         host(spec.getHostPID(), "hostPID"),
@@ -71,8 +75,7 @@ record Refusal(String reason, String message) {
                         allContainers(spec)
                                 .flatMap(c -> container(c, trusted).stream())
                                 .findFirst())
-                .flatMap(Optional::stream)
-                .findFirst();
+                .flatMap(Optional::stream);
     }
 
     private static Refusal ownRestartPolicy(Container container) {
@@ -89,7 +92,8 @@ record Refusal(String reason, String message) {
     private static Optional<Refusal> host(Boolean wanted, String field) {
         return Boolean.TRUE.equals(wanted)
                 ? Optional.of(new Refusal(
-                        "HostAccessForbidden", "spec." + field + " is true; pods here have namespaces of their own."))
+                        "HostAccessForbidden",
+                        "spec." + field + " is true; pods cannot share the node's namespaces. Remove the field."))
                 : Optional.empty();
     }
 
@@ -123,7 +127,7 @@ record Refusal(String reason, String message) {
             return Optional.of(new Refusal(
                     "HostPathForbidden",
                     field + ".hostPath is " + volume.getHostPath().getPath()
-                            + "; folders of the node are given only to pods in namespace " + SYSTEM_NAMESPACE
+                            + "; hostPath volumes are allowed only in namespace " + SYSTEM_NAMESPACE
                             + ". Accepted: emptyDir, configMap, secret,"
                             + " projected, downwardAPI, persistentVolumeClaim."));
         }

@@ -156,7 +156,7 @@ public final class ApiServer implements AutoCloseable {
         Authorizer audited = audit.over(authorizer);
         ResourceService resources = new ResourceService(
                 writer,
-                validation(clock, config.serviceAddresses().isPresent()),
+                validation(clock, config),
                 admission,
                 guard(new Escalation(rbac), new CreationRight(audited), new NodeRestriction(config.nodeLabels())),
                 watches,
@@ -311,17 +311,19 @@ public final class ApiServer implements AutoCloseable {
                 store, mutations, allocations, webhooks, List.of(limits, new QuotaAdmission(store, quotas)));
     }
 
-    private static Validation validation(InstantSource clock, boolean servicesHaveAddresses) {
+    private static Validation validation(InstantSource clock, ApiServerConfig config) {
         Map<String, KindRules> elsewhere = Map.of(
                 CustomTypes.RESOURCE,
                 new DefinitionRules(clock),
                 "resourcequotas",
                 new QuotaRules(),
                 "services",
-                new ServiceRules(servicesHaveAddresses));
-        return new Validation(type -> type.isCustom()
-                ? new CustomRules(type)
-                : elsewhere.getOrDefault(type.id(), BuiltinRules.of(type.id())));
+                new ServiceRules(config.serviceAddresses().isPresent()));
+        return new Validation(
+                type -> type.isCustom()
+                        ? new CustomRules(type)
+                        : elsewhere.getOrDefault(type.id(), BuiltinRules.of(type.id())),
+                config.podCheck());
     }
 
     private static InetSocketAddress address(String text) {

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import net.statemesh.kube.embedded.authz.NodeLabels;
+import net.statemesh.kube.embedded.rules.PodCheck;
 import net.statemesh.kube.embedded.webhook.Exemptions;
 import net.statemesh.machine.Ipv4Range;
 
@@ -20,6 +21,7 @@ import net.statemesh.machine.Ipv4Range;
  * @param serviceAddresses what Services get addresses from; without it all of them are headless
  * @param podAccess without it pods do not find the server
  * @param exemptions what admission webhooks are not asked about
+ * @param podCheck finds what nodes would refuse in a pod, for warnings
  */
 public record ApiServerConfig(
         Path dataDirectory,
@@ -33,7 +35,8 @@ public record ApiServerConfig(
         NodeLabels nodeLabels,
         Optional<Ipv4Range> serviceAddresses,
         Optional<PodAccess> podAccess,
-        Exemptions exemptions) {
+        Exemptions exemptions,
+        PodCheck podCheck) {
     private static final NodeLabels OF_EARLIER_VERSIONS = new NodeLabels(
             List.of("statemesh.net/only-project", "statemesh.net/profile"),
             List.of("statemesh.net/operator", "topology.kubernetes.io/region", "topology.kubernetes.io/zone"));
@@ -43,6 +46,36 @@ public record ApiServerConfig(
         if (listen.isEmpty()) {
             throw new IllegalArgumentException("listen must name at least one host:port");
         }
+    }
+
+    /** A server that does not warn about pods that nodes refuse. */
+    public ApiServerConfig(
+            Path dataDirectory,
+            List<String> listen,
+            Path certificate,
+            Path key,
+            Path clientCa,
+            Path kubeletClientCertificate,
+            Path kubeletClientKey,
+            Path kubeletCa,
+            NodeLabels nodeLabels,
+            Optional<Ipv4Range> serviceAddresses,
+            Optional<PodAccess> podAccess,
+            Exemptions exemptions) {
+        this(
+                dataDirectory,
+                listen,
+                certificate,
+                key,
+                clientCa,
+                kubeletClientCertificate,
+                kubeletClientKey,
+                kubeletCa,
+                nodeLabels,
+                serviceAddresses,
+                podAccess,
+                exemptions,
+                PodCheck.NONE);
     }
 
     /** Of a server that pods do not find. */
@@ -110,7 +143,8 @@ public record ApiServerConfig(
                 nodeLabels,
                 Optional.of(range),
                 podAccess,
-                exemptions);
+                exemptions,
+                podCheck);
     }
 
     /** The same for a server that pods find. */
@@ -127,7 +161,8 @@ public record ApiServerConfig(
                 nodeLabels,
                 serviceAddresses,
                 Optional.of(access),
-                exemptions);
+                exemptions,
+                podCheck);
     }
 
     /** The same with more that no webhook can hold up. */
@@ -144,7 +179,26 @@ public record ApiServerConfig(
                 nodeLabels,
                 serviceAddresses,
                 podAccess,
-                more);
+                more,
+                podCheck);
+    }
+
+    /** The same with warnings about pods that nodes refuse. */
+    public ApiServerConfig withPodCheck(PodCheck check) {
+        return new ApiServerConfig(
+                dataDirectory,
+                listen,
+                certificate,
+                key,
+                clientCa,
+                kubeletClientCertificate,
+                kubeletClientKey,
+                kubeletCa,
+                nodeLabels,
+                serviceAddresses,
+                podAccess,
+                exemptions,
+                check);
     }
 
     /**

@@ -69,6 +69,14 @@ public final class TestZone implements AutoCloseable {
         return zone;
     }
 
+    /** The same with a changed configuration. */
+    public static TestZone start(Path folder, UnaryOperator<ApiServerConfig> configure) {
+        TestZone zone = new TestZone(folder);
+        zone.configure = configure;
+        zone.restart();
+        return zone;
+    }
+
     /** The same with all that a zone's server has; its pods have the addresses of loopback from 127.0.1.0 to 127.0.3.255. */
     public static TestZone startForPods(Path folder) {
         TestZone zone = new TestZone(folder);

@@ -74,7 +74,7 @@ public final class Creator {
         for (int attempt = 1; ; attempt++) {
             try {
                 ObjectNode created = attempt(call, tree.deepCopy(), generated, track);
-                validation.warnings(call.type(), created).forEach(call.exchange()::warn);
+                validation.warnings(call, created).forEach(call.exchange()::warn);
                 return created;
             } catch (ApiException e) {
                 if (!generated || !e.reason().equals("AlreadyExists") || attempt == MAX_NAME_ATTEMPTS) {
@@ -132,7 +132,7 @@ public final class Creator {
 
     private void validate(ResourceType type, ObjectNode tree) {
         List<Cause> causes = new ArrayList<>();
-        validation.validate(type, tree, causes);
+        validation.validateCreate(type, tree, causes);
         if (!causes.isEmpty()) {
             throw ApiException.invalid(type.group(), type.kind(), Meta.name(tree), causes);
         }

@@ -4,6 +4,7 @@ package net.statemesh.kube.embedded.crud;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import net.statemesh.kube.embedded.object.Json;
 import net.statemesh.kube.embedded.object.Meta;
@@ -26,12 +27,22 @@ final class Intake {
 
     /** Checks and prunes in place; unknown fields are refused, warned about or ignored, as {@code fieldValidation} says. */
     ObjectNode accept(ResourceCall call, ObjectNode sent) {
-        report(call, decode(call.type(), sent));
+        report(
+                call,
+                decode(
+                        call.type(),
+                        sent,
+                        (field, advice) -> call.exchange()
+                                .warn(field + ": this field was removed from Kubernetes and is ignored; " + advice)));
         return sent;
     }
 
     /** The same for what a webhook has made of it, whose unknown fields are not the client's fault; answers those. */
     List<String> decode(ResourceType type, ObjectNode sent) {
+        return decode(type, sent, (_, _) -> {});
+    }
+
+    private List<String> decode(ResourceType type, ObjectNode sent, BiConsumer<String, String> obsolete) {
         checkKind(type, sent);
         sent.put("apiVersion", type.apiVersion()).put("kind", type.kind());
         if (sent.has("metadata") && !sent.path("metadata").isObject()) {
@@ -39,16 +50,17 @@ final class Intake {
         }
         ObjectNode metadata = Json.child(sent, "metadata");
         Fields.dropNulls(metadata, objectMeta);
-        List<String> unknownMeta = Fields.prune(metadata, objectMeta);
+        List<String> unknownMeta =
+                Fields.prune(metadata, objectMeta, (field, advice) -> obsolete.accept("metadata." + field, advice));
         metadata.remove(List.of("apiVersion", "kind", "metadata", "selfLink"));
         misfit(type, TypeCheck.first(metadata, objectMeta, "metadata"));
         List<String> unknown;
         if (type.isCustom()) {
-            unknown = Fields.prune(sent, type.schema());
+            unknown = Fields.prune(sent, type.schema(), obsolete);
         } else {
             Fields.dropNulls(sent, type.schema());
             misfit(type, TypeCheck.first(sent, type.schema(), ""));
-            unknown = Fields.prune(sent, type.schema());
+            unknown = Fields.prune(sent, type.schema(), obsolete);
         }
         misfit(type, Times.rewrite(sent, type.schema(), ""));
         Json.child(sent, "metadata");

@@ -72,7 +72,7 @@ public final class Updater {
 
     private ObjectNode update(ResourceCall call, UnaryOperator<ObjectNode> change, boolean track) {
         ObjectNode updated = write(call, change, track);
-        validation.warnings(call.type(), updated).forEach(call.exchange()::warn);
+        validation.warnings(call, updated).forEach(call.exchange()::warn);
         return updated;
     }
 

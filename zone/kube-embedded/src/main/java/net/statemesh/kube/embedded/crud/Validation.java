@@ -2,20 +2,31 @@
 package net.statemesh.kube.embedded.crud;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import net.statemesh.kube.embedded.object.Meta;
+import net.statemesh.kube.embedded.request.ResourceCall;
 import net.statemesh.kube.embedded.resource.ResourceType;
 import net.statemesh.kube.embedded.rules.KindRules;
 import net.statemesh.kube.embedded.rules.MetadataRules;
+import net.statemesh.kube.embedded.rules.PodCheck;
 import net.statemesh.kube.embedded.schema.Defaults;
+import net.statemesh.kube.embedded.schema.Fields;
 import net.statemesh.kube.embedded.status.Cause;
 
 /** Defaults and validation of one object: the schema's, the kind's, and those of all metadata. */
 public final class Validation {
     private final Function<ResourceType, KindRules> rules;
+    private final PodCheck pods;
 
     public Validation(Function<ResourceType, KindRules> rules) {
+        this(rules, PodCheck.NONE);
+    }
+
+    /** The same with warnings about pods and pod templates that nodes would refuse. */
+    public Validation(Function<ResourceType, KindRules> rules, PodCheck pods) {
+        this.pods = pods;
         this.rules = rules;
     }
 
@@ -47,8 +58,12 @@ public final class Validation {
         rules.apply(type).fillIn(tree);
     }
 
-    List<String> warnings(ResourceType type, ObjectNode tree) {
-        return rules.apply(type).warnings(tree);
+    List<String> warnings(ResourceCall call, ObjectNode tree) {
+        List<String> warnings = new ArrayList<>(rules.apply(call.type()).warnings(tree));
+        if (call.path().subresource().isEmpty()) {
+            warnings.addAll(pods.warnings(call.type().id(), tree));
+        }
+        return warnings;
     }
 
     void validate(ResourceType type, ObjectNode tree, List<Cause> causes) {
@@ -56,17 +71,23 @@ public final class Validation {
         rules.apply(type).validate(tree, causes);
     }
 
+    void validateCreate(ResourceType type, ObjectNode tree, List<Cause> causes) {
+        validate(type, tree, causes);
+        rules.apply(type).validateCreate(tree, causes);
+    }
+
     void validateUpdate(ResourceType type, ObjectNode next, ObjectNode before, List<Cause> causes) {
         MetadataRules.validateUpdate(next, before, causes);
         rules.apply(type).validateUpdate(next, asStoredToday(type, before, next), causes);
     }
 
-    /** A default that came later is no change by the one who writes now. */
+    /** A default that was added later, or a field that was removed later, is not a change by the current writer. */
     private ObjectNode asStoredToday(ResourceType type, ObjectNode before, ObjectNode next) {
         if (type.isCustom() || next.path("spec").equals(before.path("spec"))) {
             return before;
         }
         ObjectNode today = before.deepCopy();
+        Fields.prune(today, type.schema());
         fillIn(type, today);
         return today;
     }

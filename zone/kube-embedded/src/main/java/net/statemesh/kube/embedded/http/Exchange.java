@@ -31,6 +31,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Answers one request: either one whole response or the head of a stream. Safe from any thread. */
 public final class Exchange {
+    private static final int MAX_WARNING_CHARS = 1024;
+
     /** A client of a watch has nothing to send but pings and its goodbye. */
     private static final int MAX_FRAME_BYTES = 64 << 10;
 
@@ -59,7 +61,10 @@ public final class Exchange {
 
     /** Adds a {@code Warning} header (RFC 7234, code 299) to the answer. */
     public void warn(String text) {
-        warnings.add("299 - \"" + text.replace("\\", "\\\\").replace("\"", "\\\"") + '"');
+        // the text may quote the request, and a header can hold neither control characters nor much text
+        String shown = text.length() > MAX_WARNING_CHARS ? text.substring(0, MAX_WARNING_CHARS) + "..." : text;
+        warnings.add("299 - \""
+                + shown.replaceAll("\\p{Cntrl}", " ").replace("\\", "\\\\").replace("\"", "\\\"") + '"');
     }
 
     /**

@@ -41,5 +41,8 @@ public interface KindRules {
 
     default void validate(ObjectNode object, List<Cause> causes) {}
 
+    /** Called after {@link #validate} for a new object only. */
+    default void validateCreate(ObjectNode object, List<Cause> causes) {}
+
     default void validateUpdate(ObjectNode next, ObjectNode before, List<Cause> causes) {}
 }

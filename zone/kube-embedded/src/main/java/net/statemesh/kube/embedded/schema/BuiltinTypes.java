@@ -19,6 +19,9 @@ public final class BuiltinTypes {
     /** Likewise, the fields that Go writes even then. */
     public static final String ALWAYS_WRITTEN = "x-always-written";
 
+    /** Marks a field that Kubernetes has removed. It is accepted and dropped; the value is the advice for the warning. */
+    public static final String REMOVED = "x-removed";
+
     private static final String META = "apimachinery.pkg.apis.meta.v1.";
 
     private final JsonNode definitions;

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BiConsumer;
 
 /** Compares an object with its schema: fields that the schema does not know, and values of another type. */
 public final class Fields {
@@ -16,10 +17,21 @@ public final class Fields {
 
     /** Removes unknown fields in place and answers their paths, for example {@code spec.containers[0].imge}. */
     public static List<String> prune(ObjectNode object, Schema schema) {
-        List<String> removed = new ArrayList<>();
-        prune(object, schema, "", true, removed);
-        return removed;
+        return prune(object, schema, (_, _) -> {});
     }
+
+    /**
+     * The same, and reports the fields that are dropped because Kubernetes has removed them. They do not count as unknown.
+     *
+     * @param obsolete receives the path of each such field and advice for the user
+     */
+    public static List<String> prune(ObjectNode object, Schema schema, BiConsumer<String, String> obsolete) {
+        Dropped dropped = new Dropped(new ArrayList<>(), obsolete);
+        prune(object, schema, "", true, dropped);
+        return dropped.unknown();
+    }
+
+    private record Dropped(List<String> unknown, BiConsumer<String, String> obsolete) {}
 
     /** Removes nulls, which mean "absent" everywhere but where the schema says {@code nullable}. */
     public static void dropNulls(JsonNode value, Schema schema) {
@@ -42,7 +54,7 @@ public final class Fields {
         }
     }
 
-    private static void prune(JsonNode value, Schema schema, String path, boolean root, List<String> removed) {
+    private static void prune(JsonNode value, Schema schema, String path, boolean root, Dropped removed) {
         switch (value) {
             case ObjectNode object -> pruneObject(object, schema, path, root, removed);
             case ArrayNode array -> {
@@ -55,18 +67,22 @@ public final class Fields {
         }
     }
 
-    private static void pruneObject(ObjectNode object, Schema schema, String path, boolean root, List<String> removed) {
+    private static void pruneObject(ObjectNode object, Schema schema, String path, boolean root, Dropped removed) {
         boolean meta = root || schema.embeddedResource();
         List<String> unknown = new ArrayList<>();
         for (var each : object.properties()) {
             String name = each.getKey();
             Schema field = schema.field(name);
             String at = path.isEmpty() ? name : path + "." + name;
-            if (field != null) {
+            if (field != null && field.source().has(BuiltinTypes.REMOVED)) {
+                unknown.add(name);
+                removed.obsolete()
+                        .accept(at, field.source().get(BuiltinTypes.REMOVED).asText());
+            } else if (field != null) {
                 prune(each.getValue(), field, at, false, removed);
             } else if (!schema.preservesUnknown() && !(meta && TYPE_META.contains(name))) {
                 unknown.add(name);
-                removed.add(at);
+                removed.unknown().add(at);
             }
         }
         object.remove(unknown);

@@ -1,0 +1,37 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.node.pod;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.fabric8.kubernetes.api.model.PodSpec;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** The part of the agent's admission that is the same on every node, for those who want to warn before a pod reaches one. */
+public final class PodSupport {
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final int MAX_PROBLEMS = 10;
+
+    private PodSupport() {}
+
+    /** Why the agent refuses a pod with this {@code spec}, one entry for each field; empty when it accepts the pod. */
+    public static List<String> problems(String namespace, JsonNode podSpec) {
+        Set<String> fields = new HashSet<>();
+        return Stream.concat(confinement(namespace, podSpec), FieldTable.refusals(podSpec))
+                .map(Refusal::message)
+                .filter(message -> fields.add(message.split(" ", 2)[0]))
+                .limit(MAX_PROBLEMS)
+                .toList();
+    }
+
+    private static Stream<Refusal> confinement(String namespace, JsonNode podSpec) {
+        try {
+            return Refusal.all(namespace, JSON.treeToValue(podSpec, PodSpec.class));
+        } catch (JsonProcessingException e) {
+            return Stream.of(new Refusal("FieldUnsupported", "spec cannot be read: " + e.getOriginalMessage()));
+        }
+    }
+}
