@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.daemon.Metrics;
@@ -61,6 +62,7 @@ import net.statemesh.node.usage.PodCgroups;
 import net.statemesh.node.usage.TrafficFigures;
 import net.statemesh.node.usage.UsageMeter;
 import net.statemesh.node.volume.Volumes;
+import net.statemesh.node.wall.IsolationGuard;
 import net.statemesh.node.wall.NodePorts;
 import net.statemesh.node.wall.NodeWalls;
 import org.jspecify.annotations.Nullable;
@@ -121,6 +123,7 @@ public final class Agent implements AutoCloseable {
         PodCgroups cgroups = new PodCgroups(layout, config.cgroupParent());
         NodeDns dns = parts.keep(new NodeDns(
                 config.nodeName(), config.zone(), config.address(), config.podCidr(), config.stateDirectory()));
+        IsolationGuard isolation = parts.keep(new IsolationGuard(api, config.nodeName()));
         NodeServices services = new NodeServices(
                 api,
                 runtime,
@@ -133,15 +136,20 @@ public final class Agent implements AutoCloseable {
                 clock,
                 config.address(),
                 capacity,
-                network(dns, runtime));
+                network(dns, runtime, isolation));
         PodWorkers pods = new PodWorkers(services, new Checkpoints(paths));
         NodeWalls walls = parts.keep(new NodeWalls(
                 NodeWalls.place(config.podCidr(), config.address()),
                 config.stateDirectory().resolve("bpf"),
                 runtime,
                 pods::all,
-                events));
+                events,
+                isolation::unprotectedProjects));
         this.walls = walls;
+        isolation.start(walls.stand(), () -> {
+            walls.refresh();
+            pods.evictRefusedByNetwork();
+        });
         parts.keep(pods::abandon);
         pods.resume();
         parts.keep(new RuntimeWatch(runtime, new RuntimeEvents(channel), pods::seen));
@@ -173,6 +181,7 @@ public final class Agent implements AutoCloseable {
         NodePorts ports =
                 parts.keep(new NodePorts(config.address(), ZoneRanges.ofPods(Ipv4Range.of(config.address()))));
         api.followNodes(all -> {
+            isolation.nodes(all);
             ports.nodes(all);
             routes.nodes(all);
             dns.listeners().forEach(listener -> listener.nodes(all));
@@ -200,8 +209,23 @@ public final class Agent implements AutoCloseable {
     }
 
     /** Pods are connected when everything has been opened. */
-    private PodNetwork network(NodeDns dns, ContainerRuntime runtime) {
+    private PodNetwork network(NodeDns dns, ContainerRuntime runtime, IsolationGuard isolation) {
         return new PodNetwork() {
+            @Override
+            public Optional<String> refusal(Pod pod) {
+                return isolation.refusal(pod);
+            }
+
+            @Override
+            public void requireAllowed(Pod pod) {
+                isolation.requireAllowed(pod);
+            }
+
+            @Override
+            public boolean forbidsRawSockets() {
+                return isolation.isRestricted();
+            }
+
             @Override
             public Resolver resolver(Pod pod) {
                 return dns.resolver(pod);
@@ -237,7 +261,8 @@ public final class Agent implements AutoCloseable {
                 found.kernel(),
                 found.osName(),
                 MachineIds.machine(),
-                MachineIds.boot());
+                MachineIds.boot(),
+                walls.failure());
     }
 
     /** Port of the kubelet API, also when the configuration left the choice to the system. */

@@ -22,6 +22,8 @@ public final class ConditionTypes {
     public static final String KEEPS_VOLUMES = "KeepsVolumes";
     /** Node: it is in the node set that the chain has elected. For people; the master goes by {@link net.statemesh.api.node.NodeSet}. */
     public static final String ELECTED = "Elected";
+    /** Node: the node agent enforces network policies. Absent on nodes that run another kubelet. */
+    public static final String NETWORK_POLICY_ENFORCED = "NetworkPolicyEnforced";
     /** Pod: it will be ended for a reason that is not its own (a Kubernetes condition). */
     public static final String DISRUPTION_TARGET = "DisruptionTarget";
     /** Project: namespace, quota, policy and rights exist. */

@@ -118,6 +118,8 @@ public final class Reason {
     public static final String CANARY = "Canary";
     /** Network policies exist as objects, but not every node holds them. */
     public static final String DATAPATH_ABSENT = "DatapathAbsent";
+    /** A node that cannot enforce network policies refused or stopped a pod of a project that it does not serve. */
+    public static final String ISOLATION_UNAVAILABLE = "IsolationUnavailable";
 
     private Reason() {}
 }

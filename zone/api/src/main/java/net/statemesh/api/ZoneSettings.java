@@ -21,6 +21,7 @@ import java.util.regex.Pattern;
  * @param nodes label selector of the nodes that the zone uses, {@code key=value}, {@code key!=value}, {@code key} and {@code !key} with
  *     commas between them; empty: all nodes of the cluster
  * @param chain URLs of the JSON-RPC of the chain that elects the zone's nodes, with commas between them; empty: no elections
+ * @param allowUnisolated whether a node that cannot enforce network policies may run the pods of all projects
  */
 public record ZoneSettings(
         String name,
@@ -30,7 +31,11 @@ public record ZoneSettings(
         String registry,
         String nodes,
         String chain,
-        EdgeSettings edge) {
+        EdgeSettings edge,
+        Boolean allowUnisolated) {
+    /** Key of {@link #allowUnisolated} in the ConfigMap. Only the value {@code true} turns it on. */
+    public static final String ALLOW_UNISOLATED = "allowUnisolated";
+
     private static final int MAX_PORT = 65_535;
     private static final String LABEL_KEY = "[A-Za-z0-9]([-A-Za-z0-9_./]{0,315}[A-Za-z0-9])?";
     private static final String LABEL_VALUE = "([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?";
@@ -56,10 +61,24 @@ public record ZoneSettings(
         }
         chain = Objects.requireNonNullElse(chain, ""); // files of earlier versions have none
         edge = Objects.requireNonNullElse(edge, EdgeSettings.NONE);
+        allowUnisolated = Objects.requireNonNullElse(allowUnisolated, false);
         if (!URLS.matcher(chain).matches()) {
             throw new IllegalArgumentException(
                     "chain must be URLs like 'http://10.0.0.1:8545', with commas between them: " + chain);
         }
+    }
+
+    /** Settings of a zone that requires isolation between projects. */
+    public ZoneSettings(
+            String name,
+            String domain,
+            int httpsPort,
+            int httpPort,
+            String registry,
+            String nodes,
+            String chain,
+            EdgeSettings edge) {
+        this(name, domain, httpsPort, httpPort, registry, nodes, chain, edge, false);
     }
 
     /** Of a zone that the public does not reach. */
@@ -89,7 +108,8 @@ public record ZoneSettings(
                 data.getOrDefault("registry", ""),
                 data.getOrDefault("nodes", ""),
                 data.getOrDefault("chain", ""),
-                EdgeSettings.from(data));
+                EdgeSettings.from(data),
+                "true".equals(data.get(ALLOW_UNISOLATED)));
     }
 
     public ConfigMap toConfigMap() {
@@ -104,6 +124,9 @@ public record ZoneSettings(
         }
         if (!chain.isEmpty()) {
             data.put("chain", chain);
+        }
+        if (allowUnisolated) {
+            data.put(ALLOW_UNISOLATED, "true");
         }
         data.putAll(edge.toData());
         return new ConfigMapBuilder()

@@ -157,7 +157,8 @@ final class Controllers implements AutoCloseable {
             return AUTHORITY_LOOKS;
         }));
         parts.keep(new SchedulingController(
-                cache, new Bindings(guarded, events, clock), seats, config.onlyScheduler() || ownEngine));
+                        cache, new Bindings(guarded, events, clock), seats, config.onlyScheduler() || ownEngine))
+                .follow(view.settings());
         if (ownEngine) {
             seats.listen(workloads::nodesChanged);
             parts.keep(new WorkloadController(guarded, view.workloads(), workloads, news, replacements, events, clock));

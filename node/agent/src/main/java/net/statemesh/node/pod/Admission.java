@@ -10,6 +10,7 @@ import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import net.statemesh.api.Reason;
 import net.statemesh.node.container.Requests;
 
 /**
@@ -36,6 +37,7 @@ final class Admission {
         }
         Optional<Refusal> refusal = Refusal.of(pod)
                 .or(() -> FieldTable.refusal(pod.getSpec()))
+                .or(() -> node.network().refusal(pod).map(why -> new Refusal(Reason.ISOLATION_UNAVAILABLE, why)))
                 .or(() -> elsewhere(pod))
                 .or(() -> room(pod, others, node.capacity()));
         refusal.ifPresent(r -> node.events().warning(pod, r.reason(), r.message()));

@@ -88,19 +88,30 @@ final class PodActions {
     private UnaryOperator<PodMemory> createSandbox(Action.CreateSandbox action, Target target) throws ActionFailed {
         CompletableFuture<?> mounted = node.volumes().mountClaimsAhead(target.pod());
         try {
+            node.network().requireAllowed(target.pod());
             if (action.replacedId() != null) {
                 runtime.stopSandbox(action.replacedId());
             }
             PrivateFiles.directory(node.paths().pod(target.pod().getMetadata().getUid()));
             PrivateFiles.directory(node.paths().logs(target.pod()));
             node.cgroups().create(target.pod());
-            node.network().connected(target.pod(), runtime.runSandbox(config(target.pod(), action.attempt())));
+            connect(target.pod(), runtime.runSandbox(config(target.pod(), action.attempt())));
             return memory -> memory;
         } catch (StateMeshException e) {
             node.events().warning(target.pod(), Failure.SANDBOX, e.sentence());
             throw new ActionFailed(Failure.SANDBOX, e.sentence(), e);
         } finally {
             mounted.join(); // nothing may be mounted after the pod has given its volumes back
+        }
+    }
+
+    /** A sandbox that stayed ready after a failure here would get its containers without network policies. */
+    private void connect(Pod pod, String sandboxId) {
+        try {
+            node.network().connected(pod, sandboxId);
+        } catch (RuntimeException e) {
+            runtime.stopSandbox(sandboxId);
+            throw e;
         }
     }
 
@@ -146,6 +157,7 @@ final class PodActions {
         PodSandboxConfig sandbox = config(target.pod(), attempt(target));
         String id = null;
         try {
+            node.network().requireAllowed(target.pod());
             References references = references(target.pod());
             PrivateFiles.directory(node.paths().logs(target.pod()).resolve(container.getName()));
             var start = new ContainerConfigs.Start(
@@ -177,7 +189,8 @@ final class PodActions {
     private String create(
             ContainerConfigs.Start start, String sandboxId, ContainerConfig config, PodSandboxConfig sandbox) {
         try {
-            return runtime.createContainer(sandboxId, config, sandbox);
+            return runtime.createContainer(
+                    sandboxId, node.network().forbidsRawSockets() ? withoutRawSockets(config) : config, sandbox);
         } catch (StateMeshException e) {
             throw ImageUser.of(start.image())
                     .unknown(e.sentence())
@@ -185,6 +198,15 @@ final class PodActions {
                             new StateMeshException(NodeErrors.POD_REFUSED, cause, List.of(e.sentence()), List.of(), e))
                     .orElse(e);
         }
+    }
+
+    private static ContainerConfig withoutRawSockets(ContainerConfig config) {
+        ContainerConfig.Builder changed = config.toBuilder();
+        changed.getLinuxBuilder()
+                .getSecurityContextBuilder()
+                .getCapabilitiesBuilder()
+                .addDropCapabilities("NET_RAW");
+        return changed.build();
     }
 
     /** A failed postStart hook ends the container, which then restarts as any other that ended. */

@@ -46,7 +46,10 @@ final class PodPlan {
             settle(refusal.map(Refusal::message).orElse("the pod has ended"));
         } else {
             in.deadline().ifPresent(this::wakeAt);
-            in.readySandbox().ifPresentOrElse(this::run, this::replaceSandbox);
+            // the runtime shows a new sandbox as ready before its network policies are attached
+            if (!in.memory().isUnderWay(Action.CreateSandbox.KEY)) {
+                in.readySandbox().ifPresentOrElse(this::run, this::replaceSandbox);
+            }
         }
         collectDead();
         PodMemory memory = in.memory().keepProbes(probes.alive()).withProbes(probes.states());

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
+import net.statemesh.api.Reason;
 import net.statemesh.node.cri.PodGlance;
 import net.statemesh.node.cri.PodView;
 import net.statemesh.node.kube.NodeApi;
@@ -75,6 +76,15 @@ public final class PodWorkers implements NodeApi.PodListener {
     /** Ends a pod for good, with this reason and message in its status; harmless when repeated or when it has ended. */
     public void evict(String podUid, String reason, String message) {
         Optional.ofNullable(workers.get(podUid)).ifPresent(worker -> worker.evict(new Refusal(reason, message)));
+    }
+
+    /** Stops the pods that the node's network does not allow any more, including those that were resumed from checkpoints. */
+    public void evictRefusedByNetwork() {
+        all().stream()
+                .filter(pod -> !PodStatuses.isFinal(pod.getStatus()))
+                .forEach(pod -> node.network()
+                        .refusal(pod)
+                        .ifPresent(why -> evict(pod.getMetadata().getUid(), Reason.ISOLATION_UNAVAILABLE, why)));
     }
 
     @Override

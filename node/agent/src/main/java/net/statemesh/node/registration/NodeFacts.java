@@ -3,6 +3,7 @@ package net.statemesh.node.registration;
 
 import io.fabric8.kubernetes.api.model.Quantity;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * What does not change about a node while its agent runs.
@@ -10,6 +11,7 @@ import java.util.Map;
  * @param annotations for example the capabilities as JSON
  * @param capacity by resource name
  * @param runtimeVersion for example {@code containerd://1.6.20}
+ * @param policyFailure why the node does not enforce network policies; empty when it does
  */
 public record NodeFacts(
         String name,
@@ -23,4 +25,36 @@ public record NodeFacts(
         String kernelVersion,
         String osImage,
         String machineId,
-        String bootId) {}
+        String bootId,
+        Optional<String> policyFailure) {
+
+    /** A node that enforces network policies. */
+    public NodeFacts(
+            String name,
+            String address,
+            int port,
+            String podCidr,
+            Map<String, String> labels,
+            Map<String, String> annotations,
+            Map<String, Quantity> capacity,
+            String runtimeVersion,
+            String kernelVersion,
+            String osImage,
+            String machineId,
+            String bootId) {
+        this(
+                name,
+                address,
+                port,
+                podCidr,
+                labels,
+                annotations,
+                capacity,
+                runtimeVersion,
+                kernelVersion,
+                osImage,
+                machineId,
+                bootId,
+                Optional.empty());
+    }
+}

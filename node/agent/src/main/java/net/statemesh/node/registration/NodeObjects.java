@@ -11,7 +11,9 @@ import io.fabric8.kubernetes.api.model.NodeStatusBuilder;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import net.statemesh.api.ConditionTypes;
 import net.statemesh.api.NodeAgent;
+import net.statemesh.api.Reason;
 import org.jspecify.annotations.Nullable;
 
 /** The Node object out of what the agent knows. Pure. */
@@ -36,6 +38,7 @@ final class NodeObjects {
     /** {@code previous} keeps the times at which conditions last changed. */
     static NodeStatus status(NodeFacts facts, NodeHealth health, @Nullable NodeStatus previous, Instant now) {
         boolean ready = health.runtimeTrouble().isEmpty();
+        boolean enforces = facts.policyFailure().isEmpty();
         return new NodeStatusBuilder()
                 .withCapacity(facts.capacity())
                 .withAllocatable(facts.capacity())
@@ -62,7 +65,7 @@ final class NodeObjects {
                                 "Ready",
                                 ready,
                                 ready ? "AgentReady" : "RuntimeNotReady",
-                                health.runtimeTrouble().orElse("the agent takes pods"),
+                                health.runtimeTrouble().orElse("the node agent is ready to run pods"),
                                 now),
                         condition(
                                 previous,
@@ -77,6 +80,13 @@ final class NodeObjects {
                                 health.diskPressure(),
                                 health.diskPressure() ? "LittleDiskLeft" : "EnoughDisk",
                                 "",
+                                now),
+                        condition(
+                                previous,
+                                ConditionTypes.NETWORK_POLICY_ENFORCED,
+                                enforces,
+                                enforces ? Reason.POLICIES_ENFORCED : Reason.DATAPATH_ABSENT,
+                                facts.policyFailure().orElse("the eBPF datapath is loaded"),
                                 now)))
                 .build();
     }

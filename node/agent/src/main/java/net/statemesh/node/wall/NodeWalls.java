@@ -54,8 +54,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Walls around the pods of this node. They stand before a container starts, and stay while no agent runs. A node whose kernel does not take
- * them still runs pods, and says so.
+ * Enforces network policies for the pods of this node. The eBPF programs are attached before a container starts and stay attached while
+ * no agent runs. If they cannot be loaded, {@link #failure()} says why, and {@link IsolationGuard} limits which pods the node runs.
  */
 public final class NodeWalls
         implements NodeApi.ServicesListener, NodeApi.PoliciesListener, NodeApi.NodesListener, AutoCloseable {
@@ -69,6 +69,9 @@ public final class NodeWalls
     private final Supplier<Collection<Pod>> pods;
     private final EventSink events;
     private final @Nullable Datapath datapath;
+    private final Supplier<Optional<Set<String>>> unprotected;
+    private @Nullable String failure;
+    private Set<String> unprotectedWhenBuilt = Set.of();
     private final Semaphore news = new Semaphore(0);
     private final Parts parts = new Parts();
     private final Map<String, PodLink> links = new HashMap<>();
@@ -96,6 +99,22 @@ public final class NodeWalls
      */
     public NodeWalls(
             Place place, Path folder, ContainerRuntime runtime, Supplier<Collection<Pod>> pods, EventSink events) {
+        this(place, folder, runtime, pods, events, () -> Optional.of(Set.of()));
+    }
+
+    /**
+     * The same in a zone where other nodes may lack enforcement.
+     *
+     * @param unprotected as {@link IsolationGuard#unprotectedProjects()}; call {@link #refresh()} when it changes
+     */
+    public NodeWalls(
+            Place place,
+            Path folder,
+            ContainerRuntime runtime,
+            Supplier<Collection<Pod>> pods,
+            EventSink events,
+            Supplier<Optional<Set<String>>> unprotected) {
+        this.unprotected = unprotected;
         this.runtime = runtime;
         this.pods = pods;
         this.events = events;
@@ -125,23 +144,40 @@ public final class NodeWalls
         return datapath != null;
     }
 
+    /** Why this node does not enforce network policies; empty when it does. */
+    public Optional<String> failure() {
+        return Optional.ofNullable(failure);
+    }
+
+    /** Compiles the policies again soon. */
+    public void refresh() {
+        news.release();
+    }
+
     /** A pod has got its link, and no container of it runs yet. */
     public void connected(Pod pod, String sandboxId) {
-        if (datapath != null) {
-            runtime.link(sandboxId).ifPresent(link -> {
-                try {
-                    raise(datapath, pod.getMetadata().getUid(), link, Bandwidth.holdsIncoming(pod));
-                    build(datapath);
-                } catch (KernelException e) {
-                    throw new StateMeshException(
-                            NodeErrors.NETWORK,
-                            "the pod gets no walls: " + e.getMessage(),
-                            List.of("link " + link.name()),
-                            List.of(),
-                            e);
-                }
-            });
+        if (datapath == null) {
+            return;
         }
+        try {
+            SandboxLink link = runtime.link(sandboxId)
+                    .orElseThrow(() -> notEnforced("the runtime reports no network interface for it", null));
+            if (!raise(datapath, pod.getMetadata().getUid(), link, Bandwidth.holdsIncoming(pod))) {
+                throw notEnforced("its interface " + link.name() + " is not in the agent's network namespace", null);
+            }
+            build(datapath);
+        } catch (KernelException e) {
+            throw notEnforced(String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    private static StateMeshException notEnforced(String why, @Nullable Exception cause) {
+        return new StateMeshException(
+                NodeErrors.NETWORK,
+                "network policies cannot be applied to the pod: " + why,
+                List.of(),
+                List.of(),
+                cause);
     }
 
     @Override
@@ -187,7 +223,7 @@ public final class NodeWalls
         parts.close();
     }
 
-    private static @Nullable Datapath open(Place place, Path folder) {
+    private @Nullable Datapath open(Place place, Path folder) {
         try {
             PrivateFiles.directory(folder);
             if (!Mount.isOn(folder.toRealPath())) {
@@ -195,7 +231,8 @@ public final class NodeWalls
             }
             return new Datapath(folder, place);
         } catch (IOException | KernelException | StateMeshException e) {
-            LOG.warn("network policies are not enforced on this node: {}", e.getMessage());
+            failure = "the eBPF datapath could not be loaded: " + e.getMessage();
+            LOG.warn("network policies are not enforced on this node: {}", failure);
             return null;
         }
     }
@@ -225,22 +262,24 @@ public final class NodeWalls
     }
 
     /** An address that a pod has got belongs to nobody else any more, even if the pod that had it is still listed. */
-    private synchronized void raise(Datapath kernel, String podUid, SandboxLink link, boolean isHeld) {
+    private synchronized boolean raise(Datapath kernel, String podUid, SandboxLink link, boolean isHeld) {
         OptionalInt index = LinkNames.index(link.name());
         if (index.isEmpty()) {
-            LOG.warn("pod uid={} has no walls: its link {} is in another network namespace", podUid, link.name());
-            return;
+            LOG.warn("pod uid={} interface={} is not in the agent's network namespace", podUid, link.name());
+            return false;
         }
         links.values().removeIf(other -> other.address().equals(link.address()));
         links.put(podUid, new PodLink(index.getAsInt(), link.address(), link.mac(), isHeld));
         kernel.attach(index.getAsInt());
+        return true;
     }
 
     /** Nothing changes before everything is known: what the agent before this one built is right until then. */
     private synchronized void build(Datapath kernel) {
         Supplier<List<EndpointSlice>> known = slices;
         Policies rules = policies;
-        if (known == null || rules == null) {
+        Set<String> excluded = unprotected.get().orElse(null);
+        if (known == null || rules == null || excluded == null) {
             return;
         }
         Map<String, Pod> byUid = new HashMap<>();
@@ -260,7 +299,7 @@ public final class NodeWalls
         material.addAll(wanted);
         material.addAll(projects);
         links.forEach((uid, link) -> material.addAll(List.of(link, Objects.requireNonNull(byUid.get(uid)))));
-        if (isSame(material, builtOf)) {
+        if (isSame(material, builtOf) && excluded.equals(unprotectedWhenBuilt)) {
             return; // some Service has changed
         }
         Map<String, Pod> own = new HashMap<>();
@@ -270,7 +309,7 @@ public final class NodeWalls
         projects.forEach(namespace -> namespaces.put(
                 namespace.getMetadata().getName(),
                 Objects.requireNonNullElse(namespace.getMetadata().getLabels(), Map.of())));
-        PolicyCompiler latest = new PolicyCompiler(namespaces, wanted, groups);
+        PolicyCompiler latest = new PolicyCompiler(namespaces, wanted, groups, excluded);
         List<Walled> walled = new ArrayList<>();
         links.forEach((uid, link) -> {
             Pod pod = Objects.requireNonNull(byUid.get(uid));
@@ -282,6 +321,7 @@ public final class NodeWalls
         kernel.apply(walled, groups, latest.sets());
         compiler = latest;
         builtOf = material;
+        unprotectedWhenBuilt = excluded;
     }
 
     /** An object that has changed is another one. */

@@ -31,10 +31,13 @@ public final class PolicyCompiler {
     private static final String INGRESS = "Ingress";
     private static final String EGRESS = "Egress";
     private static final Map<String, Integer> PROTOCOLS = Map.of("TCP", 6, "UDP", 17, "SCTP", 132);
+    private static final Rule ALLOW_ALL = new Rule(new Peers.Everyone(), 0, 0, Rule.MAX_PORT);
+    private static final Ipv4Range ANY_ADDRESS = new Ipv4Range(0, 0);
 
     private final Map<String, Map<String, String>> namespaces;
     private final Map<String, List<NetworkPolicy>> policies;
     private final List<PodGroup> groups;
+    private final Set<String> unprotected;
     private final Map<Long, Set<Long>> sets = new HashMap<>();
 
     /**
@@ -46,6 +49,21 @@ public final class PolicyCompiler {
             Map<String, Map<String, String>> namespaces,
             Collection<NetworkPolicy> policies,
             Collection<PodGroup> groups) {
+        this(namespaces, policies, groups, Set.of());
+    }
+
+    /**
+     * A zone in which some nodes do not enforce network policies.
+     *
+     * @param unprotected namespaces that may have pods on such a node. Nothing filters what those pods receive, so pods of other
+     *     namespaces get egress rules that exclude these namespaces, whatever the policies allow.
+     */
+    public PolicyCompiler(
+            Map<String, Map<String, String>> namespaces,
+            Collection<NetworkPolicy> policies,
+            Collection<PodGroup> groups,
+            Set<String> unprotected) {
+        this.unprotected = Set.copyOf(unprotected);
         this.namespaces = namespaces;
         this.policies = policies.stream()
                 .collect(Collectors.groupingBy(policy -> policy.getMetadata().getNamespace()));
@@ -80,7 +98,42 @@ public final class PolicyCompiler {
                 spec.getEgress().forEach(rule -> out.add(rule.getTo(), rule.getPorts()));
             }
         }
-        return new Walls(in.ruleset(), out.ruleset());
+        return new Walls(in.ruleset(), withoutUnprotected(out.ruleset(), namespace));
+    }
+
+    /** Rules can only allow, so "everyone" becomes all other known pods and all addresses outside the zone. */
+    private Ruleset withoutUnprotected(Ruleset egress, String namespace) {
+        List<String> excluded = unprotected.stream()
+                .filter(other -> !other.equals(namespace))
+                .sorted()
+                .toList();
+        if (excluded.isEmpty()) {
+            return egress;
+        }
+        List<Rule> rules = new ArrayList<>();
+        for (Rule rule : egress.isOpen() ? List.of(ALLOW_ALL) : egress.rules()) {
+            List<Peers> peers = switch (rule.peers()) {
+                case Peers.Everyone() ->
+                    List.of(podsExcept(excluded, "all", _ -> true), new Peers.Outside(ANY_ADDRESS));
+                case Peers.Pods(long set) ->
+                    List.of(podsExcept(excluded, Long.toString(set), sets.getOrDefault(set, Set.of())::contains));
+                case Peers.Outside outside -> List.of(outside);
+            };
+            peers.forEach(peer -> rules.add(new Rule(peer, rule.protocol(), rule.from(), rule.to())));
+        }
+        return new Ruleset(false, rules);
+    }
+
+    private Peers podsExcept(List<String> excluded, String source, Predicate<Long> isMember) {
+        long set = ContentId.of(source + " except " + excluded);
+        sets.computeIfAbsent(
+                set,
+                _ -> groups.stream()
+                        .filter(group -> !excluded.contains(group.namespace()))
+                        .map(PodGroup::id)
+                        .filter(isMember)
+                        .collect(Collectors.toUnmodifiableSet()));
+        return new Peers.Pods(set);
     }
 
     /**

@@ -39,6 +39,7 @@ final class StatusPage {
         for (VolumeSummary volume : status.volumes()) {
             console.result("volume " + volume.line() + (volume.trouble().isEmpty() ? "" : "\n  ! " + volume.trouble()));
         }
+        status.isolationWarnings().forEach(warning -> console.result("  ! " + warning));
         status.problems().forEach(problem -> console.result("  ! " + problem));
     }
 

@@ -39,52 +39,62 @@ public final class UpCommand implements Callable<Integer> {
     @Option(names = "--zone", paramLabel = "NAME", description = "Name of the zone (default: local-1).")
     private @Nullable String zone;
 
-    @Option(names = "--nodes", paramLabel = "N", description = "Virtual nodes (default: 3).")
+    @Option(names = "--nodes", paramLabel = "N", description = "Number of virtual nodes (default: 3).")
     private @Nullable Integer nodes;
 
     @Option(
             names = "--operators",
             paramLabel = "NAME",
             split = ",",
-            description = "Who brings the virtual nodes, in turn: nodes of one operator count as failing together"
-                    + " (default: local).")
+            description =
+                    "Operators to assign the virtual nodes to, in round-robin order. The nodes of one operator form a failure domain"
+                            + " (default: local).")
     private List<String> operators = new ArrayList<>();
 
-    @Option(names = "--https-port", paramLabel = "PORT", description = "Port of the router for HTTPS (default: 8443).")
+    @Option(names = "--https-port", paramLabel = "PORT", description = "HTTPS port of the router (default: 8443).")
     private @Nullable Integer httpsPort;
 
-    @Option(names = "--http-port", paramLabel = "PORT", description = "Port of the router for HTTP (default: 8080).")
+    @Option(names = "--http-port", paramLabel = "PORT", description = "HTTP port of the router (default: 8080).")
     private @Nullable Integer httpPort;
 
     @Option(
             names = "--validators",
             paramLabel = "N",
-            description = "Validators of the zone's own chain; 0 for none (default: 1).")
+            description = "Number of validators of the zone's chain; 0 runs no chain (default: 1).")
     private @Nullable Integer validators;
 
     @Option(
             names = "--elections",
             negatable = true,
             description =
-                    "Whether nodes build Time Towers and get work only when the chain elects them (default: as before; a new chain does).")
+                    "Schedule pods only on nodes that the chain elects by their Time Towers (default: the zone's current setting; on for a new chain).")
     private @Nullable Boolean elections;
 
     @Option(
             names = "--domain",
             paramLabel = "DOMAIN",
-            description = "Generated names are APP-ID.ZONE.DOMAIN (default: statemesh.localhost).")
+            description =
+                    "Parent domain of generated host names, which have the form APP-ID.ZONE.DOMAIN (default: statemesh.localhost).")
     private @Nullable String domain;
+
+    @Option(
+            names = "--allow-unisolated",
+            negatable = true,
+            description =
+                    "Let a node that cannot enforce network policies run the pods of all projects, which can then reach each other."
+                            + " Otherwise such a node runs one project only (default: the zone's current setting; off for a new zone).")
+    private @Nullable Boolean allowUnisolated;
 
     @Mixin
     private final EdgeOptions edge = new EdgeOptions();
 
-    @Option(names = "--detach", description = "Return when the zone is ready; it runs on.")
+    @Option(names = "--detach", description = "Return once the zone is ready and leave it running in the background.")
     private boolean detach;
 
-    @Option(names = "--bare", description = "Without the example application.")
+    @Option(names = "--bare", description = "Do not deploy the example application.")
     private boolean bare;
 
-    @Option(names = "--no-install", description = "Refuse when packages are missing instead of installing them.")
+    @Option(names = "--no-install", description = "Fail if system packages are missing instead of installing them.")
     private boolean noInstall;
 
     @Mixin
@@ -135,7 +145,8 @@ public final class UpCommand implements Callable<Integer> {
                 bare,
                 Optional.ofNullable(elections),
                 Optional.ofNullable(domain),
-                edge.given());
+                edge.given(),
+                Optional.ofNullable(allowUnisolated));
     }
 
     private static OptionalInt optional(@Nullable Integer value) {

@@ -4,6 +4,7 @@ package net.statemesh.launcher.command;
 import net.statemesh.cli.output.Console;
 import net.statemesh.cli.output.Format;
 import net.statemesh.launcher.person.Typed;
+import net.statemesh.launcher.status.IsolationReport;
 import net.statemesh.launcher.up.UpResult;
 
 /** What {@code up} prints when the zone is ready. */
@@ -20,6 +21,10 @@ final class UpPage {
         if (format.isDocument()) {
             console.result(Documents.render(format, result));
             return;
+        }
+        result.isolationWarnings().forEach(warning -> console.result("  ! " + warning));
+        if (!result.isolationWarnings().isEmpty()) {
+            console.progress("    To fix this, " + typed.advice(IsolationReport.REMEDY));
         }
         if (result.example() != null) {
             console.result("");

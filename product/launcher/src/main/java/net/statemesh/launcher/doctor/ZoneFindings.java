@@ -22,6 +22,7 @@ import net.statemesh.launcher.network.NetworkPlan;
 import net.statemesh.launcher.power.VirtualNode;
 import net.statemesh.launcher.preflight.Ports;
 import net.statemesh.launcher.preflight.Preflight;
+import net.statemesh.launcher.status.IsolationReport;
 import net.statemesh.launcher.status.StatusReport;
 import net.statemesh.launcher.status.ZoneStatus;
 
@@ -60,6 +61,11 @@ final class ZoneFindings {
                 findings.add(
                         firewall(new NetworkPlan(zone.network(), zone.nodes().size())));
             }
+        }
+        status.isolationWarnings()
+                .forEach(warning -> findings.add(Finding.warning("isolation", warning, IsolationReport.REMEDY)));
+        if (status.ready() && status.isolationWarnings().isEmpty()) {
+            findings.add(Finding.good("isolation", "all nodes enforce network policies"));
         }
         status.volumes()
                 .forEach(volume -> findings.add(

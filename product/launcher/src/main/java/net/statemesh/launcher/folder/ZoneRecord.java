@@ -12,6 +12,7 @@ import net.statemesh.launcher.LauncherErrors;
  * @param network second octet of 10.X.0.0/16
  * @param registry host:port as nodes and CLI reach it
  * @param operators who brings the nodes, in turn: nodes of one operator can fail together
+ * @param allowUnisolated whether a node that cannot enforce network policies may run the pods of all projects
  */
 public record ZoneRecord(
         String name,
@@ -22,13 +23,29 @@ public record ZoneRecord(
         int network,
         String registry,
         List<NodeRecord> nodes,
-        List<String> operators) {
+        List<String> operators,
+        Boolean allowUnisolated) {
     /** Who brings the nodes of a zone when nobody is named: whoever has the machine. */
     public static final String DEFAULT_OPERATOR = "local";
 
     public ZoneRecord {
         nodes = List.copyOf(nodes);
         operators = operators == null || operators.isEmpty() ? List.of(DEFAULT_OPERATOR) : List.copyOf(operators);
+        allowUnisolated = Boolean.TRUE.equals(allowUnisolated); // absent in files of earlier versions
+    }
+
+    /** A zone that requires isolation between projects. */
+    public ZoneRecord(
+            String name,
+            String domain,
+            int httpsPort,
+            int httpPort,
+            int apiPort,
+            int network,
+            String registry,
+            List<NodeRecord> nodes,
+            List<String> operators) {
+        this(name, domain, httpsPort, httpPort, apiPort, network, registry, nodes, operators, false);
     }
 
     /** Of the zone in a folder; {@link LauncherErrors#NO_ZONE} when it holds none. */
@@ -46,7 +63,12 @@ public record ZoneRecord(
     }
 
     public ZoneRecord withApiPort(int port) {
-        return new ZoneRecord(name, domain, httpsPort, httpPort, port, network, registry, nodes, operators);
+        return new ZoneRecord(
+                name, domain, httpsPort, httpPort, port, network, registry, nodes, operators, allowUnisolated);
+    }
+
+    public ZoneRecord withAllowUnisolated(boolean allowed) {
+        return new ZoneRecord(name, domain, httpsPort, httpPort, apiPort, network, registry, nodes, operators, allowed);
     }
 
     public String operatorOf(NodeRecord node) {

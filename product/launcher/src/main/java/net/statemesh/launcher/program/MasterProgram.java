@@ -45,6 +45,7 @@ import net.statemesh.launcher.supervisor.ComponentSpec;
 import net.statemesh.launcher.up.Progress;
 import net.statemesh.machine.Ipv4Range;
 import net.statemesh.node.network.ZoneRanges;
+import net.statemesh.node.pod.PodSupport;
 import net.statemesh.zone.Master;
 import net.statemesh.zone.MasterConfig;
 import net.statemesh.zone.exact.ServerSideApply;
@@ -166,6 +167,7 @@ public final class MasterProgram implements Program {
                         new NodeLabels(Labels.GIVEN_TO_NODES, Labels.SAID_ONCE_BY_NODES))
                 .withServiceAddresses(ZoneRanges.ofServices(Ipv4Range.of(host)))
                 .withPodAccess(new PodAccess(host, authority, ZoneRanges.ofPods(Ipv4Range.of(host))))
+                .withPodCheck(PodSupport::problems)
                 .withExemptions(new Exemptions(List.of(INSTALLER), List.of(SystemNames.NAMESPACE)));
     }
 
@@ -231,7 +233,8 @@ public final class MasterProgram implements Program {
                                     zone.registry(),
                                     "",
                                     elector,
-                                    site.edge())));
+                                    site.edge(),
+                                    zone.allowUnisolated())));
             site.storeKubeconfig(NAME, zone.apiUrl(), ControllersProgram.kubeconfig(folder));
         }
 

@@ -64,6 +64,7 @@ public final class StatusReport {
         problems.addAll(TowerProgram.troubles(new Site(folder, zone), reachable));
         problems.addAll(StorageProgram.troubles(new Site(folder, zone), reachable));
         List<VolumeSummary> volumes = nodes.isEmpty() ? List.of() : volumes(problems);
+        List<String> isolation = nodes.isEmpty() ? List.of() : isolation(zone, problems);
         return new ZoneStatus(
                 zone.name(),
                 problems.isEmpty(),
@@ -76,7 +77,17 @@ public final class StatusReport {
                 components,
                 nodes,
                 problems,
-                volumes);
+                volumes,
+                isolation);
+    }
+
+    private List<String> isolation(ZoneRecord zone, List<String> problems) {
+        try (ApiClient api = new ApiClient(Kubeconfig.read(folder.kubeconfig()), PATIENCE)) {
+            return IsolationReport.warnings(api, zone.nodeNames());
+        } catch (StateMeshException e) {
+            problems.add("isolation: " + e.sentence());
+            return List.of();
+        }
     }
 
     private List<VolumeSummary> volumes(List<String> problems) {

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param memoryBytes of all its processes, customers' included; shared pages counted in proportion (PSS)
  * @param certificatesExpire ISO 8601 instant at which the first of its certificates ends
  * @param problems what is wrong, one sentence each
+ * @param isolationWarnings one entry for each node that does not enforce network policies; the zone can be ready in spite of them
  */
 public record ZoneStatus(
         String zone,
@@ -25,7 +26,38 @@ public record ZoneStatus(
         List<ComponentStatus> components,
         List<NodeStatus> nodes,
         List<String> problems,
-        List<VolumeSummary> volumes) {
+        List<VolumeSummary> volumes,
+        List<String> isolationWarnings) {
+
+    /** The status of a zone whose nodes all enforce network policies. */
+    public ZoneStatus(
+            String zone,
+            boolean ready,
+            String folder,
+            String api,
+            int httpsPort,
+            int httpPort,
+            long memoryBytes,
+            String certificatesExpire,
+            List<ComponentStatus> components,
+            List<NodeStatus> nodes,
+            List<String> problems,
+            List<VolumeSummary> volumes) {
+        this(
+                zone,
+                ready,
+                folder,
+                api,
+                httpsPort,
+                httpPort,
+                memoryBytes,
+                certificatesExpire,
+                components,
+                nodes,
+                problems,
+                volumes,
+                List.of());
+    }
     /** Of a zone without volumes. */
     public ZoneStatus(
             String zone,

@@ -21,6 +21,7 @@ import net.statemesh.launcher.program.IngressProgram;
 import net.statemesh.launcher.program.MasterProgram;
 import net.statemesh.launcher.program.Program;
 import net.statemesh.launcher.program.Programs;
+import net.statemesh.launcher.status.IsolationReport;
 import net.statemesh.launcher.supervisor.SupervisorConfig;
 import net.statemesh.launcher.supervisor.SupervisorProcess;
 import org.jspecify.annotations.Nullable;
@@ -67,7 +68,14 @@ final class Start {
                         .ifPresent(line -> progress.done(line.title(), line.detail()));
             }
         }
-        return result(bare ? null : example());
+        List<String> warnings = isolationWarnings();
+        return result(bare ? null : example(), warnings);
+    }
+
+    private List<String> isolationWarnings() {
+        try (ApiClient api = new ApiClient(Kubeconfig.read(folder.kubeconfig()))) {
+            return IsolationReport.warnings(api, zone.nodeNames());
+        }
     }
 
     /** What is looked at again and again may be late once; here each answer counts, so they get the usual time. */
@@ -94,13 +102,14 @@ final class Start {
         return new UpResult.Example(Example.NAME, example.url());
     }
 
-    private UpResult result(UpResult.@Nullable Example example) {
+    private UpResult result(UpResult.@Nullable Example example, List<String> isolationWarnings) {
         return new UpResult(
                 zone.name(),
                 folder.kubeconfig().toString(),
                 folder.caCertificate().toString(),
                 zone.httpsPort(),
                 zone.nodeNames(),
-                example);
+                example,
+                isolationWarnings);
     }
 }

@@ -183,6 +183,7 @@ public final class Up {
             int network = claimed.isPresent() ? claimed.get() : Underlay.claim(folder);
             zone = ZonePlan.fresh(options, network, apiPort(network), registryPort(network));
         }
+        zone = zone.withAllowUnisolated(options.allowUnisolated().orElse(zone.allowUnisolated()));
         JsonFile.write(folder.zoneJson(), zone);
         new EdgeFile(folder).write(edge);
         List<Long> own = new ZoneCgroups(zone.network()).members();

@@ -15,6 +15,7 @@ import java.util.OptionalInt;
  * @param bare without the example
  * @param elections whether the chain elects the zone's nodes; empty was not given
  * @param edge changes to {@link net.statemesh.api.EdgeSettings}, by its keys
+ * @param allowUnisolated whether nodes without network policy enforcement may mix projects; empty keeps the zone's setting
  */
 public record UpOptions(
         String zone,
@@ -27,10 +28,39 @@ public record UpOptions(
         boolean bare,
         Optional<Boolean> elections,
         Optional<String> domain,
-        Map<String, String> edge) {
+        Map<String, String> edge,
+        Optional<Boolean> allowUnisolated) {
     public UpOptions {
         operators = List.copyOf(operators);
         edge = Map.copyOf(edge);
+    }
+
+    /** Options that keep the zone's isolation setting. */
+    public UpOptions(
+            String zone,
+            OptionalInt nodes,
+            List<String> operators,
+            OptionalInt httpsPort,
+            OptionalInt httpPort,
+            OptionalInt validators,
+            boolean install,
+            boolean bare,
+            Optional<Boolean> elections,
+            Optional<String> domain,
+            Map<String, String> edge) {
+        this(
+                zone,
+                nodes,
+                operators,
+                httpsPort,
+                httpPort,
+                validators,
+                install,
+                bare,
+                elections,
+                domain,
+                edge,
+                Optional.empty());
     }
 
     /** Without a word about the public. */

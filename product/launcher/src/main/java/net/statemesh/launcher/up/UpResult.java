@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param kubeconfig path
  * @param caCertificate path of the CA that customers trust
  * @param example null with {@code --bare}
+ * @param isolationWarnings one entry for each node that does not enforce network policies
  */
 public record UpResult(
         String zone,
@@ -18,9 +19,22 @@ public record UpResult(
         String caCertificate,
         int httpsPort,
         List<String> nodes,
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Example example) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Example example,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> isolationWarnings) {
     public UpResult {
         nodes = List.copyOf(nodes);
+        isolationWarnings = isolationWarnings == null ? List.of() : List.copyOf(isolationWarnings);
+    }
+
+    /** The result for a zone whose nodes all enforce network policies. */
+    public UpResult(
+            String zone,
+            String kubeconfig,
+            String caCertificate,
+            int httpsPort,
+            List<String> nodes,
+            @Nullable Example example) {
+        this(zone, kubeconfig, caCertificate, httpsPort, nodes, example, List.of());
     }
 
     /** The example application that was deployed. */

@@ -17,6 +17,7 @@ import net.statemesh.api.project.Profile;
 import net.statemesh.api.project.Project;
 import net.statemesh.zone.cache.ChangeHandler;
 import net.statemesh.zone.cache.ObjectKey;
+import net.statemesh.zone.cache.SettingsView;
 import net.statemesh.zone.cache.ZoneCache;
 import net.statemesh.zone.election.Seats;
 import net.statemesh.zone.event.EventRecorder;
@@ -46,6 +47,7 @@ public final class SchedulingController implements AutoCloseable {
     private final SchedulingCore core = new SchedulingCore();
     private final Thread loop;
     private boolean closed;
+    private boolean allowUnisolated;
 
     /** Starts beside a scheduler of Kubernetes; the cache must have seen the whole zone. */
     public SchedulingController(ZoneCache cache, Bindings bindings, EventRecorder events) {
@@ -76,6 +78,16 @@ public final class SchedulingController implements AutoCloseable {
         putAllNodes();
         cache.pods().getIndexer().list().forEach(this::podChanged);
         this.loop = Thread.ofVirtual().name("scheduler").start(this::run);
+    }
+
+    /** Follows the zone settings. Until they are known, nodes without network policy enforcement serve one project each. */
+    public void follow(SettingsView settings) {
+        Runnable update = () -> locked(() -> {
+            allowUnisolated = settings.get().allowUnisolated();
+            putAllNodes();
+        });
+        settings.onChange(update);
+        var _ = settings.first().thenRun(update);
     }
 
     private void run() {
@@ -137,7 +149,7 @@ public final class SchedulingController implements AutoCloseable {
     }
 
     private void nodeChanged(Node node) {
-        locked(() -> core.putNode(node, seats.of(node), nowMillis()));
+        locked(() -> core.putNode(node, seats.of(node), allowUnisolated, nowMillis()));
     }
 
     private void nodeGone(Node node) {

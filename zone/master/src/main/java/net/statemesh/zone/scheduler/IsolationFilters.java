@@ -15,6 +15,13 @@ final class IsolationFilters {
         return owner == null || owner.equals(pod.project()) ? null : "kept for another project";
     }
 
+    /** A node that does not enforce network policies serves one project. */
+    static @Nullable String enforcement(Demands pod, NodeFacts node) {
+        return node.soleProject().isEmpty() || node.soleProject().equals(pod.project())
+                ? null
+                : "unable to enforce network policies";
+    }
+
     /** A node without the label offers {@link Profile#CLOUD}; a project's own nodes serve it whatever they offer. */
     static @Nullable String profile(Demands pod, NodeFacts node) {
         boolean own = pod.project().equals(node.labels().get(Labels.NODE_PROJECT));

@@ -15,6 +15,7 @@ import java.util.stream.Collectors;
 import net.statemesh.api.Labels;
 import net.statemesh.api.Quantities;
 import net.statemesh.api.application.Domain;
+import net.statemesh.api.node.NodeIsolation;
 import net.statemesh.api.node.NodeLife;
 import net.statemesh.api.node.NodeUse;
 import net.statemesh.api.node.Seat;
@@ -25,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param pressures what the node is short of, for people: {@code memory}, {@code disk}, {@code process ids}
  * @param cordonedBy who cordoned it, for people; empty when nobody is known
+ * @param soleProject the only project that the node serves because it does not enforce network policies; empty when there is no such limit
  */
 public record NodeFacts(
         String name,
@@ -36,10 +38,26 @@ public record NodeFacts(
         List<Taint> taints,
         Resources allocatable,
         Set<String> images,
-        Seat seat) {
+        Seat seat,
+        String soleProject) {
     /** Conditions of a node that ask for no more pods, and what they mean. */
     private static final Map<String, String> PRESSURES =
             Map.of("MemoryPressure", "memory", "DiskPressure", "disk", "PIDPressure", "process ids");
+
+    /** A node that may run the pods of several projects. */
+    public NodeFacts(
+            String name,
+            Map<String, String> labels,
+            boolean ready,
+            Set<String> pressures,
+            boolean cordoned,
+            String cordonedBy,
+            List<Taint> taints,
+            Resources allocatable,
+            Set<String> images,
+            Seat seat) {
+        this(name, labels, ready, pressures, cordoned, cordonedBy, taints, allocatable, images, seat, "");
+    }
 
     /** In a zone without elections. */
     public NodeFacts(
@@ -65,6 +83,10 @@ public record NodeFacts(
     }
 
     static NodeFacts of(Node node, Seat seat) {
+        return of(node, seat, false);
+    }
+
+    static NodeFacts of(Node node, Seat seat, boolean allowUnisolated) {
         NodeStatus status = Objects.requireNonNullElseGet(node.getStatus(), NodeStatus::new);
         NodeSpec spec = Objects.requireNonNullElseGet(node.getSpec(), NodeSpec::new);
         NodeUse use = NodeUse.of(node);
@@ -79,7 +101,8 @@ public record NodeFacts(
                 List.copyOf(spec.getTaints()),
                 allocatable(status, labels),
                 images(status),
-                seat);
+                seat,
+                !allowUnisolated && NodeIsolation.isMissing(node) ? NodeIsolation.soleProject(node) : "");
     }
 
     /** The node's domain of this kind; null when the node does not say. */

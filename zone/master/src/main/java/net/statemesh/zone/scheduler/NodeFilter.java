@@ -28,5 +28,6 @@ record NodeFilter(String name, Check check) {
             new NodeFilter("NodeAffinity", RequirementFilters::affinity),
             new NodeFilter("KnownRules", RequirementFilters::known),
             new NodeFilter("ProjectIsolation", IsolationFilters::project),
+            new NodeFilter("NetworkPolicy", IsolationFilters::enforcement),
             new NodeFilter(PROFILE, IsolationFilters::profile));
 }

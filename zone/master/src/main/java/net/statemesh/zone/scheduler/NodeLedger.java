@@ -293,8 +293,10 @@ public final class NodeLedger {
     }
 
     private void own(NodeState node, int by) {
-        String project = node.facts().labels().get(Labels.NODE_PROJECT);
-        if (project != null) {
+        String project = node.facts()
+                .labels()
+                .getOrDefault(Labels.NODE_PROJECT, node.facts().soleProject());
+        if (!project.isEmpty()) {
             ownNodes.merge(project, by, (before, more) -> before + more == 0 ? null : before + more);
         }
     }

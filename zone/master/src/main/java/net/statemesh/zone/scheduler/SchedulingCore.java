@@ -34,6 +34,11 @@ public final class SchedulingCore {
         put(NodeFacts.of(node, seat), nowMillis);
     }
 
+    /** The same with the zone setting that lets nodes without network policy enforcement serve all projects. */
+    public void putNode(Node node, Seat seat, boolean allowUnisolated, long nowMillis) {
+        put(NodeFacts.of(node, seat, allowUnisolated), nowMillis);
+    }
+
     void put(NodeFacts node, long nowMillis) {
         if (ledger.put(node)) {
             wake(waits -> waits.refusedForOthers() || Scheduler.fits(waits.pod(), node.name(), ledger), nowMillis);

@@ -5,12 +5,20 @@ import static net.statemesh.zone.scheduler.Fixture.node;
 import static net.statemesh.zone.scheduler.Fixture.pod;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.fabric8.kubernetes.api.model.Quantity;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import net.statemesh.api.Labels;
 import net.statemesh.api.Reason;
 import net.statemesh.api.application.Domain;
 import net.statemesh.api.application.Priority;
+import net.statemesh.api.node.Seat;
+import net.statemesh.api.project.Profile;
+import net.statemesh.zone.PlayedNode;
 import net.statemesh.zone.scheduler.Fixture.PodFixture;
 import org.junit.jupiter.api.Test;
 
@@ -32,6 +40,63 @@ class SchedulingCoreTest {
         assertThat(core.next(now)).as("a node without room helps nobody").isEmpty();
         core.removePod("uid-a", "team/a", now);
         assertThat(bound()).containsExactly("team/b=node-1");
+    }
+
+    @Test
+    void nodeWithoutPolicyEnforcementTakesOtherProjectsOnlyAfterTheOptIn() {
+        Node node = enforcement("False");
+        core.putNode(node, now);
+        core.want(request("default"), null, now);
+        assertThat(bound()).containsExactly("default/web=node-1");
+        core.want(request("shop"), null, now);
+        assertThat(waits().message()).contains("node-1 would fit if it were not unable to enforce network policies");
+        core.putNode(node, Seat.WITHOUT_ELECTIONS, true, now);
+        assertThat(bound()).containsExactly("shop/web=node-1");
+    }
+
+    @Test
+    void reservedNodeWithoutPolicyEnforcementStillServesItsProject() {
+        Node node = enforcement("False");
+        node.getMetadata().setLabels(Map.of(Labels.NODE_PROJECT, "shop"));
+        core.putNode(node, now);
+        core.want(request("shop"), null, now);
+        assertThat(bound()).containsExactly("shop/web=node-1");
+    }
+
+    @Test
+    void nodeOfAnotherKubeletSaysNothingAboutEnforcementAndServesAllProjects() {
+        Node node = enforcement("True");
+        node.getStatus().getConditions().removeLast();
+        core.putNode(node, now);
+        core.want(request("shop"), null, now);
+        core.want(request("blog"), null, now);
+        assertThat(bound()).containsExactly("shop/web=node-1", "blog/web=node-1");
+    }
+
+    private static Node enforcement(String status) {
+        Node node = PlayedNode.with("Ready=True", "NetworkPolicyEnforced=" + status);
+        node.getMetadata().setName("node-1");
+        node.getStatus()
+                .setAllocatable(
+                        Map.of("cpu", new Quantity("2"), "memory", new Quantity("4Gi"), "pods", new Quantity("10")));
+        return node;
+    }
+
+    private static PodRequest request(String project) {
+        return PodRequest.of(
+                new PodBuilder()
+                        .withNewMetadata()
+                        .withNamespace(project)
+                        .withName("web")
+                        .withUid(project)
+                        .endMetadata()
+                        .withNewSpec()
+                        .addNewContainer()
+                        .withName("main")
+                        .endContainer()
+                        .endSpec()
+                        .build(),
+                Profile.CLOUD);
     }
 
     @Test

@@ -1,0 +1,65 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.launcher.status;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.fabric8.kubernetes.api.model.Node;
+import java.util.List;
+import net.statemesh.api.Annotations;
+import net.statemesh.api.ConditionTypes;
+import net.statemesh.api.StatusConditions;
+import net.statemesh.api.ZoneSettings;
+import net.statemesh.api.node.NodeIsolation;
+import net.statemesh.cli.client.ApiClient;
+import net.statemesh.cli.client.ApiPaths;
+
+/** Warnings about nodes that do not enforce network policies, as {@code up}, {@code status} and {@code doctor} print them. */
+public final class IsolationReport {
+    /** What the administrator can do about them. */
+    public static final String REMEDY =
+            "run the zone as root on Linux 5.15 or later with eBPF enabled and libbpf installed, then restart it;"
+                    + " to run all projects without isolation: statemesh up --allow-unisolated";
+
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    private IsolationReport() {}
+
+    /** One sentence for each of these nodes that reports no enforcement. */
+    public static List<String> warnings(ApiClient api, List<String> nodeNames) {
+        List<Node> nodes = nodeNames.stream()
+                .flatMap(name -> api.find(ApiPaths.node(name)).stream())
+                .filter(node -> !node.at("/metadata/annotations")
+                        .path(Annotations.WALLS)
+                        .asText()
+                        .equals("true"))
+                .map(node -> JSON.convertValue(node, Node.class))
+                .toList();
+        boolean allowUnisolated = !nodes.isEmpty()
+                && api.find(ApiPaths.zoneSettings())
+                        .filter(settings -> settings.path("data")
+                                .path(ZoneSettings.ALLOW_UNISOLATED)
+                                .asText()
+                                .equals("true"))
+                        .isPresent();
+        return warnings(nodes, allowUnisolated);
+    }
+
+    static List<String> warnings(List<Node> nodes, boolean allowUnisolated) {
+        return nodes.stream()
+                .filter(NodeIsolation::isMissing)
+                .map(node -> warning(node, allowUnisolated))
+                .toList();
+    }
+
+    private static String warning(Node node, boolean allowUnisolated) {
+        String cause = StatusConditions.of(node, ConditionTypes.NETWORK_POLICY_ENFORCED)
+                .filter(condition -> "False".equals(condition.getStatus()))
+                .map(condition -> " (" + condition.getMessage() + ")")
+                .orElse("");
+        String project = NodeIsolation.soleProject(node);
+        return node.getMetadata().getName() + " does not enforce network policies" + cause + ". "
+                + (allowUnisolated
+                        ? "Projects are NOT isolated on it, because the zone was started with --allow-unisolated."
+                        : "It runs only pods of project " + project + ", and other projects cannot connect to "
+                                + project + ".");
+    }
+}
