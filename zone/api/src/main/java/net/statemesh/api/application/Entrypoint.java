@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 public record Entrypoint(
         @Size(min = 1, max = 253)
         @Pattern("^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$")
-        @JsonPropertyDescription("Absent: the generated host.")
+        @JsonPropertyDescription("Host name within the zone's domain (default: the generated host).")
         @Nullable
         String host,
 
@@ -36,15 +36,16 @@ public record Entrypoint(
 
         @Default("Prefix") PathType pathType,
 
-        @Required @Min(1) @Max(65535) @JsonPropertyDescription("A port that a container declares.")
+        @Required @Min(1) @Max(65535) @JsonPropertyDescription("Container port that receives the traffic.")
         Integer port,
 
         @JsonPropertyDescription(
-                "Absent: HTTP. TCP: by the name in TLS, which the router ends. Passthrough: the replica ends it. UDP: by a port that the zone allots.")
+                "HTTP (default), TCP (routed by SNI; the router terminates TLS), Passthrough (the replica terminates TLS) or UDP (on a port that the zone allocates).")
         @Nullable
         Protocol protocol,
 
-        @JsonPropertyDescription("Tells replicas of TCP and UDP the client's address, by a PROXY header.") @Nullable
+        @JsonPropertyDescription("PROXY protocol version that passes the client address to TCP and UDP replicas.")
+        @Nullable
         ProxyProtocol proxyProtocol,
 
         @Nullable RouteRules rules) {

@@ -6,8 +6,12 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import net.statemesh.api.Hostnames;
 import net.statemesh.api.application.Absent;
 import net.statemesh.api.application.Entrypoint;
+import net.statemesh.api.route.BackendTls;
+import net.statemesh.api.route.PathPatterns;
+import net.statemesh.api.route.Refused;
 import net.statemesh.api.route.RequestMatch;
 import net.statemesh.api.route.RouteRules;
 import net.statemesh.api.route.RulesJson;
@@ -15,10 +19,13 @@ import net.statemesh.api.validation.RuleValidation;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A path of each host of an Ingress, with more than an Ingress's own fields can say. The master makes them of the Gateway API's routes.
+ * A path on every host of an Ingress, with settings that the Ingress fields cannot express. The master derives branches from Gateway API routes.
  *
- * @param backends none: requests are answered by the rules, or with 503
- * @param wholePath whether a redirect or a rewrite takes the place of the whole path, and not only of this one's part of it
+ * @param backends if there are none, the rules produce the response, or the router returns 500
+ * @param wholePath whether a redirect or a rewrite replaces the whole path instead of the matched prefix
+ * @param refused set if the path is kept but not served
+ * @param timeoutMillis how long a backend may take to start its response; more precise than {@link RouteRules#timeoutSeconds}, which still
+ *     limits pauses within the response
  */
 @JsonInclude(JsonInclude.Include.NON_DEFAULT)
 public record Branch(
@@ -27,23 +34,68 @@ public record Branch(
         RequestMatch match,
         List<Backend> backends,
         @Nullable RouteRules rules,
-        boolean wholePath) {
+        boolean wholePath,
+        @Nullable Refused refused,
+        @Nullable Integer timeoutMillis) {
     public static final int MAX_BACKENDS = 16;
     public static final int MAX_WEIGHT = 1_000_000;
     /** Headers, and parameters of the query; as the Gateway API has it. */
     public static final int MAX_CONDITIONS = 16;
 
     /**
-     * A Service of the Ingress's namespace.
+     * A Service in the namespace of the Ingress. If it does not exist, its share of the requests gets 500.
      *
-     * @param weight its share of the requests is this, divided by the sum of all
+     * @param weight its share of the requests is this weight divided by the sum of all weights
+     * @param tls set if the router must connect with TLS and verify the backend
      */
-    public record Backend(String service, int port, int weight) {}
+    public record Backend(
+            String service,
+            int port,
+            int weight,
+
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+            BackendTls tls) {
+        public Backend(String service, int port, int weight) {
+            this(service, port, weight, null);
+        }
+
+        /** Stands for a reference that cannot be followed. It keeps its share of the requests, which get 500. */
+        public static Backend invalid(int weight) {
+            return new Backend("", 0, weight);
+        }
+    }
 
     public Branch {
         path = Objects.requireNonNullElse(path, "/");
         match = Objects.requireNonNullElse(match, RequestMatch.ANY);
         backends = Absent.list(backends);
+    }
+
+    /** A branch that is served. */
+    public Branch(
+            String path,
+            boolean exact,
+            RequestMatch match,
+            List<Backend> backends,
+            @Nullable RouteRules rules,
+            boolean wholePath) {
+        this(path, exact, match, backends, rules, wholePath, null, null);
+    }
+
+    /** A branch whose requests get 500 instead of falling through to another route. */
+    public static Branch refusedAt(String path, boolean exact, RequestMatch match, String reason) {
+        return new Branch(path, exact, match, List.of(), null, false, new Refused(reason, Refused.Extent.PATH), null);
+    }
+
+    /** The same for a regular expression, or for {@code /} if the path is unknown: everything that it might match is closed. */
+    public static Branch refusedBelow(String pattern, String reason) {
+        Refused refused = new Refused(reason, Refused.Extent.SUBTREE);
+        return new Branch(
+                PathPatterns.enclosingPrefix(pattern), false, RequestMatch.ANY, List.of(), null, false, refused, null);
+    }
+
+    public Branch withTimeoutMillis(@Nullable Integer millis) {
+        return new Branch(path, exact, match, backends, rules, wholePath, refused, millis);
     }
 
     /** The text of {@link Annotations#BRANCHES}. */
@@ -90,7 +142,21 @@ public record Branch(
                     backend.weight() >= 0 && backend.weight() <= MAX_WEIGHT,
                     "a weight of " + path + " is " + backend.weight(),
                     "0 to " + MAX_WEIGHT);
+            BackendTls tls = backend.tls();
+            require(
+                    tls == null
+                            || (tls.hostname() != null
+                                    && Hostnames.isDnsName(tls.hostname())
+                                    && (tls.authorities() == null
+                                            || !RuleValidation.authorities(tls.authorities())
+                                                    .isEmpty())),
+                    "the TLS settings of Service '" + backend.service() + "' are invalid",
+                    "a DNS name and CA certificates in PEM form");
         }
+        require(
+                timeoutMillis == null || timeoutMillis > 0,
+                "the timeout of " + path + " is " + timeoutMillis + " ms",
+                "1 or more");
         for (Map<String, String> values : List.of(match.headers(), match.query())) {
             require(
                     values.size() <= MAX_CONDITIONS,

@@ -9,17 +9,18 @@ import java.util.List;
 import java.util.Map;
 import net.statemesh.api.application.Absent;
 
-/** Changes to the headers of requests, or of answers. */
+/** Changes to the headers of requests or responses. */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record HeaderRules(
-        @JsonPropertyDescription("Take the place of those of the same name.")
+        @JsonPropertyDescription("Headers to set, replacing any of the same name.")
         Map<String, String> set,
 
-        @JsonPropertyDescription("Come beside those of the same name.")
+        @JsonPropertyDescription("Headers to add, keeping any of the same name.")
         Map<String, String> add,
 
-        @Size(max = RouteRules.MAX_ITEMS) List<String> remove) {
+        @Size(max = RouteRules.MAX_ITEMS) @JsonPropertyDescription("Names of headers to remove.")
+        List<String> remove) {
     public HeaderRules {
         set = Absent.map(set);
         add = Absent.map(add);

@@ -11,8 +11,11 @@ import org.jspecify.annotations.Nullable;
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record Redirect(
-        @Required @JsonPropertyDescription("A URL or a path; what follows the entrypoint's path is added to it.")
+        @Required
+        @JsonPropertyDescription(
+                "Target URL or path. The part of the request path after the entrypoint's path is appended.")
         String to,
 
-        @JsonPropertyDescription("301, 302, 303, 307 or 308; absent: 307, which browsers do not remember.") @Nullable
+        @JsonPropertyDescription("Status code: 301, 302, 303, 307 or 308 (default: 307, which browsers do not cache).")
+        @Nullable
         Integer status) {}

@@ -17,21 +17,26 @@ import org.jspecify.annotations.Nullable;
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record RouteRules(
-        @Size(max = MAX_ITEMS) @JsonPropertyDescription("Addresses or ranges of clients that are let in; none: all.")
+        @Size(max = MAX_ITEMS)
+        @JsonPropertyDescription("Client IP addresses or CIDR ranges that are allowed. An empty list allows all.")
         List<String> allowFrom,
 
         @Nullable TrafficLimits limits,
 
         @Min(1)
         @Max(MAX_TIMEOUT_SECONDS)
-        @JsonPropertyDescription("How long the replica may be silent; for TCP and UDP, how long both sides may.")
+        @JsonPropertyDescription(
+                "How long the replica may send nothing. For TCP and UDP, the idle timeout of the connection.")
         @Nullable
         Integer timeoutSeconds,
 
-        @JsonPropertyDescription("Certificates, PEM, of authorities of which clients need a certificate.") @Nullable
+        @JsonPropertyDescription(
+                "CA certificates in PEM form. Clients must present a certificate issued by one of them.")
+        @Nullable
         String clientAuthority,
 
-        @Size(max = MAX_ITEMS) @JsonPropertyDescription("Users that are let in, as htpasswd -nB writes them.")
+        @Size(max = MAX_ITEMS)
+        @JsonPropertyDescription("Users for HTTP basic authentication, in the format of htpasswd -nB.")
         List<String> basicAuth,
 
         @Nullable HeaderRules requestHeaders,
@@ -40,30 +45,31 @@ public record RouteRules(
 
         @Size(min = 1, max = 1024)
         @Pattern("^/")
-        @JsonPropertyDescription("Replicas see this in place of the entrypoint's path.")
+        @JsonPropertyDescription("Replaces the entrypoint's path in requests to the replica.")
         @Nullable
         String rewritePath,
 
         @Nullable Cors cors,
 
-        @JsonPropertyDescription("true: text is sent with gzip to clients that accept it.") @Nullable
+        @JsonPropertyDescription("Whether to compress text responses with gzip for clients that accept it.") @Nullable
         Boolean compress,
 
-        @JsonPropertyDescription("true: a cookie keeps each visitor with one replica.") @Nullable
+        @JsonPropertyDescription("Whether to keep each client on one replica with a session cookie.") @Nullable
         Boolean sticky,
 
-        @JsonPropertyDescription("true: every request is answered with 503.") @Nullable
+        @JsonPropertyDescription("Whether to return 503 for every request.") @Nullable
         Boolean maintenance,
 
-        @JsonPropertyDescription("HTML for errors, by status (404), class (4xx, 5xx), or maintenance.")
+        @JsonPropertyDescription("Custom HTML error pages, keyed by status (404), class (4xx, 5xx) or maintenance.")
         Map<String, String> pages,
 
-        @Min(0) @JsonPropertyDescription("Largest body of a request.") @Nullable
+        @Min(0) @JsonPropertyDescription("Maximum size of a request body.") @Nullable
         Long maxBodyBytes,
 
         @Min(1)
         @Max(MAX_AMPLIFICATION)
-        @JsonPropertyDescription("UDP: a client gets at most so many times the bytes that it has sent; absent: 3.")
+        @JsonPropertyDescription(
+                "For UDP, the maximum ratio of bytes sent to a client to bytes received from it (default: 3).")
         @Nullable
         Integer maxAmplification) {
     public static final int MAX_ITEMS = 64;

@@ -12,28 +12,39 @@ import org.jspecify.annotations.Nullable;
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record TrafficLimits(
-        @Min(1) @Max(MAX_COUNT) @JsonPropertyDescription("Of one client: an IPv4 address or an IPv6 /64.") @Nullable
+        @Min(1)
+        @Max(MAX_COUNT)
+        @JsonPropertyDescription("Rate limit per second for each client (an IPv4 address or an IPv6 /64).")
+        @Nullable
         Integer perSecond,
 
-        @Min(1) @Max(MAX_COUNT) @JsonPropertyDescription("The same, for fewer than one a second.") @Nullable
+        @Min(1)
+        @Max(MAX_COUNT)
+        @JsonPropertyDescription("Rate limit per minute for each client, as an alternative to perSecond.")
+        @Nullable
         Integer perMinute,
 
         @Min(1)
         @Max(MAX_COUNT)
-        @JsonPropertyDescription("What a client may send at once; absent: ten times perSecond, or perMinute.")
+        @JsonPropertyDescription("Burst size for each client (default: ten times perSecond, or perMinute).")
         @Nullable
         Integer burst,
 
-        @Min(1) @Max(MAX_COUNT) @JsonPropertyDescription("Of all clients together.") @Nullable
+        @Min(1) @Max(MAX_COUNT) @JsonPropertyDescription("Rate limit per second for all clients together.") @Nullable
         Integer totalPerSecond,
 
-        @Min(MIN_BYTES_PER_SECOND) @JsonPropertyDescription("Sent to all clients together.") @Nullable
+        @Min(MIN_BYTES_PER_SECOND)
+        @JsonPropertyDescription("Limit on the bytes per second sent to all clients together.")
+        @Nullable
         Long bytesPerSecond,
 
-        @JsonPropertyDescription("true: one count for all entrypoints of the application that say so.") @Nullable
+        @JsonPropertyDescription(
+                "Whether to share the counters with the application's other entrypoints that set this field.")
+        @Nullable
         Boolean shared,
 
-        @JsonPropertyDescription("true: nobody is refused or slowed; apps traffic shows who would be.") @Nullable
+        @JsonPropertyDescription("Dry run: do not enforce the limits, and report violations in statemesh apps traffic.")
+        @Nullable
         Boolean countOnly) {
     public static final int MAX_COUNT = 1_000_000;
     public static final int MIN_BYTES_PER_SECOND = 10_000;

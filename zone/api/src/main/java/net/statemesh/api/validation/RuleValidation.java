@@ -204,6 +204,7 @@ public final class RuleValidation {
             return;
         }
         violations.require(!cors.origins().isEmpty(), field + ".origins", "", "one origin or more");
+        within(field + ".maxAgeSeconds", cors.maxAgeSeconds(), 0, Integer.MAX_VALUE);
         cors.origins()
                 .forEach(origin -> matches(
                         ORIGIN,

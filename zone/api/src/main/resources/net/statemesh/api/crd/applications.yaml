@@ -512,7 +512,8 @@ spec:
                 items:
                   properties:
                     host:
-                      description: "Absent: the generated host."
+                      description: "Host name within the zone's domain (default: the\
+                        \ generated host)."
                       maxLength: 253
                       minLength: 1
                       pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$"
@@ -530,14 +531,14 @@ spec:
                       - "Prefix"
                       type: "string"
                     port:
-                      description: "A port that a container declares."
+                      description: "Container port that receives the traffic."
                       maximum: 65535.0
                       minimum: 1.0
                       type: "integer"
                     protocol:
-                      description: "Absent: HTTP. TCP: by the name in TLS, which the\
-                        \ router ends. Passthrough: the replica ends it. UDP: by a\
-                        \ port that the zone allots."
+                      description: "HTTP (default), TCP (routed by SNI; the router\
+                        \ terminates TLS), Passthrough (the replica terminates TLS)\
+                        \ or UDP (on a port that the zone allocates)."
                       enum:
                       - "HTTP"
                       - "Passthrough"
@@ -545,8 +546,8 @@ spec:
                       - "UDP"
                       type: "string"
                     proxyProtocol:
-                      description: "Tells replicas of TCP and UDP the client's address,\
-                        \ by a PROXY header."
+                      description: "PROXY protocol version that passes the client\
+                        \ address to TCP and UDP replicas."
                       enum:
                       - "V1"
                       - "V2"
@@ -554,53 +555,61 @@ spec:
                     rules:
                       properties:
                         allowFrom:
-                          description: "Addresses or ranges of clients that are let\
-                            \ in; none: all."
+                          description: "Client IP addresses or CIDR ranges that are\
+                            \ allowed. An empty list allows all."
                           items:
                             type: "string"
                           maxItems: 64
                           type: "array"
                         basicAuth:
-                          description: "Users that are let in, as htpasswd -nB writes\
-                            \ them."
+                          description: "Users for HTTP basic authentication, in the\
+                            \ format of htpasswd -nB."
                           items:
                             type: "string"
                           maxItems: 64
                           type: "array"
                         clientAuthority:
-                          description: "Certificates, PEM, of authorities of which\
-                            \ clients need a certificate."
+                          description: "CA certificates in PEM form. Clients must\
+                            \ present a certificate issued by one of them."
                           type: "string"
                         compress:
-                          description: "true: text is sent with gzip to clients that\
-                            \ accept it."
+                          description: "Whether to compress text responses with gzip\
+                            \ for clients that accept it."
                           type: "boolean"
                         cors:
                           properties:
                             credentials:
-                              description: "true: pages may send cookies and passwords."
+                              description: "Whether cross-origin requests may include\
+                                \ cookies and credentials."
                               type: "boolean"
                             exposeHeaders:
-                              description: "That pages may read."
+                              description: "Response headers that scripts may read."
                               items:
                                 type: "string"
                               maxItems: 64
                               type: "array"
                             headers:
-                              description: "That pages may send; none: all."
+                              description: "Allowed request headers. An empty list\
+                                \ or * allows all."
                               items:
                                 type: "string"
                               maxItems: 64
                               type: "array"
+                            maxAgeSeconds:
+                              description: "How long browsers may cache a preflight\
+                                \ response (default: 7200)."
+                              minimum: 0.0
+                              type: "integer"
                             methods:
-                              description: "None: all."
+                              description: "Allowed methods. An empty list or * allows\
+                                \ all."
                               items:
                                 type: "string"
                               maxItems: 64
                               type: "array"
                             origins:
-                              description: "https://shop.example, https://*.shop.example,\
-                                \ or * for all."
+                              description: "Allowed origins, such as https://shop.example\
+                                \ or https://*.shop.example, or * for any origin."
                               items:
                                 type: "string"
                               maxItems: 64
@@ -612,68 +621,71 @@ spec:
                         limits:
                           properties:
                             burst:
-                              description: "What a client may send at once; absent:\
-                                \ ten times perSecond, or perMinute."
+                              description: "Burst size for each client (default: ten\
+                                \ times perSecond, or perMinute)."
                               maximum: 1000000.0
                               minimum: 1.0
                               type: "integer"
                             bytesPerSecond:
-                              description: "Sent to all clients together."
+                              description: "Limit on the bytes per second sent to\
+                                \ all clients together."
                               minimum: 10000.0
                               type: "integer"
                             countOnly:
-                              description: "true: nobody is refused or slowed; apps\
-                                \ traffic shows who would be."
+                              description: "Dry run: do not enforce the limits, and\
+                                \ report violations in statemesh apps traffic."
                               type: "boolean"
                             perMinute:
-                              description: "The same, for fewer than one a second."
+                              description: "Rate limit per minute for each client,\
+                                \ as an alternative to perSecond."
                               maximum: 1000000.0
                               minimum: 1.0
                               type: "integer"
                             perSecond:
-                              description: "Of one client: an IPv4 address or an IPv6\
-                                \ /64."
+                              description: "Rate limit per second for each client\
+                                \ (an IPv4 address or an IPv6 /64)."
                               maximum: 1000000.0
                               minimum: 1.0
                               type: "integer"
                             shared:
-                              description: "true: one count for all entrypoints of\
-                                \ the application that say so."
+                              description: "Whether to share the counters with the\
+                                \ application's other entrypoints that set this field."
                               type: "boolean"
                             totalPerSecond:
-                              description: "Of all clients together."
+                              description: "Rate limit per second for all clients\
+                                \ together."
                               maximum: 1000000.0
                               minimum: 1.0
                               type: "integer"
                           type: "object"
                         maintenance:
-                          description: "true: every request is answered with 503."
+                          description: "Whether to return 503 for every request."
                           type: "boolean"
                         maxAmplification:
-                          description: "UDP: a client gets at most so many times the\
-                            \ bytes that it has sent; absent: 3."
+                          description: "For UDP, the maximum ratio of bytes sent to\
+                            \ a client to bytes received from it (default: 3)."
                           maximum: 100.0
                           minimum: 1.0
                           type: "integer"
                         maxBodyBytes:
-                          description: "Largest body of a request."
+                          description: "Maximum size of a request body."
                           minimum: 0.0
                           type: "integer"
                         pages:
                           additionalProperties:
                             type: "string"
-                          description: "HTML for errors, by status (404), class (4xx,\
-                            \ 5xx), or maintenance."
+                          description: "Custom HTML error pages, keyed by status (404),\
+                            \ class (4xx, 5xx) or maintenance."
                           type: "object"
                         redirect:
                           properties:
                             status:
-                              description: "301, 302, 303, 307 or 308; absent: 307,\
-                                \ which browsers do not remember."
+                              description: "Status code: 301, 302, 303, 307 or 308\
+                                \ (default: 307, which browsers do not cache)."
                               type: "integer"
                             to:
-                              description: "A URL or a path; what follows the entrypoint's\
-                                \ path is added to it."
+                              description: "Target URL or path. The part of the request\
+                                \ path after the entrypoint's path is appended."
                               type: "string"
                           required:
                           - "to"
@@ -683,9 +695,11 @@ spec:
                             add:
                               additionalProperties:
                                 type: "string"
-                              description: "Come beside those of the same name."
+                              description: "Headers to add, keeping any of the same\
+                                \ name."
                               type: "object"
                             remove:
+                              description: "Names of headers to remove."
                               items:
                                 type: "string"
                               maxItems: 64
@@ -693,7 +707,8 @@ spec:
                             set:
                               additionalProperties:
                                 type: "string"
-                              description: "Take the place of those of the same name."
+                              description: "Headers to set, replacing any of the same\
+                                \ name."
                               type: "object"
                           type: "object"
                         responseHeaders:
@@ -701,9 +716,11 @@ spec:
                             add:
                               additionalProperties:
                                 type: "string"
-                              description: "Come beside those of the same name."
+                              description: "Headers to add, keeping any of the same\
+                                \ name."
                               type: "object"
                             remove:
+                              description: "Names of headers to remove."
                               items:
                                 type: "string"
                               maxItems: 64
@@ -711,23 +728,24 @@ spec:
                             set:
                               additionalProperties:
                                 type: "string"
-                              description: "Take the place of those of the same name."
+                              description: "Headers to set, replacing any of the same\
+                                \ name."
                               type: "object"
                           type: "object"
                         rewritePath:
-                          description: "Replicas see this in place of the entrypoint's\
-                            \ path."
+                          description: "Replaces the entrypoint's path in requests\
+                            \ to the replica."
                           maxLength: 1024
                           minLength: 1
                           pattern: "^/"
                           type: "string"
                         sticky:
-                          description: "true: a cookie keeps each visitor with one\
-                            \ replica."
+                          description: "Whether to keep each client on one replica\
+                            \ with a session cookie."
                           type: "boolean"
                         timeoutSeconds:
-                          description: "How long the replica may be silent; for TCP\
-                            \ and UDP, how long both sides may."
+                          description: "How long the replica may send nothing. For\
+                            \ TCP and UDP, the idle timeout of the connection."
                           maximum: 604800.0
                           minimum: 1.0
                           type: "integer"

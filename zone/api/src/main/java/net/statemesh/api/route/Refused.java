@@ -1,0 +1,27 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.api.route;
+
+import java.util.Objects;
+
+/**
+ * Marks a path whose configuration cannot be applied. Routers keep the path and return 500 for it, because dropping it would send its requests to
+ * a shorter path that may have no guard.
+ *
+ * @param reason for the owner's events; visitors never see it
+ */
+public record Refused(String reason, Extent extent) {
+    /** Which requests the refusal takes from the other routes of the host. Routes that have a guard of their own keep theirs. */
+    public enum Extent {
+        /** The configuration asked for no guard, so any other route at the same path takes precedence. */
+        FALLBACK,
+        /** The path is known. The refusal also replaces an unguarded route at the same path. */
+        PATH,
+        /** Only a prefix of the path is known. The refusal replaces all unguarded routes at and below that prefix. */
+        SUBTREE
+    }
+
+    public Refused {
+        reason = Objects.requireNonNullElse(reason, "it is marked as refused");
+        extent = Objects.requireNonNullElse(extent, Extent.PATH);
+    }
+}
