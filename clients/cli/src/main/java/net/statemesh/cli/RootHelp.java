@@ -5,11 +5,16 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Help;
+import picocli.CommandLine.Help.Column;
+import picocli.CommandLine.Help.TextTable;
 import picocli.CommandLine.Model.UsageMessageSpec;
 
 /** The top-level help: commands grouped by topic, followed by examples. A command without a topic is listed under "Other". */
 final class RootHelp {
     private record Topic(String title, List<String> commands) {}
+
+    private static final int INDENT = 2;
+    private static final int NAME_WIDTH = 14;
 
     private static final List<Topic> TOPICS = List.of(
             new Topic("Applications", List.of("apps", "logs", "run", "runs", "volumes", "domains")),
@@ -54,6 +59,18 @@ final class RootHelp {
     }
 
     private static String section(Help help, String title, Map<String, Help> commands) {
-        return commands.isEmpty() ? "" : "\n" + title + ":\n" + help.commandList(commands);
+        if (commands.isEmpty()) {
+            return "";
+        }
+        // one width for all topics, so that the summaries line up
+        int width = help.commandSpec().usageMessage().width();
+        TextTable table = TextTable.forColumns(
+                help.colorScheme(),
+                new Column(NAME_WIDTH, INDENT, Column.Overflow.SPAN),
+                new Column(width - NAME_WIDTH, 0, Column.Overflow.WRAP));
+        commands.forEach((name, command) -> table.addRowValues(
+                help.colorScheme().commandText(name),
+                help.colorScheme().text(command.commandSpec().usageMessage().description()[0])));
+        return "\n" + title + ":\n" + table;
     }
 }

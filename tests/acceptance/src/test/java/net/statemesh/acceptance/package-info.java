@@ -1,5 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
-/** The packaged product from outside: its command line, kubectl and curl. */
+/**
+ * End-to-end tests of the packaged product. They use only its CLI and third-party clients such as kubectl and curl.
+ *
+ * <p>Start with {@code Zone}, the fixture that starts a zone, and {@code ZonePromises}, the tests that run on both a local
+ * zone and a real Kubernetes cluster. Run them as root with {@code ./build acceptance} or {@code ./build contract}.
+ */
 @NullMarked
 package net.statemesh.acceptance;
 

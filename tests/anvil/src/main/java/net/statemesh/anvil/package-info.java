@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Foundry's anvil as the machine that evm is compared with: a fixture for tests and benchmarks. */
+/**
+ * Runs Foundry's anvil as a reference EVM for differential tests and benchmarks. Start with {@code Anvil}, and see
+ * {@code AnvilDifferentialTest} for its use.
+ */
 @NullMarked
 package net.statemesh.anvil;
 

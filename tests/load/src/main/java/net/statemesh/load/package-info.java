@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Requests at a steady rate, and what became of each: a fixture for tests and benchmarks. */
+/**
+ * A load generator for tests and benchmarks. Start with {@code SteadyRequests}, which sends requests at a constant rate
+ * and records the outcome of each.
+ */
 @NullMarked
 package net.statemesh.load;
 

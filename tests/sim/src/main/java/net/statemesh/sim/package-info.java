@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Seeded simulations. */
+/**
+ * The entry point of {@code ./build sim}, which runs a simulator over a range of seeds. Start with {@code Main}, which
+ * lists the simulations.
+ */
 @NullMarked
 package net.statemesh.sim;
 

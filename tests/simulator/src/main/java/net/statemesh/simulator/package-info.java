@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * What all simulators are made of: everything that happens follows from one seed.
+ * The framework of all deterministic simulations. One seed determines everything that happens.
  *
- * <p>A world has one {@link net.statemesh.simulator.Agenda}, which is its time and runs all that happens on one thread; a
- * {@link net.statemesh.simulator.Network}, which carries what its machines tell each other through a {@link net.statemesh.simulator.Weather};
- * and a {@link net.statemesh.simulator.Randomness}, from which each of its parts draws on its own. Its machines are the real code, with
- * {@link net.statemesh.simulator.LocalClock} for their time. As a {@link net.statemesh.simulator.Simulation} it is run by {@code ./build sim}.
+ * <p>Start with {@code Agenda}, which holds the virtual time and runs all events on one thread. {@code Network} delivers
+ * messages with the faults that {@code Weather} describes, and {@code Randomness} gives each part its own random stream.
+ * The simulated machines run the product's code with a {@code LocalClock}. {@code ./build sim} runs implementations of
+ * {@code Simulation}.
  *
- * <p>A seed is repeated in another process, so nothing may depend on the order of a {@code HashMap} of objects without a {@code hashCode} of
- * their own, or of {@code Set.of} and {@code Map.of}, which differs from process to process. {@link net.statemesh.simulator.Agenda#fingerprint}
- * tells whether two runs were the same.
+ * <p>A seed must replay in another process. Nothing may therefore depend on the iteration order of {@code Set.of},
+ * {@code Map.of}, or a {@code HashMap} whose keys lack their own {@code hashCode}. {@code Agenda.fingerprint} tells
+ * whether two runs were identical.
  */
 @NullMarked
 package net.statemesh.simulator;

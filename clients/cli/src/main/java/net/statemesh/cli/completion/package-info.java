@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Shell completion, also of names. */
+/** Shell completion for commands, options and the names of objects. Start with {@code Candidates}. */
 @NullMarked
 package net.statemesh.cli.completion;
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** What happened in the last 30 days, for the verbs that show it. */
+/** Renders the 30-day event history of an application or node. */
 @NullMarked
 package net.statemesh.cli.history;
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** How results, progress and errors look: tables, ages, JSON, error pages. */
+/** Renders results, progress and errors as tables, text, JSON or YAML. Start with {@code Console}. */
 @NullMarked
 package net.statemesh.cli.output;
 

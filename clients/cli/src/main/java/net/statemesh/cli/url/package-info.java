@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Applications as their customers reach them: over TLS, by the generated name, through the router. */
+/**
+ * Checks that an application responds at its public URL, over TLS and through the router. Start with {@code FirstAnswer}.
+ */
 @NullMarked
 package net.statemesh.cli.url;
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** The embedded API server under watches and writes, from the client's side of its public port. */
+/** Measures the embedded API server under watches and writes, as its clients see it. */
 @NullMarked
 package net.statemesh.bench.apiserver;
 

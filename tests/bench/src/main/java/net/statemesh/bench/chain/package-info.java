@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** What a network of validators takes in. */
+/** Measures the throughput, latency and crash recovery of validators and Time Towers. */
 @NullMarked
 package net.statemesh.bench.chain;
 

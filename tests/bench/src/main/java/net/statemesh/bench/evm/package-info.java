@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** The EVM beside anvil. */
+/** Compares the speed of the EVM with that of anvil. */
 @NullMarked
 package net.statemesh.bench.evm;
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** What users notice when a node loses its power: requests that fail, and how long replicas are fewer than wanted. */
+/** Measures failed requests and the time to recovery when a node is powered off. */
 @NullMarked
 package net.statemesh.bench.failover;
 

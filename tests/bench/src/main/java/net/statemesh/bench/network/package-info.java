@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Two pods that talk to each other, beside two ends of a wire and beside kube-proxy's way. */
+/** Compares pod-to-pod traffic with a plain veth pair and with kube-proxy's iptables rules. */
 @NullMarked
 package net.statemesh.bench.network;
 

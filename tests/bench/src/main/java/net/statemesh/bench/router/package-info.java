@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** The ingress router beside HAProxy: the same load, back end, certificate and features, in turns on the same machine. */
+/** Compares the router with HAProxy in interleaved rounds, with the same load, backend, certificate and features. */
 @NullMarked
 package net.statemesh.bench.router;
 

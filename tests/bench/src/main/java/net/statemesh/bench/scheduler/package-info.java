@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** The scheduler: its core alone, against the embedded API server, and beside kube-scheduler. */
+/** Measures the scheduler alone, against the embedded API server, and beside kube-scheduler. */
 @NullMarked
 package net.statemesh.bench.scheduler;
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** How long a zone is without a master when its leader dies. */
+/** Measures how long a zone has no leader after its leading master dies. */
 @NullMarked
 package net.statemesh.bench.takeover;
 

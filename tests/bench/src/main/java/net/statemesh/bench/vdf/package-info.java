@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Figures of Time Tower proofs. */
+/** Measures the speed of computing and verifying Time Tower proofs. */
 @NullMarked
 package net.statemesh.bench.vdf;
 

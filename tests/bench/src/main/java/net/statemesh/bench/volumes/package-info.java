@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** The speed of volumes. */
+/** Compares the latency and throughput of a volume with those of plain files. */
 @NullMarked
 package net.statemesh.bench.volumes;
 

@@ -1,5 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Volumes with the product's own heads, copies, files and catalog, on machines that fail. Ratis is played: one catalog, often out of reach. */
+/**
+ * A deterministic simulation of replicated volumes on failing machines, disks and networks.
+ *
+ * <p>It runs the product's own primaries, replicas, file formats and catalog logic. A single catalog that is often
+ * unreachable stands in for Ratis. Start with {@code VolumeWorld}. {@code Storm} injects the faults, and {@code Judge}
+ * checks that no acknowledged write is lost.
+ */
 @NullMarked
 package net.statemesh.block.simulator;
 

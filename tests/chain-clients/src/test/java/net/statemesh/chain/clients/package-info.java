@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Ethereum's clients, as people have them, against a node of the chain and against anvil. */
+/**
+ * Runs real Ethereum clients, such as Foundry, Hardhat, web3j and JavaScript libraries, against a chain node and against
+ * anvil. Start with {@code Chains}, which provides both.
+ */
 @NullMarked
 package net.statemesh.chain.clients;
 

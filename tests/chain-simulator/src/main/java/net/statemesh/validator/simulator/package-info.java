@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-/** The chain's real nodes in virtual time: a network that loses, disks that forget, machines that die, validators that sign twice. */
+/**
+ * A deterministic simulation of whole chain nodes, with message loss, lost disk writes, crashes and validators that sign
+ * twice. Start with {@code World}. {@code Checker} holds the invariants.
+ */
 @NullMarked
 package net.statemesh.validator.simulator;
 

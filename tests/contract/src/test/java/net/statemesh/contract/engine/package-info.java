@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** The engines under test, and the plain HTTP client that the tests talk to them with. */
+/** The API servers under test, and the plain HTTP client that the tests use. Start with {@code Engine}. */
 @NullMarked
 package net.statemesh.contract.engine;
 

@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Every call that StateMesh makes is covered by a role, and no role has anything that is not used. */
+/**
+ * Checks that the RBAC roles cover every API call of StateMesh and grant nothing else. Start with {@code RolesContract}.
+ */
 @NullMarked
 package net.statemesh.contract.roles;
 

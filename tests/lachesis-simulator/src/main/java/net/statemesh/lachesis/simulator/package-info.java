@@ -1,9 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * A network of validators in virtual time: everything that happens follows from one seed.
- *
- * <p>{@link net.statemesh.lachesis.simulator.World} runs a {@link net.statemesh.lachesis.simulator.Scenario} and answers with a
- * {@link net.statemesh.lachesis.simulator.Verdict}.
+ * A deterministic simulation of Lachesis consensus among validators in a faulty network. Start with {@code World}, which
+ * runs a {@code Scenario} from one seed and returns a {@code Verdict}.
  */
 @NullMarked
 package net.statemesh.lachesis.simulator;

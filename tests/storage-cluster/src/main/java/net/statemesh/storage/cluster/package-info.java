@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Real storage services in one process, each with a loopback address and a folder of its own. */
+/**
+ * Runs several real storage services in one process, each with its own loopback address and folder, for integration tests
+ * and benchmarks. Start with {@code LoopbackZone}.
+ */
 @NullMarked
 package net.statemesh.storage.cluster;
 
