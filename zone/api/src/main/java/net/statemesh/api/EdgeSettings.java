@@ -30,6 +30,8 @@ import org.jspecify.annotations.Nullable;
  * @param caa domains of the authorities that alone may certify the zone's names
  * @param resolver {@code address:port} that is asked about customers' domains; empty: that of the system
  * @param proxyFrom ranges of balancers before the routers, whose connections begin with a PROXY header
+ * @param acmeContact email address of the zone's ACME accounts; empty: none
+ * @param acmeProfile certificate profile to request, such as {@code shortlived}; empty: the CA's default
  */
 @JsonInclude(JsonInclude.Include.NON_DEFAULT)
 @JsonIgnoreProperties(ignoreUnknown = true)
@@ -42,7 +44,9 @@ public record EdgeSettings(
         String acmeRoots,
         List<String> caa,
         String resolver,
-        List<String> proxyFrom) {
+        List<String> proxyFrom,
+        String acmeContact,
+        String acmeProfile) {
     /** On Kubernetes each is an entry of the routers' pods. */
     public static final int MAX_UDP_PORTS = 1000;
 
@@ -82,6 +86,28 @@ public record EdgeSettings(
                 dnsPort == 0 || !nameServers.isEmpty() || !addresses.isEmpty(),
                 "dnsPort needs nameServers: the addresses of routers that the parent domain names as its servers");
         require(acme.isEmpty() || dnsPort != 0, "acme needs dnsPort: authorities ask the zone's own name servers");
+        acmeContact = Objects.requireNonNullElse(acmeContact, "");
+        acmeProfile = Objects.requireNonNullElse(acmeProfile, "");
+        require(
+                acmeContact.matches("([-+.\\w]{1,64}@[-.\\w]{1,253})?"),
+                "acmeContact must be one email address, like ops@example.net: " + acmeContact);
+        require(
+                acmeProfile.matches("[-.\\w]{0,64}"),
+                "acmeProfile must be a profile name, like shortlived: " + acmeProfile);
+    }
+
+    /** Settings without an ACME contact or profile. */
+    public EdgeSettings(
+            String udpPorts,
+            int dnsPort,
+            List<String> addresses,
+            List<String> nameServers,
+            List<String> acme,
+            String acmeRoots,
+            List<String> caa,
+            String resolver,
+            List<String> proxyFrom) {
+        this(udpPorts, dnsPort, addresses, nameServers, acme, acmeRoots, caa, resolver, proxyFrom, "", "");
     }
 
     /** Of the keys of the zone's ConfigMap. */
@@ -97,7 +123,9 @@ public record EdgeSettings(
                 data.getOrDefault("acmeRoots", ""),
                 items(data, "caa"),
                 data.getOrDefault("resolver", ""),
-                items(data, "proxyFrom"));
+                items(data, "proxyFrom"),
+                data.getOrDefault("acmeContact", ""),
+                data.getOrDefault("acmeProfile", ""));
     }
 
     /** Without what is not set. */
@@ -112,6 +140,8 @@ public record EdgeSettings(
         data.put("caa", String.join(",", caa));
         data.put("resolver", resolver);
         data.put("proxyFrom", String.join(",", proxyFrom));
+        data.put("acmeContact", acmeContact);
+        data.put("acmeProfile", acmeProfile);
         data.values().removeIf(String::isEmpty);
         return data;
     }

@@ -22,6 +22,9 @@ final class EdgeTemplates {
             # Directories of certificate authorities, to whose terms you agree, and the PEM by which they are trusted (--set-file).
             acme: []
             acmeRoots: ""
+            # Email address of the ACME account, and the certificate profile to request, such as shortlived.
+            acmeContact: ""
+            acmeProfile: ""
             # Domains of the authorities that alone may certify the zone's names.
             caa: []
             # IP:PORT that is asked about customers' domains.

@@ -62,6 +62,22 @@ final class EdgeOptions {
     }
 
     @Option(
+            names = "--acme-contact",
+            paramLabel = "EMAIL",
+            description = "Email address that the CA may use to contact you.")
+    void acmeContact(String email) {
+        given.put("acmeContact", email);
+    }
+
+    @Option(
+            names = "--acme-profile",
+            paramLabel = "NAME",
+            description = "Certificate profile to request, such as shortlived (default: the CA's).")
+    void acmeProfile(String profile) {
+        given.put("acmeProfile", profile);
+    }
+
+    @Option(
             names = "--caa",
             paramLabel = "DOMAIN,…",
             description = "The authorities that alone may certify the zone's names: letsencrypt.org.")

@@ -5,18 +5,21 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.crd.generator.annotation.AdditionalPrinterColumn;
-import io.fabric8.generator.annotation.Required;
 import io.fabric8.kubernetes.api.model.Namespaced;
 import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.model.annotation.Group;
 import io.fabric8.kubernetes.model.annotation.Version;
+import java.util.Objects;
 import java.util.Optional;
 import net.statemesh.api.ApiGroup;
 import net.statemesh.api.Hostnames;
 import net.statemesh.api.ZoneSettings;
 import org.jspecify.annotations.Nullable;
 
-/** A name outside the zone, which is the object's name: once DNS proves it, it serves what an application's generated name serves. */
+/**
+ * A domain outside the zone. The object's name is the domain name. Once DNS proves that the project controls the domain, the project's Ingresses
+ * and routes may use it as a host, and it serves the application in {@code spec.application}, if there is one.
+ */
 @Group(ApiGroup.GROUP)
 @Version(ApiGroup.VERSION)
 @AdditionalPrinterColumn(
@@ -33,25 +36,45 @@ public class CustomDomain extends CustomResource<CustomDomain.Spec, DomainStatus
 
     private static final long serialVersionUID = 1;
 
-    /** What the name is to lead to. */
+    /**
+     * What the domain serves.
+     *
+     * @param application empty if the domain is only verified for the project
+     */
     @JsonIgnoreProperties(ignoreUnknown = true)
     public record Spec(
-            @Required @JsonPropertyDescription("Of the same project.")
+            @JsonInclude(JsonInclude.Include.NON_EMPTY)
+            @JsonPropertyDescription(
+                    "Name of the Application in this project that the domain serves. Omit it to verify the domain for the project's Ingresses and routes only.")
             String application,
 
             @JsonInclude(JsonInclude.Include.NON_NULL)
-            @JsonPropertyDescription("Any text; a change has DNS asked at once.")
+            @JsonPropertyDescription(
+                    "Arbitrary text. Changing it triggers a DNS check and retries a failed certificate order.")
             @Nullable
-            String checkNonce) {}
+            String checkNonce) {
+        public Spec {
+            application = Objects.requireNonNullElse(application, "");
+        }
+    }
 
-    /** Why no project can have this name; empty when one can. */
+    /** Describes the accepted names if no project can use this one. Empty if the name is valid. */
     public static Optional<String> refusal(String name, ZoneSettings zone) {
         if (!Hostnames.isDnsName(name) || !name.matches(".*\\.[a-z][^.]*")) {
             return Optional.of("a domain such as shop.example, without *, a scheme or a path");
         }
         return Hostnames.isInZone("." + name, zone)
-                ? Optional.of("a name outside of " + Hostnames.suffix(zone) + "; names in it are hosts of entrypoints")
+                ? Optional.of("a name outside of " + Hostnames.suffix(zone)
+                        + "; set names inside it as the host of an entrypoint")
                 : Optional.empty();
+    }
+
+    /**
+     * Whether the master has verified that this object's project controls the domain, with or without an application. The master verifies a
+     * name for one project at a time.
+     */
+    public boolean verified() {
+        return getStatus() != null && getStatus().provenFor() != null;
     }
 
     @Override

@@ -36,8 +36,6 @@ spec:
               checkNonce:
                 description: "Any text; a change has DNS asked at once."
                 type: "string"
-            required:
-            - "application"
             type: "object"
           status:
             properties:
