@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
 import net.statemesh.api.error.StateMeshException;
+import net.statemesh.cli.CliErrors;
 import net.statemesh.cli.CommandEntry;
 import net.statemesh.cli.ProjectOption;
 import net.statemesh.cli.Session;
@@ -29,11 +30,11 @@ public final class DomainCommands {
     public static CommandEntry.Group group() {
         return CommandEntry.group(
                 "domains",
-                "Reach applications under names of your own.",
-                leaf("add", "Give an application a domain, and say which records that needs.", Add::new),
-                leaf("check", "Say which record is missing, or wait until the domain serves.", Check::new),
+                "Manage custom domains and their certificates.",
+                leaf("add", "Add a custom domain and print the DNS records it needs.", Add::new),
+                leaf("check", "Check a domain's DNS records now and wait for its certificate.", Check::new),
                 leaf("list", "List the domains of a project.", ListAll::new),
-                leaf("remove", "Take a domain away, with its certificate.", Remove::new));
+                leaf("remove", "Remove a custom domain.", Remove::new));
     }
 
     /** What the verbs share. */
@@ -72,14 +73,20 @@ public final class DomainCommands {
     }
 
     private static final class Add extends Verb {
-        @Parameters(paramLabel = "DOMAIN", description = "For example shop.example.")
+        @Parameters(paramLabel = "DOMAIN", description = "Domain name, such as www.shop.example.")
         private String name = "";
 
         @Option(
                 names = "--app",
                 paramLabel = "NAME",
-                description = "The application (default: the project's only one).")
+                description = "Application to serve on the domain (default: the project's only application).")
         private @Nullable String application;
+
+        @Option(
+                names = "--no-app",
+                description =
+                        "Only verify the domain, so that the project's Ingresses and Gateway API routes can use it as a host.")
+        private boolean withoutApplication;
 
         Add(Session session) {
             super(session);
@@ -87,18 +94,26 @@ public final class DomainCommands {
 
         @Override
         void run(ProjectDomains domains) {
-            DomainView added = domains.add(name, application);
+            if (withoutApplication && application != null) {
+                throw new StateMeshException(
+                        CliErrors.USAGE,
+                        "--app and --no-app cannot be used together.",
+                        List.of(),
+                        List.of("omit --no-app: Ingresses can also use a domain that serves an application"));
+            }
+            DomainView added = domains.add(name, withoutApplication ? "" : domains.applicationOf(application));
             show(added);
             if (!added.serves()) {
                 session.console()
                         .progress(
-                                "  the zone goes on by itself; to follow it: statemesh domains check " + added.name());
+                                "  The zone keeps checking the domain. To see its progress, run: statemesh domains check "
+                                        + added.name());
             }
         }
     }
 
     private static final class Check extends Verb {
-        @Parameters(paramLabel = "DOMAIN", description = "One of statemesh domains list.")
+        @Parameters(paramLabel = "DOMAIN", description = "Domain name.")
         private String name = "";
 
         @Mixin
@@ -114,11 +129,11 @@ public final class DomainCommands {
             if (!domain.serves()) {
                 throw new StateMeshException(
                         DomainErrors.NOT_SERVING,
-                        "'" + domain.name() + "' does not serve yet: it is "
+                        "'" + domain.name() + "' is not serving yet: its phase is "
                                 + domain.phase().toLowerCase(Locale.ROOT) + ".",
                         domain.findings(),
                         List.of(
-                                "resolvers keep an old record for as long as its TTL says; then: statemesh domains check "
+                                "after changing a record, wait for its previous TTL to expire, then run: statemesh domains check "
                                         + domain.name()));
             }
             show(domain);
@@ -135,7 +150,9 @@ public final class DomainCommands {
             new Listing<DomainView>(
                             List.of(
                                     Listing.Column.of("DOMAIN", DomainView::name),
-                                    Listing.Column.of("APPLICATION", DomainView::application),
+                                    Listing.Column.of(
+                                            "APPLICATION",
+                                            domain -> domain.application().isEmpty() ? "-" : domain.application()),
                                     Listing.Column.of("PHASE", DomainView::phase),
                                     Listing.Column.of("CERTIFIED UNTIL", DomainView::certificateUntil),
                                     Listing.Column.of(
@@ -149,12 +166,12 @@ public final class DomainCommands {
                             domains.all(),
                             output.format(),
                             session.console(),
-                            "No domains: statemesh domains add DOMAIN --app NAME");
+                            "No domains. Add one with: statemesh domains add DOMAIN --app NAME");
         }
     }
 
     private static final class Remove extends Verb {
-        @Parameters(paramLabel = "DOMAIN", description = "One of statemesh domains list.")
+        @Parameters(paramLabel = "DOMAIN", description = "Domain name.")
         private String name = "";
 
         Remove(Session session) {
@@ -163,7 +180,7 @@ public final class DomainCommands {
 
         @Override
         void run(ProjectDomains domains) {
-            session.console().done(domains.remove(name) + "  removed; its DNS records can go too");
+            session.console().done(domains.remove(name) + "  removed; you can now delete its DNS records");
         }
     }
 }

@@ -13,6 +13,7 @@ record DomainView(JsonNode object) {
         return object.at("/metadata/name").asText();
     }
 
+    /** Empty if the domain is only verified for the project. */
     String application() {
         return object.at("/spec/application").asText();
     }
@@ -30,12 +31,14 @@ record DomainView(JsonNode object) {
         return object.at("/status/certificateUntil").asText("-");
     }
 
-    /** What stands in its way, and each record that is wrong. */
+    /** The records to change, then the reason why the domain is not serving. */
     List<String> findings() {
+        String nextAttempt = object.at("/status/nextAttempt").asText();
         return Stream.concat(
-                        Stream.of(object.at("/status/message")),
-                        object.at("/status/missing").valueStream())
-                .map(JsonNode::asText)
+                        object.at("/status/missing").valueStream().map(JsonNode::asText),
+                        Stream.of(
+                                object.at("/status/message").asText(),
+                                nextAttempt.isEmpty() ? "" : "The next attempt is at " + nextAttempt + "."))
                 .filter(text -> !text.isEmpty())
                 .toList();
     }

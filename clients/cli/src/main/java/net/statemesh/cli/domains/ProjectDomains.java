@@ -31,33 +31,51 @@ record ProjectDomains(ApiClient api, String project) {
         return api.list(ApiPaths.domains(project)).stream().map(DomainView::new).toList();
     }
 
-    /** As the master finds it. */
-    DomainView add(String typed, @Nullable String application) {
+    /**
+     * Returns the domain after the master's first check.
+     *
+     * @param application empty to verify the domain without attaching it
+     */
+    DomainView add(String typed, String application) {
         String name = normal(typed);
         CustomDomain.refusal(name, Zone.settings(api)).ifPresent(accepted -> {
             throw new StateMeshException(
-                    CliErrors.USAGE, "DOMAIN is '" + typed + "': accepted is " + accepted + ".", List.of(), List.of());
+                    CliErrors.USAGE,
+                    "DOMAIN is '" + typed + "', but must be " + accepted + ".",
+                    List.of(),
+                    hints(name));
         });
         ObjectNode domain = JsonNodeFactory.instance
                 .objectNode()
                 .put("apiVersion", ApiGroup.API_VERSION)
                 .put("kind", "CustomDomain");
         domain.putObject("metadata").put("name", name);
-        domain.putObject("spec").put("application", applicationOf(application));
+        // An explicit empty value also detaches an application that another client has set.
+        domain.putObject("spec").put("application", application);
         return await(api.apply(path(name), domain, false), FIRST_LOOK, _ -> true);
     }
 
-    private String applicationOf(@Nullable String given) {
+    static List<String> hints(String refused) {
+        return refused.chars().allMatch(letter -> letter < 0x80)
+                ? List.of()
+                : List.of(
+                        "enter the ASCII (Punycode) form that your registrar shows, which starts with xn--; for example, straße.example is xn--strae-oqa.example");
+    }
+
+    /** The given application, or else the project's only one. */
+    String applicationOf(@Nullable String given) {
         List<String> names = api.list(ApiPaths.applications(project)).stream()
                 .map(each -> each.at("/metadata/name").asText())
                 .toList();
         if (given == null ? names.size() != 1 : !names.contains(given)) {
             throw new StateMeshException(
                     CliErrors.USAGE,
-                    (given == null ? "--app is missing" : "--app is '" + given + "'")
-                            + ": accepted is an application of project '" + project + "'.",
+                    given == null
+                            ? "--app is required, because project '" + project + "' has " + names.size()
+                                    + " applications."
+                            : "--app is '" + given + "', but project '" + project + "' has no such application.",
                     given == null ? List.of() : Nearest.didYouMean(given, names),
-                    List.of("statemesh apps list"));
+                    List.of("statemesh apps list", "add --no-app to use the domain in an Ingress or a route only"));
         }
         return given == null ? names.getFirst() : given;
     }
@@ -113,8 +131,11 @@ record ProjectDomains(ApiClient api, String project) {
     static String normal(String typed) {
         String bare = typed.strip().replaceFirst("(?i)^https?://", "").replaceFirst("[./]$", "");
         try {
-            // Java's rules are those of 2003, which make another name of these letters than registries do
-            return bare.matches(".*[ßς].*") ? bare : IDN.toASCII(bare).toLowerCase(Locale.ROOT);
+            // Java implements IDNA2003, which maps these characters to a different domain than registries do (UTS #46,
+            // deviations).
+            return bare.matches(".*[ßẞς\\x{200C}\\x{200D}].*")
+                    ? bare
+                    : IDN.toASCII(bare).toLowerCase(Locale.ROOT);
         } catch (IllegalArgumentException _) {
             return bare;
         }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Customers' own domains. */
+/** The {@code statemesh domains} commands, which manage a project's CustomDomain objects. */
 @NullMarked
 package net.statemesh.cli.domains;
 

@@ -31,31 +31,47 @@ spec:
           spec:
             properties:
               application:
-                description: "Of the same project."
+                description: "Name of the Application in this project that the domain\
+                  \ serves. Omit it to verify the domain for the project's Ingresses\
+                  \ and routes only."
                 type: "string"
               checkNonce:
-                description: "Any text; a change has DNS asked at once."
+                description: "Arbitrary text. Changing it triggers a DNS check and\
+                  \ retries a failed certificate order."
                 type: "string"
             type: "object"
           status:
             properties:
               certificateUntil:
+                description: "Expiry of the public certificate (RFC 3339)."
                 type: "string"
               message:
+                description: "Why the domain is not serving, or why the last certificate\
+                  \ order failed."
                 type: "string"
               missing:
+                description: "DNS records to add, change or remove."
                 items:
                   type: "string"
                 type: "array"
+              nextAttempt:
+                description: "When a failed certificate order is retried (RFC 3339)."
+                type: "string"
               observedGeneration:
+                description: "The metadata.generation that this status describes."
                 type: "integer"
               phase:
+                description: "Waiting: the owner must act. Certifying: a certificate\
+                  \ is being ordered. Serving: the domain is in use."
                 enum:
                 - "Certifying"
                 - "Serving"
                 - "Waiting"
                 type: "string"
               provenFor:
+                description: "Set while the domain is verified: the generated host\
+                  \ of the application, or the project's verification host if there\
+                  \ is no application."
                 type: "string"
             required:
             - "phase"

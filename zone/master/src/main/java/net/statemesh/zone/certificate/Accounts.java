@@ -13,17 +13,20 @@ import java.security.KeyPair;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
+import net.statemesh.api.EdgeSettings;
 import net.statemesh.api.SystemNames;
 import net.statemesh.api.domain.CertificateSecrets;
 import net.statemesh.api.validation.RuleValidation;
 import net.statemesh.identity.Trust;
 import org.jspecify.annotations.Nullable;
+import org.shredzone.acme4j.Account;
 import org.shredzone.acme4j.AccountBuilder;
 import org.shredzone.acme4j.Login;
 import org.shredzone.acme4j.Session;
@@ -31,9 +34,12 @@ import org.shredzone.acme4j.connector.NetworkSettings;
 import org.shredzone.acme4j.exception.AcmeException;
 import org.shredzone.acme4j.provider.GenericAcmeProvider;
 import org.shredzone.acme4j.toolbox.JoseUtils;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The zone's account with each authority. Its key is in a Secret that routers cannot read. */
 final class Accounts {
+    private static final Logger LOG = LoggerFactory.getLogger(Accounts.class);
     private static final String SECRET = "acme-account";
     /** Written by the zone's administrator: for the host of an authority, the id and the key of an account that it has given out. */
     private static final String BINDINGS = "acme-bindings";
@@ -43,53 +49,87 @@ final class Accounts {
     private static final Duration CONNECTING = Duration.ofSeconds(10);
 
     private final KubernetesClient client;
-    private final Map<String, URL> accounts = new ConcurrentHashMap<>();
+    private final Map<String, Known> accounts = new ConcurrentHashMap<>();
     private final Map<String, HttpClient> clientsByRoots = new HashMap<>();
     private @Nullable KeyPair keys;
+
+    private record Known(URL location, String contact) {}
 
     Accounts(KubernetesClient client) {
         this.client = client;
     }
 
-    /** Makes the account where there is none, and agrees to the authority's terms: its URL in the settings says so. */
-    Login login(String directory, String roots) throws AcmeException, IOException {
-        HttpClient http = http(roots);
+    /** Creates the account if necessary. By configuring a CA's URL, the administrator has agreed to its terms of service. */
+    Login login(String directory, EdgeSettings edge) throws AcmeException, IOException {
+        HttpClient http = http(edge.acmeRoots());
         Session session = new Session(URI.create(directory), new GenericAcmeProvider() {
             @Override
             public HttpClient createHttpClient(NetworkSettings settings) {
                 return http;
             }
         });
-        URL known = accounts.get(directory);
-        Login login = known == null
-                ? bound(session).agreeToTermsOfService().useKeyPair(keys()).createLogin(session)
-                : session.login(known, keys());
-        accounts.put(directory, login.getAccountLocation());
+        String contact = edge.acmeContact();
+        Known known = accounts.get(directory);
+        if (known != null && known.contact().equals(contact)) {
+            return session.login(known.location(), keys());
+        }
+        AccountBuilder builder = bound(session).agreeToTermsOfService().useKeyPair(keys());
+        Login login = (contact.isEmpty() ? builder : builder.addEmail(contact)).createLogin(session);
+        if (!contact.isEmpty()) {
+            updateContact(login.getAccount(), URI.create("mailto:" + contact));
+        }
+        accounts.put(directory, new Known(login.getAccountLocation(), contact));
         return login;
     }
 
-    /** External account binding (RFC 8555, 7.3.4), which most authorities but Let's Encrypt demand. */
+    /** A CA ignores the contact in a request for an account that already exists (RFC 8555, 7.3.1). */
+    private static void updateContact(Account account, URI contact) {
+        if (account.getContacts().equals(List.of(contact))) {
+            return;
+        }
+        Account.EditableAccount changed = account.modify();
+        changed.getContacts().clear();
+        try {
+            changed.addContact(contact).commit();
+        } catch (AcmeException e) {
+            LOG.warn("event=acme-contact-not-updated account={} cause=\"{}\"", account.getLocation(), e.getMessage());
+        }
+    }
+
+    /** External account binding (RFC 8555, 7.3.4). Some CAs accept a binding without requiring one, so a configured one is always sent. */
     private AccountBuilder bound(Session session) throws AcmeException {
-        if (!session.getMetadata().isExternalAccountRequired()) {
+        String host = session.getServerUri().getHost();
+        String entry = CertificateSecrets.text(bindings(), host).strip();
+        if (entry.isEmpty() && !session.getMetadata().isExternalAccountRequired()) {
             return new AccountBuilder();
         }
-        String host = session.getServerUri().getHost();
-        Secret bindings = client.secrets()
-                .inNamespace(SystemNames.NAMESPACE)
-                .withName(BINDINGS)
-                .get();
-        Matcher binding =
-                BINDING.matcher(CertificateSecrets.text(bindings, host).strip());
+        Matcher binding = BINDING.matcher(entry);
         if (!binding.matches()) {
-            throw new AcmeException("it demands an account of its own: the Secret " + SystemNames.NAMESPACE + "/"
-                    + BINDINGS + " needs the entry " + host + " with the key id, a space, and the HMAC key in Base64");
+            throw new AcmeException((entry.isEmpty()
+                            ? "the CA requires an external account binding"
+                            : "the external account binding is malformed")
+                    + ". The Secret " + SystemNames.NAMESPACE + "/" + BINDINGS + " must have the entry " + host
+                    + " with the key ID, a space, and the HMAC key in Base64");
         }
         return new AccountBuilder()
                 .withKeyIdentifier(
                         binding.group(1), binding.group(2).replace('+', '-').replace('/', '_'));
     }
 
-    /** After a failure: the authority may have forgotten the account. */
+    /** Changes whenever the bindings do. */
+    String bindingsVersion() {
+        Secret bindings = bindings();
+        return bindings == null ? "" : bindings.getMetadata().getResourceVersion();
+    }
+
+    private @Nullable Secret bindings() {
+        return client.secrets()
+                .inNamespace(SystemNames.NAMESPACE)
+                .withName(BINDINGS)
+                .get();
+    }
+
+    /** Looks the account up again on the next login, because the CA may have lost it. */
     void doubt(String directory) {
         accounts.remove(directory);
     }

@@ -10,12 +10,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeSet;
 import net.statemesh.api.Hostnames;
 import net.statemesh.api.ZoneSettings;
 import net.statemesh.api.domain.CertificateSecrets;
 import net.statemesh.identity.Identity;
 import org.shredzone.acme4j.Authorization;
 import org.shredzone.acme4j.Login;
+import org.shredzone.acme4j.Metadata;
 import org.shredzone.acme4j.Order;
 import org.shredzone.acme4j.OrderBuilder;
 import org.shredzone.acme4j.Problem;
@@ -48,7 +50,7 @@ record AcmeOrder(Login login, String directory, KeptCertificate kept, ZoneSettin
             order.execute(keys);
         }
         if (order.waitForCompletion(PATIENCE) != Status.VALID) {
-            throw new AcmeException(words(order.getError(), "the order has failed"));
+            throw new AcmeException(words(order.getError(), "the CA marked the order as invalid"));
         }
         return new Identity(order.getCertificate().getCertificateChain(), keys.getPrivate());
     }
@@ -80,9 +82,22 @@ record AcmeOrder(Login login, String directory, KeptCertificate kept, ZoneSettin
         return order;
     }
 
-    private OrderBuilder builder() {
-        return login.newOrder()
+    private OrderBuilder builder() throws AcmeException {
+        OrderBuilder builder = login.newOrder()
                 .domains(isWildcard() ? List.of("*." + kept.domain(), kept.domain()) : List.of(kept.domain()));
+        String profile = zone.edge().acmeProfile();
+        Metadata offered = login.getSession().getMetadata();
+        if (!profile.isEmpty() && offered.isProfileAllowed(profile)) {
+            return builder.profile(profile);
+        }
+        // Profile names differ between CAs, so a fallback CA that lacks the profile issues its default certificate.
+        if (profile.isEmpty() || !directory.equals(zone.edge().acme().getFirst())) {
+            return builder;
+        }
+        throw new AcmeException("--acme-profile is '" + profile + "', but the CA offers "
+                + (offered.getProfiles().isEmpty()
+                        ? "no profiles"
+                        : String.join(", ", new TreeSet<>(offered.getProfiles()))));
     }
 
     private void prove(List<Authorization> authorizations) throws AcmeException, InterruptedException {
@@ -92,7 +107,7 @@ record AcmeOrder(Login login, String directory, KeptCertificate kept, ZoneSettin
             each.fetch();
             if (each.getStatus() != Status.VALID) {
                 challenges.add(each.<Challenge>findChallenge(type)
-                        .orElseThrow(() -> new AcmeException("it does not offer " + type)));
+                        .orElseThrow(() -> new AcmeException("the CA does not offer the challenge type " + type)));
             }
         }
         if (isWildcard()) {
@@ -110,7 +125,7 @@ record AcmeOrder(Login login, String directory, KeptCertificate kept, ZoneSettin
         }
         for (Challenge each : challenges) {
             if (each.waitForCompletion(PATIENCE) != Status.VALID) {
-                throw new AcmeException(words(each.getError(), "it has not accepted the proof"));
+                throw new AcmeException(words(each.getError(), "the CA did not accept the challenge response"));
             }
         }
     }

@@ -3,22 +3,24 @@ package net.statemesh.zone.certificate;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.security.cert.X509Certificate;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
+import java.util.TreeMap;
+import java.util.UUID;
 import java.util.stream.Stream;
 import net.statemesh.api.Hostnames;
 import net.statemesh.api.ZoneSettings;
 import net.statemesh.api.domain.CertificateSecrets;
 import net.statemesh.identity.Identity;
 import net.statemesh.identity.PemFiles;
+import net.statemesh.zone.plan.certificate.OrderSchedule;
 import net.statemesh.zone.plan.certificate.Renewal;
 import org.jspecify.annotations.Nullable;
 import org.shredzone.acme4j.Login;
@@ -32,18 +34,23 @@ import org.shredzone.acme4j.exception.AcmeRateLimitedException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Keeps a certificate for a domain: orders it, renews it in time, and turns to the next authority when one fails. The old one stays until a new one is there. */
+/** Orders and renews the certificate of a domain, and fails over between CAs. The current certificate stays until its replacement is issued. */
 final class Certificates {
     private static final Logger LOG = LoggerFactory.getLogger(Certificates.class);
     private static final int MAX_TROUBLE_CHARS = 500;
 
     /**
-     * How a domain stands.
+     * The state of a domain's certificate.
      *
-     * @param until the end of a certificate that is in force
-     * @param trouble why the last order failed; empty when it did not
+     * @param until the expiry of the current certificate, if it is still valid
+     * @param trouble why the last order failed; empty if it succeeded
+     * @param nextAttempt when a failed order is retried
      */
-    record Standing(@Nullable Instant until, String trouble, Duration lookAfter) {}
+    record Standing(
+            @Nullable Instant until,
+            String trouble,
+            Duration lookAfter,
+            @Nullable Instant nextAttempt) {}
 
     private final KubernetesClient client;
     private final Accounts accounts;
@@ -55,26 +62,69 @@ final class Certificates {
         this.clock = clock;
     }
 
-    /** Does what is due, which may take minutes. */
+    /** Changes whenever the administrator changes something that affects orders. It reveals nothing secret. */
+    String configuration(ZoneSettings zone) {
+        String inputs = new TreeMap<>(zone.edge().toData()) + " " + accounts.bindingsVersion();
+        return UUID.nameUUIDFromBytes(inputs.getBytes(StandardCharsets.UTF_8)).toString();
+    }
+
     Standing tend(String domain, ZoneSettings zone) throws InterruptedException {
+        return tend(domain, zone, "");
+    }
+
+    /**
+     * Does whatever is due, which can take minutes.
+     *
+     * @param request a value that differs from the last one makes a failed order be retried early; empty for no request
+     */
+    Standing tend(String domain, ZoneSettings zone, String request) throws InterruptedException {
         KeptCertificate kept = new KeptCertificate(client, domain);
-        // another list of authorities is meant to take effect: it may be the way from a trial to the real one
-        boolean isWanted =
-                kept.certificate().isPresent() && zone.edge().acme().contains(kept.get(KeptCertificate.ISSUER));
-        if (isWanted && isDue(kept, KeptCertificate.ASK_AT)) {
+        if (!kept.exists() && new RetiredCertificates(client, clock).restore(domain)) {
+            kept = new KeptCertificate(client, domain);
+        }
+        reschedule(kept, configuration(zone), request);
+        if (isFromListedAuthority(kept, zone) && isDue(kept, KeptCertificate.ASK_AT)) {
             askForWindow(kept, zone);
         }
-        boolean needsOrder = !isWanted || isDue(kept, KeptCertificate.RENEW_AT);
-        if (needsOrder && isDue(kept, KeptCertificate.NOT_BEFORE)) {
-            order(kept, zone);
+        Optional<String> directory = kept.schedule().due(zone.edge().acme(), clock.instant());
+        if (needsOrder(kept, zone) && directory.isPresent()) {
+            order(kept, directory.get(), zone);
         }
+        boolean needsOrder = needsOrder(kept, zone);
         Instant next = needsOrder
-                ? kept.time(KeptCertificate.NOT_BEFORE)
+                ? kept.schedule().nextAttempt(zone.edge().acme())
                 : Collections.min(List.of(kept.time(KeptCertificate.RENEW_AT), kept.time(KeptCertificate.ASK_AT)));
+        String trouble = needsOrder ? kept.get(KeptCertificate.TROUBLE) : "";
         return new Standing(
                 until(kept),
-                kept.get(KeptCertificate.TROUBLE),
-                next.isAfter(clock.instant()) ? Duration.between(clock.instant(), next) : Duration.ZERO);
+                trouble,
+                next.isAfter(clock.instant()) ? Duration.between(clock.instant(), next) : Duration.ZERO,
+                trouble.isEmpty() ? null : next);
+    }
+
+    private static void reschedule(KeptCertificate kept, String configuration, String request) {
+        boolean isReconfigured = !configuration.equals(kept.get(KeptCertificate.CONFIGURATION));
+        boolean isRequested = !request.isEmpty() && !request.equals(kept.get(KeptCertificate.REQUEST));
+        if (isReconfigured || isRequested) {
+            Map<String, Object> changes = KeptCertificate.changesFor(
+                    isReconfigured
+                            ? kept.schedule().reconfigured()
+                            : kept.schedule().retryRequested());
+            changes.put(KeptCertificate.CONFIGURATION, configuration);
+            if (isRequested) {
+                changes.put(KeptCertificate.REQUEST, request);
+            }
+            kept.write(changes);
+        }
+    }
+
+    /** A certificate from a CA that was removed from the settings is replaced at once, for example when a zone leaves a staging CA. */
+    private static boolean isFromListedAuthority(KeptCertificate kept, ZoneSettings zone) {
+        return kept.certificate().isPresent() && zone.edge().acme().contains(kept.get(KeptCertificate.ISSUER));
+    }
+
+    private boolean needsOrder(KeptCertificate kept, ZoneSettings zone) {
+        return !isFromListedAuthority(kept, zone) || isDue(kept, KeptCertificate.RENEW_AT);
     }
 
     private @Nullable Instant until(KeptCertificate kept) {
@@ -88,14 +138,13 @@ final class Certificates {
         return !clock.instant().isBefore(kept.time(key));
     }
 
-    /** A window that has begun early means that the authority is about to revoke. */
+    /** A CA moves the renewal window forward when it is about to revoke a certificate (RFC 9773). */
     private void askForWindow(KeptCertificate kept, ZoneSettings zone) {
         X509Certificate certificate = kept.certificate().orElseThrow();
         Instant renewAt = kept.time(KeptCertificate.RENEW_AT);
         Optional<Instant> retryAfter = Optional.empty();
         try {
-            Login login =
-                    accounts.login(kept.get(KeptCertificate.ISSUER), zone.edge().acmeRoots());
+            Login login = accounts.login(kept.get(KeptCertificate.ISSUER), zone.edge());
             if (login.getSession().resourceUrlOptional(Resource.RENEWAL_INFO).isPresent()) {
                 RenewalInfo window = login.bindRenewalInfo(certificate);
                 retryAfter = window.fetch();
@@ -114,71 +163,55 @@ final class Certificates {
                 Renewal.askAgain(clock.instant(), retryAfter)));
     }
 
-    private void order(KeptCertificate kept, ZoneSettings zone) throws InterruptedException {
-        List<String> authorities = zone.edge().acme();
-        String directory = authorities.get(kept.failures() % authorities.size());
-        Map<String, Object> changes = new HashMap<>(Map.of(CertificateSecrets.DNS_PROOFS, ""));
+    private void order(KeptCertificate kept, String directory, ZoneSettings zone) throws InterruptedException {
+        Map<String, Object> changes;
         try {
             if (!kept.domain().equals(Hostnames.suffix(zone))) {
                 kept.write(Map.of(CertificateSecrets.THUMBPRINT, accounts.thumbprint()));
             }
-            Identity issued =
-                    new AcmeOrder(accounts.login(directory, zone.edge().acmeRoots()), directory, kept, zone).complete();
-            X509Certificate leaf = issued.certificate();
-            Stream.of(
-                            KeptCertificate.ORDER,
-                            KeptCertificate.ORDER_KEYS,
-                            KeptCertificate.FAILURES,
-                            KeptCertificate.TROUBLE,
-                            KeptCertificate.ASK_AT)
-                    .forEach(key -> changes.put(key, ""));
-            changes.putAll(Map.of(
-                    CertificateSecrets.CHAIN, PemFiles.text(issued.chain()),
-                    CertificateSecrets.KEY, PemFiles.text(issued.key()),
-                    KeptCertificate.ISSUER, directory,
-                    KeptCertificate.RENEW_AT,
-                            Renewal.byLifetime(
-                                    leaf.getNotBefore().toInstant(),
-                                    leaf.getNotAfter().toInstant()),
-                    // an authority whose every window lies in the past must not get one order after the other
-                    KeptCertificate.NOT_BEFORE, clock.instant().plus(Duration.ofHours(1))));
-            LOG.info(
-                    "event=certificate-issued domain={} by={} until={}",
-                    kept.domain(),
-                    directory,
-                    leaf.getNotAfter().toInstant());
+            Identity issued = new AcmeOrder(accounts.login(directory, zone.edge()), directory, kept, zone).complete();
+            changes = afterIssuance(kept, directory, issued);
         } catch (AcmeException | IOException | AcmeProtocolException | AcmeLazyLoadingException e) {
             accounts.doubt(directory);
-            changes.putAll(afterFailure(kept, directory, authorities.size(), e));
+            changes = afterFailure(kept, directory, zone.edge().acme(), e);
         }
+        changes.put(CertificateSecrets.DNS_PROOFS, "");
         kept.write(changes);
     }
 
-    private Map<String, Object> afterFailure(
-            KeptCertificate kept, String directory, int authorities, Exception failure) {
-        int failures = kept.failures() + 1;
-        Instant again = clock.instant().plus(Renewal.pause(failures, authorities));
-        if (authorities == 1 && failure instanceof AcmeRateLimitedException limited) {
-            again = limited.getRetryAfter().filter(again::isBefore).orElse(again);
-        }
-        boolean isAway = failure instanceof AcmeNetworkException;
-        String words =
-                directory + ": " + (isAway ? "it cannot be reached: " + failure.getCause() : failure.getMessage());
-        String trouble =
-                words.substring(0, Math.min(words.length(), MAX_TROUBLE_CHARS)).replaceAll("\\p{Cntrl}", " ");
-        LOG.warn("event=certificate-not-issued domain={} again={} cause=\"{}\"", kept.domain(), again, trouble);
-        return Map.of(
-                KeptCertificate.FAILURES, failures,
-                KeptCertificate.NOT_BEFORE, again,
-                KeptCertificate.TROUBLE, trouble,
-                KeptCertificate.ORDER, isAway ? kept.get(KeptCertificate.ORDER) : "");
+    private Map<String, Object> afterIssuance(KeptCertificate kept, String directory, Identity issued) {
+        Instant until = issued.certificate().getNotAfter().toInstant();
+        LOG.info("event=certificate-issued domain={} by={} until={}", kept.domain(), directory, until);
+        Map<String, Object> changes = KeptCertificate.changesFor(kept.schedule().issued(clock.instant()));
+        Stream.of(KeptCertificate.ORDER, KeptCertificate.ORDER_KEYS, KeptCertificate.TROUBLE, KeptCertificate.ASK_AT)
+                .forEach(key -> changes.put(key, ""));
+        changes.put(CertificateSecrets.CHAIN, PemFiles.text(issued.chain()));
+        changes.put(CertificateSecrets.KEY, PemFiles.text(issued.key()));
+        changes.put(KeptCertificate.ISSUER, directory);
+        changes.put(
+                KeptCertificate.RENEW_AT,
+                Renewal.byLifetime(issued.certificate().getNotBefore().toInstant(), until));
+        return changes;
     }
 
-    /** Of domains that nobody has any more. */
-    void removeAllBut(Predicate<String> isWanted) {
-        client.secrets().inNamespace(CertificateSecrets.NAMESPACE).list().getItems().stream()
-                .filter(secret -> secret.getType().equals("Opaque")
-                        && !isWanted.test(secret.getMetadata().getName()))
-                .forEach(secret -> client.resource(secret).delete());
+    private Map<String, Object> afterFailure(
+            KeptCertificate kept, String directory, List<String> directories, Exception failure) {
+        Optional<Instant> retryAfter =
+                failure instanceof AcmeRateLimitedException limited ? limited.getRetryAfter() : Optional.empty();
+        OrderSchedule schedule = kept.schedule().failed(directories, directory, retryAfter, clock.instant());
+        boolean isUnreachable = failure instanceof AcmeNetworkException;
+        String cause = "The order from " + directory + " failed: "
+                + (isUnreachable ? "the CA is unreachable: " + failure.getCause() : failure.getMessage());
+        String trouble =
+                cause.substring(0, Math.min(cause.length(), MAX_TROUBLE_CHARS)).replaceAll("\\p{Cntrl}", " ");
+        LOG.warn(
+                "event=certificate-not-issued domain={} again={} cause=\"{}\"",
+                kept.domain(),
+                schedule.nextAttempt(directories),
+                trouble);
+        Map<String, Object> changes = KeptCertificate.changesFor(schedule);
+        changes.put(KeptCertificate.TROUBLE, trouble.endsWith(".") ? trouble : trouble + ".");
+        changes.put(KeptCertificate.ORDER, isUnreachable ? kept.get(KeptCertificate.ORDER) : "");
+        return changes;
     }
 }

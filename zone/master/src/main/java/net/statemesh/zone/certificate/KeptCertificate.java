@@ -8,14 +8,17 @@ import java.nio.charset.StandardCharsets;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import net.statemesh.api.domain.CertificateSecrets;
 import net.statemesh.identity.Identity;
+import net.statemesh.zone.plan.certificate.OrderSchedule;
 import org.jspecify.annotations.Nullable;
 
-/** A domain's Secret: its certificate, and all that the next master needs to go on with an order. Each change is written at once. */
+/** A domain's Secret: its certificate, and the state that the next master needs to resume an order. Each change is written immediately. */
 final class KeptCertificate {
     /** Directory of the authority that has issued the certificate. */
     static final String ISSUER = "issuer";
@@ -24,6 +27,14 @@ final class KeptCertificate {
     static final String ASK_AT = "ask-at";
     static final String FAILURES = "failures";
     static final String NOT_BEFORE = "not-before";
+    static final String BUDGET_FULL_AT = "budget-full-at";
+    /** One line for each rate-limited CA: its directory, a space, and a time. */
+    static final String RETRY_AFTER = "retry-after";
+    /** A digest of the ACME settings that the schedule applies to. */
+    static final String CONFIGURATION = "configuration";
+    /** The owner's last request that was taken into account. */
+    static final String REQUEST = "request";
+
     static final String TROUBLE = "trouble";
     /** The directory of its authority, a space, and its URL. */
     static final String ORDER = "order";
@@ -56,8 +67,32 @@ final class KeptCertificate {
         return get(key).isEmpty() ? Instant.EPOCH : Instant.parse(get(key));
     }
 
-    int failures() {
-        return get(FAILURES).isEmpty() ? 0 : Integer.parseInt(get(FAILURES));
+    boolean exists() {
+        return secret != null;
+    }
+
+    OrderSchedule schedule() {
+        return new OrderSchedule(
+                get(FAILURES).isEmpty() ? 0 : Integer.parseInt(get(FAILURES)),
+                time(NOT_BEFORE),
+                time(BUDGET_FULL_AT),
+                get(RETRY_AFTER)
+                        .lines()
+                        .map(line -> line.split(" ", 2))
+                        .collect(Collectors.toMap(parts -> parts[0], parts -> Instant.parse(parts[1]))));
+    }
+
+    /** The changes that store a schedule, in a map that the caller may add to. */
+    static Map<String, Object> changesFor(OrderSchedule schedule) {
+        return new HashMap<>(Map.of(
+                FAILURES, schedule.failures() == 0 ? "" : schedule.failures(),
+                NOT_BEFORE, schedule.notBefore(),
+                BUDGET_FULL_AT, schedule.budgetFullAt(),
+                RETRY_AFTER,
+                        schedule.retryAfter().entrySet().stream()
+                                .map(limit -> limit.getKey() + " " + limit.getValue())
+                                .sorted()
+                                .collect(Collectors.joining("\n"))));
     }
 
     Optional<X509Certificate> certificate() {
@@ -65,7 +100,7 @@ final class KeptCertificate {
                 .map(Identity::certificate);
     }
 
-    /** An empty text takes its key away. Fails where another has written meanwhile. */
+    /** An empty value removes its key. Fails with a conflict if the Secret has changed since it was read. */
     void write(Map<String, ?> changes) {
         Map<String, String> data = new TreeMap<>(secret == null ? Map.of() : secret.getData());
         changes.forEach((key, value) -> data.put(

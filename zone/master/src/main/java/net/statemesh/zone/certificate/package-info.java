@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Certificates of public authorities, by ACME: the zone's wildcard, and those of customers' domains. */
+/**
+ * Verifies custom domains through DNS, and obtains their certificates and the zone's wildcard certificate through ACME. Start with
+ * {@code DomainController}, which schedules {@code DomainVerifier} and {@code Certificates}.
+ */
 @NullMarked
 package net.statemesh.zone.certificate;
 

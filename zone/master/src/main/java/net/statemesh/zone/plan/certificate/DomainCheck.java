@@ -4,37 +4,38 @@ package net.statemesh.zone.plan.certificate;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * What a domain's records say, and what they lack.
+ * Compares a domain's DNS records with the records that the zone needs.
  *
- * @param proven whether they name the application: an address alone leads to every customer of the zone
- * @param missing a sentence for each record to make, change or remove
+ * @param proven whether a CNAME or TXT record names the target; an address proves nothing, because all projects share the routers
+ * @param missing one line for each record to add, change or remove
  */
 public record DomainCheck(boolean proven, List<String> missing) {
-    /** Before a domain: the name of the TXT record that proves it where no CNAME can stand. */
+    /** Prefix of the TXT record that proves a domain which cannot have a CNAME record to the zone. */
     public static final String PROOF = "_statemesh.";
 
     /**
-     * As a resolver gives them, in lower case and without final dots.
+     * A domain's records, in lower case and without trailing dots.
      *
-     * @param aliases targets of the chain of CNAME records
-     * @param addresses of A and AAAA, at its end
-     * @param proofs TXT of {@link #PROOF}
-     * @param authorities that the nearest CAA records let issue; none: all
+     * @param aliases the targets of the CNAME chain
+     * @param addresses the A and AAAA records at the end of that chain
+     * @param proofs the TXT records under {@link #PROOF}
+     * @param authorities the CAs that the nearest CAA records allow; empty if any CA may issue
      */
     public record Records(
             List<String> aliases, List<String> addresses, List<String> proofs, List<String> authorities) {}
 
     /**
-     * What the zone wants them to say.
+     * What the records should contain.
      *
-     * @param host the application's generated one
-     * @param addresses that it has now
-     * @param routers every address that is a router's
-     * @param authorities with which the zone orders, as CAA names them; none where that is not known
+     * @param host the application's generated host, or the project's verification host
+     * @param addresses the current addresses of that host
+     * @param routers all addresses of routers
+     * @param authorities the CAA names of the zone's CAs; empty if they are unknown
      */
     public record Target(String host, List<String> addresses, Set<String> routers, List<String> authorities) {}
 
@@ -43,40 +44,74 @@ public record DomainCheck(boolean proven, List<String> missing) {
         boolean isAlias = found.aliases().contains(target.host());
         boolean hasProof = found.proofs().contains(target.host());
         if (!isAlias && !hasProof && !found.aliases().isEmpty()) {
-            missing.add(
-                    "change  " + domain + ". CNAME " + found.aliases().getFirst() + ".  to  " + target.host() + ".");
+            missing.add(changeAlias(domain, found.aliases().getFirst(), target.host()));
         } else if (!isAlias && !hasProof && found.addresses().isEmpty()) {
             missing.add("add  " + domain + ". CNAME " + target.host() + ".");
-            missing.add("or, at the top of a domain, where no CNAME can stand:  " + proof(domain, target)
+            missing.add("or, for an apex domain, which cannot have a CNAME record:  " + proof(domain, target.host())
                     + addresses(domain, target));
-        } else if (!isAlias) {
+        } else if (!isAlias && !(hasProof && isProxied(found, target))) {
             byAddresses(domain, found, target, hasProof, missing);
         }
-        if (!found.authorities().isEmpty()
-                && !target.authorities().isEmpty()
-                && Collections.disjoint(found.authorities(), target.authorities())) {
+        if (forbidsIssuance(found, target)) {
             missing.add(
                     "add  " + domain + ". CAA 0 issue \"" + target.authorities().getFirst() + "\"");
         }
         return new DomainCheck(isAlias || hasProof, List.copyOf(missing));
     }
 
+    /** Whether an order can succeed. An unknown address does not prevent one: a CDN or a load balancer can forward the HTTP-01 challenge. */
+    public static boolean allowsOrder(Records found, Target target) {
+        return (found.aliases().contains(target.host()) || !found.addresses().isEmpty())
+                && !forbidsIssuance(found, target);
+    }
+
+    /** Advice for a domain whose addresses are all unknown, which means either a proxy or a previous hosting provider. */
+    public static Optional<String> proxyAdvice(String domain, Records found, Target target) {
+        if (!isProxied(found, target)) {
+            return Optional.empty();
+        }
+        String routers = target.addresses().isEmpty() ? target.host() : String.join(", ", target.addresses());
+        return Optional.of(
+                found.proofs().contains(target.host())
+                        ? "The domain does not resolve to the zone's routers (" + routers
+                                + "). A CDN or load balancer must forward its requests to them, including /.well-known/acme-challenge/ over plain HTTP. Without one, point the domain at the routers."
+                        : "To keep a CDN or load balancer in front of the zone, leave the other records as they are and add  "
+                                + proof(domain, target.host()));
+    }
+
+    private static boolean isProxied(Records found, Target target) {
+        return !found.aliases().contains(target.host())
+                && !found.addresses().isEmpty()
+                && Collections.disjoint(found.addresses(), target.routers());
+    }
+
+    private static boolean forbidsIssuance(Records found, Target target) {
+        return !found.authorities().isEmpty()
+                && !target.authorities().isEmpty()
+                && Collections.disjoint(found.authorities(), target.authorities());
+    }
+
     private static void byAddresses(
             String domain, Records found, Target target, boolean hasProof, List<String> missing) {
         if (!hasProof) {
-            missing.add("add  " + proof(domain, target));
+            missing.add("add  " + proof(domain, target.host()));
         }
         if (Collections.disjoint(found.addresses(), target.routers())) {
             target.addresses().forEach(address -> missing.add("add  " + address(domain, address)));
         }
-        // an old AAAA beside a right A is the usual reason why an authority fails where the owner's browser does not
+        // A stale AAAA record next to a correct A record is the usual reason why validation fails although the site
+        // opens in a browser.
         found.addresses().stream()
                 .filter(address -> !target.routers().contains(address))
                 .forEach(address -> missing.add("remove  " + address(domain, address)));
     }
 
-    private static String proof(String domain, Target target) {
-        return PROOF + domain + ". TXT \"" + target.host() + "\"";
+    static String changeAlias(String domain, String from, String to) {
+        return "change  " + domain + ". CNAME " + from + ".  to  " + to + ".";
+    }
+
+    static String proof(String domain, String host) {
+        return PROOF + domain + ". TXT \"" + host + "\"";
     }
 
     private static String addresses(String domain, Target target) {

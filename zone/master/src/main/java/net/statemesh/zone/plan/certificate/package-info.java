@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** When certificates are ordered, and what a customer's DNS has to say before that. */
+/** Pure decisions about custom domains: which project the DNS records prove, which records are missing, and when to order a certificate. */
 @NullMarked
 package net.statemesh.zone.plan.certificate;
 
