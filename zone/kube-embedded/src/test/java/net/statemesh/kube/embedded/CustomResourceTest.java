@@ -127,14 +127,6 @@ class CustomResourceTest {
     }
 
     @Test
-    void rulesThatWouldNotBeEnforcedAreRefused() {
-        String schema = "{\"type\":\"object\",\"x-kubernetes-validations\":[{\"rule\":\"true\"}]}";
-        TestZone.Answer refused = zone.post(DEFINITIONS, definition("carts", "Cart", schema));
-        assertThat(refused.code()).isEqualTo(422);
-        assertThat(refused.message()).contains("x-kubernetes-validations: Forbidden: CEL rules are not supported");
-    }
-
-    @Test
     void deletedDefinitionTakesItsObjectsAlong() throws IOException {
         zone.post(DEFINITIONS, definition("rafts", "Raft"));
         String rafts = "/apis/test.example.com/v1/namespaces/default/rafts";

@@ -7,11 +7,12 @@ import java.util.List;
 import net.statemesh.kube.embedded.object.Json;
 import net.statemesh.kube.embedded.resource.ResourceType;
 import net.statemesh.kube.embedded.rules.KindRules;
+import net.statemesh.kube.embedded.schema.Defaults;
 import net.statemesh.kube.embedded.schema.Schema;
 import net.statemesh.kube.embedded.schema.SchemaValidation;
 import net.statemesh.kube.embedded.status.Cause;
 
-/** Objects of a CustomResourceDefinition: their schema is all there is to check. */
+/** Validates custom resources against the schema and the CEL rules of their definition. */
 public final class CustomRules implements KindRules {
     private final ResourceType type;
 
@@ -31,5 +32,22 @@ public final class CustomRules implements KindRules {
             SchemaValidation.validate(
                     object.path("metadata").path("name"), Schema.parse(name), "metadata.name", causes);
         }
+    }
+
+    @Override
+    public void validateCreate(ObjectNode object, List<Cause> causes) {
+        CelValidation.of(type).validate(object, () -> null, causes);
+    }
+
+    @Override
+    public void validateUpdate(ObjectNode next, ObjectNode before, List<Cause> causes) {
+        CelValidation.of(type).validate(next, () -> withDefaults(before), causes);
+    }
+
+    /** A default that the definition got after the object was stored is not a change. */
+    private JsonNode withDefaults(ObjectNode stored) {
+        ObjectNode read = stored.deepCopy();
+        Defaults.apply(read, type.schema());
+        return read;
     }
 }

@@ -5,8 +5,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
+import net.statemesh.kube.embedded.cel.ValidationRules;
+import net.statemesh.kube.embedded.schema.RegularExpressions;
 import net.statemesh.kube.embedded.schema.Schema;
 import net.statemesh.kube.embedded.schema.SchemaValidation;
 import net.statemesh.kube.embedded.status.Cause;
@@ -28,6 +29,9 @@ final class StructuralSchema {
             causes.add(Cause.invalidText(at + ".type", schema.path("type").asText(""), "must be object at the root"));
         }
         node(schema, at);
+        if (causes.isEmpty() && CelValidation.hasRules(schema)) {
+            ValidationRules.compile(schema, at, causes);
+        }
     }
 
     private void node(JsonNode schema, String at) {
@@ -36,11 +40,11 @@ final class StructuralSchema {
                 causes.add(Cause.forbidden(at + "." + keyword, keyword + " is not supported"));
             }
         }
-        if (schema.has("x-kubernetes-validations")) {
-            causes.add(Cause.forbidden(
-                    at + ".x-kubernetes-validations",
-                    "CEL rules are not supported by this server and would not be enforced; remove them or express them by"
-                            + " pattern, enum, minimum, maximum, required, oneOf"));
+        for (String keyword : List.of("allOf", "anyOf", "oneOf", "not")) {
+            if (CelValidation.hasRules(schema.path(keyword))) {
+                causes.add(Cause.forbidden(
+                        at + "." + keyword, "x-kubernetes-validations must not be used inside " + keyword));
+            }
         }
         type(schema, at);
         pattern(schema, at);
@@ -79,7 +83,7 @@ final class StructuralSchema {
     private void pattern(JsonNode schema, String at) {
         String pattern = schema.path("pattern").asText("");
         try {
-            Pattern.compile(pattern);
+            var _ = RegularExpressions.ofSchema(pattern);
         } catch (PatternSyntaxException e) {
             causes.add(Cause.invalidText(
                     at + ".pattern", pattern, "must be a valid regular expression: " + e.getDescription()));

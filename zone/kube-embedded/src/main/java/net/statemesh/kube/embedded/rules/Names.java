@@ -64,7 +64,7 @@ public final class Names {
                                         + " validation is '[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*')"));
     }
 
-    static Optional<Cause> label1035(String field, String value) {
+    public static Optional<Cause> label1035(String field, String value) {
         if (value.length() > MAX_LABEL) {
             return Optional.of(Cause.invalidText(field, value, "must be no more than 63 characters"));
         }
@@ -90,7 +90,7 @@ public final class Names {
         labelValue(field, value).ifPresent(causes::add);
     }
 
-    static Optional<Cause> labelValue(String field, String value) {
+    public static Optional<Cause> labelValue(String field, String value) {
         if (value.length() > MAX_LABEL) {
             return Optional.of(Cause.invalidText(field, value, "must be no more than 63 characters"));
         }

@@ -41,9 +41,14 @@ public final class Quantity {
 
     /** The quantity in thousandths, rounded up; 0 for text that is no quantity. */
     public static BigInteger milli(String text) {
+        return value(text).movePointRight(3).setScale(0, RoundingMode.CEILING).toBigInteger();
+    }
+
+    /** The exact value; 0 for text that is not a quantity. */
+    public static BigDecimal value(String text) {
         Matcher form = FORM.matcher(text);
         if (!form.matches()) {
-            return BigInteger.ZERO;
+            return BigDecimal.ZERO;
         }
         BigDecimal number = new BigDecimal(form.group(1));
         if (form.group(2) != null) {
@@ -51,7 +56,7 @@ public final class Quantity {
         } else if (form.group(3) != null) {
             number = number.scaleByPowerOfTen(Integer.parseInt(form.group(3)));
         }
-        return number.movePointRight(3).setScale(0, RoundingMode.CEILING).toBigInteger();
+        return number;
     }
 
     /**

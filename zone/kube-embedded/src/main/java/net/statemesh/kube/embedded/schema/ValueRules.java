@@ -3,13 +3,9 @@ package net.statemesh.kube.embedded.schema;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.math.BigDecimal;
-import java.time.DateTimeException;
-import java.time.LocalDate;
-import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import net.statemesh.kube.embedded.status.Cause;
 
@@ -70,7 +66,7 @@ final class ValueRules {
         if (!pattern.isEmpty() && !matches(pattern, value)) {
             causes.add(Cause.invalidText(path, value, path + " in body should match '" + pattern + "'"));
         }
-        if (!isFormat(schema.path("format").asText(""), value)) {
+        if (!StringFormats.isValid(schema.path("format").asText(""), value)) {
             causes.add(Cause.invalidText(
                     path,
                     value,
@@ -80,22 +76,8 @@ final class ValueRules {
 
     private static boolean matches(String pattern, String value) {
         try {
-            return Pattern.compile(pattern).matcher(value).find();
+            return RegularExpressions.ofSchema(pattern).test(value);
         } catch (PatternSyntaxException e) {
-            return false;
-        }
-    }
-
-    private static boolean isFormat(String format, String value) {
-        try {
-            return switch (format) {
-                case "date-time" -> OffsetDateTime.parse(value) != null;
-                case "date" -> LocalDate.parse(value) != null;
-                case "uuid" -> java.util.UUID.fromString(value) != null;
-                case "byte" -> java.util.Base64.getDecoder().decode(value) != null;
-                default -> true;
-            };
-        } catch (DateTimeException | IllegalArgumentException e) {
             return false;
         }
     }
