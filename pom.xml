@@ -12,7 +12,7 @@
     <license><name>Apache-2.0</name></license>
   </licenses>
 
-  <!-- one module is one room of ARCHITECTURE.md; lower rooms first -->
+  <!-- ARCHITECTURE.md describes each module. Lower layers come first. -->
   <modules>
     <module>foundation/errors</module>
     <module>foundation/cron</module>
@@ -86,7 +86,9 @@
     <tiers.included/>
     <!-- folder with the layout vdf/, lachesis/, evm/ -->
     <statemesh.vectors>${maven.multiModuleProjectDirectory}/../shared/vectors</statemesh.vectors>
-    <!-- most rooms' tests end before a thorough compiler pays off; rooms that compute for long leave this empty -->
+    <!-- how many seeds the seeded tests run: quick (a tenth) or all -->
+    <statemesh.seeds>quick</statemesh.seeds>
+    <!-- Most modules' tests end before the optimising JIT compiler pays off. Modules with long computations leave this empty. -->
     <test.jvm>-XX:TieredStopAtLevel=1</test.jvm>
   </properties>
 
@@ -564,6 +566,11 @@
           <version>3.6.1</version>
         </plugin>
         <plugin>
+          <groupId>org.codehaus.mojo</groupId>
+          <artifactId>exec-maven-plugin</artifactId>
+          <version>3.5.0</version>
+        </plugin>
+        <plugin>
           <groupId>io.github.ascopes</groupId>
           <artifactId>protobuf-maven-plugin</artifactId>
           <version>5.1.8</version>
@@ -579,42 +586,8 @@
           <showWarnings>true</showWarnings>
           <compilerArgs>
             <arg>-parameters</arg>
-            <arg>-Xlint:all,-processing,-classfile,-serial,-path,-requires-automatic</arg>
-            <arg>-Werror</arg>
-            <arg>-XDcompilePolicy=simple</arg>
-            <arg>--should-stop=ifError=FLOW</arg>
-            <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-            <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -Xep:RequireExplicitNullMarking:ERROR</arg>
           </compilerArgs>
-          <annotationProcessorPaths>
-            <path>
-              <groupId>com.google.errorprone</groupId>
-              <artifactId>error_prone_core</artifactId>
-              <version>${errorprone.version}</version>
-            </path>
-            <path>
-              <groupId>com.uber.nullaway</groupId>
-              <artifactId>nullaway</artifactId>
-              <version>${nullaway.version}</version>
-            </path>
-          </annotationProcessorPaths>
         </configuration>
-        <executions>
-          <execution>
-            <id>default-testCompile</id>
-            <configuration>
-              <compilerArgs combine.self="override">
-                <arg>-parameters</arg>
-                <arg>-Xlint:all,-processing,-classfile,-serial,-path,-requires-automatic</arg>
-                <arg>-Werror</arg>
-                <arg>-XDcompilePolicy=simple</arg>
-                <arg>--should-stop=ifError=FLOW</arg>
-                <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-                <arg>-Xplugin:ErrorProne -XepCompilingTestOnlyCode -Xep:NullAway:OFF</arg>
-              </compilerArgs>
-            </configuration>
-          </execution>
-        </executions>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -628,6 +601,7 @@
           <argLine>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+UseSerialGC ${test.jvm}</argLine>
           <systemPropertyVariables>
             <statemesh.vectors>${statemesh.vectors}</statemesh.vectors>
+            <statemesh.seeds>${statemesh.seeds}</statemesh.seeds>
             <statemesh.root>${maven.multiModuleProjectDirectory}</statemesh.root>
           </systemPropertyVariables>
         </configuration>
@@ -652,6 +626,78 @@
   </build>
 
   <profiles>
+    <!-- Every build runs the linters, except one that packages the product. -->
+    <profile>
+      <id>lint</id>
+      <activation>
+        <property>
+          <name>!statemesh.packaging</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <compilerArgs>
+                <arg>-parameters</arg>
+                <arg>-Xlint:all,-processing,-classfile,-serial,-path,-requires-automatic</arg>
+                <arg>-Werror</arg>
+                <arg>-XDcompilePolicy=simple</arg>
+                <arg>--should-stop=ifError=FLOW</arg>
+                <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
+                <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -Xep:RequireExplicitNullMarking:ERROR</arg>
+              </compilerArgs>
+              <annotationProcessorPaths>
+                <path>
+                  <groupId>com.google.errorprone</groupId>
+                  <artifactId>error_prone_core</artifactId>
+                  <version>${errorprone.version}</version>
+                </path>
+                <path>
+                  <groupId>com.uber.nullaway</groupId>
+                  <artifactId>nullaway</artifactId>
+                  <version>${nullaway.version}</version>
+                </path>
+              </annotationProcessorPaths>
+            </configuration>
+            <executions>
+              <execution>
+                <id>default-testCompile</id>
+                <configuration>
+                  <compilerArgs combine.self="override">
+                    <arg>-parameters</arg>
+                    <arg>-Xlint:all,-processing,-classfile,-serial,-path,-requires-automatic</arg>
+                    <arg>-Werror</arg>
+                    <arg>-XDcompilePolicy=simple</arg>
+                    <arg>--should-stop=ifError=FLOW</arg>
+                    <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
+                    <arg>-Xplugin:ErrorProne -XepCompilingTestOnlyCode -Xep:NullAway:OFF</arg>
+                  </compilerArgs>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- Packaging has its own output folder, so that Maven never takes its classes for classes that passed the linters. -->
+    <profile>
+      <id>packaging</id>
+      <activation>
+        <property>
+          <name>statemesh.packaging</name>
+        </property>
+      </activation>
+      <properties>
+        <maven.test.skip>true</maven.test.skip>
+      </properties>
+      <build>
+        <directory>${project.basedir}/target/packaging</directory>
+      </build>
+    </profile>
+    <!-- `./build test` checks the format, and starts the test JVMs itself from the class paths that this profile writes. -->
     <profile>
       <id>check</id>
       <build>
@@ -665,6 +711,23 @@
                 <goals>
                   <goal>check</goal>
                 </goals>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>test-class-path</id>
+                <phase>prepare-package</phase>
+                <goals>
+                  <goal>build-classpath</goal>
+                </goals>
+                <configuration>
+                  <outputFile>${project.build.directory}/test.classpath</outputFile>
+                  <regenerateFile>true</regenerateFile>
+                </configuration>
               </execution>
             </executions>
           </plugin>

@@ -27,9 +27,29 @@
   <build>
     <resources>
       <resource>
-        <!-- what ./build has made of src/main/c -->
-        <directory>target/native</directory>
+        <directory>${project.build.directory}/native</directory>
       </resource>
     </resources>
+    <plugins>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>native-library</id>
+            <phase>generate-resources</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <executable>${project.basedir}/src/main/c/compile</executable>
+              <arguments>
+                <argument>${project.build.directory}/native/net/statemesh/vdf</argument>
+              </arguments>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
   </build>
 </project>

@@ -35,11 +35,29 @@
   <build>
     <resources>
       <resource>
-        <!-- what ./build has made of src/main/bpf -->
-        <directory>target/bpf</directory>
+        <directory>${project.build.directory}/bpf</directory>
       </resource>
     </resources>
     <plugins>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>ebpf-objects</id>
+            <phase>generate-resources</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <executable>${project.basedir}/src/main/bpf/compile</executable>
+              <arguments>
+                <argument>${project.build.directory}/bpf</argument>
+              </arguments>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <!-- nodes and pods that are played, for the benchmark -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

@@ -7,13 +7,15 @@ base=$cache/$system
 
 # The machine reaches no archive, so what apt will want for the package lies in its cache.
 make_base() {
-  local wanted source=(bookworm "$base")
+  local wanted ubuntu_archive source=(bookworm "$base")
   wanted=$(sed -nE 's/^(Depends|Recommends): //p' "$here/../../../product/packages/debian/control" | paste -sd ,)
   wanted+=", curl, procps, busybox-static, apache2-bin, docker-registry, libnss-myhostname" # for the package's life, and for `up` in it
   ! grep -qsxF "$wanted" "$base.made" || return 0
   say "making a fresh $system below $cache: some minutes, once"
   if [ "$system" = ubuntu ]; then
-    fetch_ubuntu_keys
+    ubuntu_archive=$(ubuntu_archive)
+    fetch_ubuntu_keys "$ubuntu_archive" "$work/keys"
+    chmod a+x "$work" # apt reads the keys as its own user
     source=(--keyring="$work/keys/usr/share/keyrings" jammy "$base" "deb $ubuntu_archive "jammy{,-updates}" main universe")
   fi
   rm -rf "$base"
@@ -23,13 +25,6 @@ make_base() {
   rm -f "$base"/etc/apt/apt.conf.d/*mmdebstrap "$base/etc/systemd/system/timers.target.wants"/* "$base/etc/resolv.conf"
   echo 'nameserver 127.0.0.1' >"$base/etc/resolv.conf"
   echo "$wanted" >"$base.made"
-}
-
-# Debian 12 has no package of them.
-fetch_ubuntu_keys() {
-  curl -fsS -o "$work/keys.deb" "$ubuntu_archive/pool/main/u/ubuntu-keyring/ubuntu-keyring_2021.03.26_all.deb"
-  dpkg -x "$work/keys.deb" "$work/keys"
-  chmod a+x "$work" # apt reads them as a user of its own
 }
 
 # usage: machine_groups NAME   the machine's control group in each hierarchy. In those of version 1 it stays within the limits of this process;

@@ -32,7 +32,7 @@ public final class Preflight {
                     LauncherErrors.DISK_FULL,
                     "the disk of " + folder + " has too little free space: a zone needs 2 GiB.",
                     List.of((free >> 20) + " MiB are free"),
-                    List.of("make room, or choose another folder: statemesh up --data DIR"));
+                    List.of("free some space, or choose another folder: statemesh up --data DIR"));
         }
     }
 
@@ -45,11 +45,12 @@ public final class Preflight {
     }
 
     public static void requireKernel() throws IOException {
+        ContainerPrivileges.require();
         List<String> lacking = kernelLacks();
         if (!lacking.isEmpty()) {
             throw new StateMeshException(
                     LauncherErrors.KERNEL_LACKS,
-                    "this kernel lacks something that containers need.",
+                    "this kernel lacks a feature that containers need.",
                     lacking,
                     List.of("statemesh doctor"));
         }

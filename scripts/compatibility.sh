@@ -1,0 +1,36 @@
+# SPDX-License-Identifier: Apache-2.0
+# shellcheck shell=bash disable=SC2154
+# Compares the product's public Java API with that of a release. The caller has run `set_up` and sourced maven.sh.
+japicmp=com.github.siom79.japicmp:japicmp:0.23.1:jar:jar-with-dependencies
+
+# usage: compatibility [COMMIT]   fails if a program that was compiled against that release would no longer link
+compatibility() {
+  local release=${1:-7f33df8} commit old new tool
+  commit=$(git -C "$root" rev-parse --quiet --verify "$release^{commit}") \
+    || fail "This clone has no commit $release. If it is a shallow clone, run: git fetch --unshallow" 1
+  old=$root/.build/releases/$commit
+  [ -d "$old" ] || build_release "$commit" "$old"
+  new=$root/product/launcher/target/packaging/lib
+  rm -rf "$new"
+  build_without_lint launcher
+  tool=$(fetched_jar "$japicmp")
+  # All modules are compared as one set, because a class may move to another module.
+  "$JAVA_HOME/bin/java" -jar "$tool" --old "$(own_jars "$old")" --new "$(own_jars "$new")" \
+    --old-classpath "$(printf '%s:' "$old"/*.jar)" --new-classpath "$(printf '%s:' "$new"/*.jar)" --ignore-missing-classes \
+    --only-incompatible --error-on-binary-incompatibility | sed '/^Comparing/d; /^WARNING: You are using the option/d' \
+    || fail "The public API is not compatible with $release. Restore the members that are marked above." 1
+  say "The public API is binary compatible with $release."
+}
+
+own_jars() { printf '%s\n' "$1"/*-SNAPSHOT.jar | paste -sd ';'; }
+
+# usage: build_release COMMIT FOLDER   leaves the release's jars and their dependencies in FOLDER
+build_release() (
+  local sources=$2.sources
+  say "Building release ${1:0:7}. Later runs reuse it."
+  rm -rf "$sources"; mkdir -p "$sources"; trap 'rm -rf "$sources"' EXIT
+  git -C "$root" archive "$1" | tar -x -C "$sources"
+  sed -i '/-Xplugin:ErrorProne/d' "$sources/pom.xml" # The linters do not change the API, and would take minutes.
+  root=$sources build_without_lint launcher -Dmaven.test.skip=true
+  mv "$(find "$sources" -type d -path '*/launcher/target/*' -name lib)" "$2"
+)

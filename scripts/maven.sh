@@ -1,0 +1,58 @@
+# SPDX-License-Identifier: Apache-2.0
+# shellcheck shell=bash disable=SC2154,SC2034
+# Runs Maven. The caller has run `set_up`.
+
+# Maven's own -q hides why something does not compile.
+quiet=-Dorg.slf4j.simpleLogger.defaultLogLevel=warn
+
+# usage: fetched_jar GROUP:ARTIFACT:VERSION[:jar:CLASSIFIER]   prints the path of a self-contained tool, which is downloaded once
+fetched_jar() {
+  local folder=$root/.build/tools/${1//:/-}
+  compgen -G "$folder/*.jar" \
+    || { run_mvn -q -N org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy -Dartifact="$1" -DoutputDirectory="$folder" >&2 && compgen -G "$folder/*.jar"; }
+}
+
+# Prints the class path of the linters. On Maven's own class path they load and warm up once instead of twice for each module, which saves
+# two of five minutes of CPU time.
+linter_path() {
+  local list=$root/.build/linter.classpath
+  [ "$list" -nt "$root/pom.xml" ] || "$maven_home/bin/mvn" -q -f "$root/.mvn/linter" org.apache.maven.plugins:maven-dependency-plugin:3.8.1:build-classpath \
+    -DincludeScope=runtime -Dmdep.outputFile="$list" -Dmdep.regenerateFile=true >&2 || return
+  cat "$list"
+}
+
+# usage: run_mvn ARG...   modules may be named by artifact id (`-pl zone,api`). Maven's start script takes no class path, so this replaces it.
+# Every caller builds up to the phase `package`: Maven recompiles everything when modules see each other as folders in one run and as jars in the next.
+run_mvn() {
+  local each before='' arguments=() options class_path
+  for each; do
+    case $before in -pl | --projects) each=$(sed -E 's#(^|,)([!+-]?)#\1\2:#g; s#:([^,]*/|:)#\1#g' <<<"$each") ;; esac
+    arguments+=("$each"); before=$each
+  done
+  class_path=$(echo "$maven_home"/boot/plexus-classworlds-*.jar)
+  [[ " $* " == *' -Dstatemesh.packaging '* ]] || class_path+=:$(linter_path) || return
+  mapfile -t options < <(tr -s ' ' '\n' <"$root/.mvn/jvm.config")
+  # shellcheck disable=SC2086 # MAVEN_OPTS holds several options
+  (cd "$root" && exec "$JAVA_HOME/bin/java" "${options[@]}" ${MAVEN_OPTS:-} -classpath "$class_path" -Dclassworlds.conf="$maven_home/bin/m2.conf" \
+    -Dmaven.home="$maven_home" -Dmaven.multiModuleProjectDirectory="$root" org.codehaus.plexus.classworlds.launcher.Launcher "${arguments[@]}")
+}
+
+# Filters Maven's output: it keeps warnings and errors, and prints a line when a module's compilation or tests start.
+maven_progress() {
+  sed -unE '
+    # Modules that contain only tests cause these warnings.
+    /^\[WARNING\] (JAR will be empty|I\/O error reading dependency state)/ d
+    /^\[(WARNING|ERROR)\]/,/^\[INFO\]/ { /^\[INFO\]/! p }
+    s/^\[INFO\] Building ([a-z-]+) [^ ]+ +\[([0-9]+)\/([0-9]+)\]$/build: [\2\/\3] \1/p
+    /^\[INFO\] --- surefire:[^ ]+:test / h
+    /^\[INFO\]  T E S T S/ { g; s/.* @ ([^ ]+) ---$/build: Testing \1./p }'
+}
+
+# usage: build_without_lint MODULE [ARG...]   builds a module and its dependencies below target/packaging, without their tests
+build_without_lint() { run_mvn package -Dstatemesh.packaging -T 1C -pl "$1" -am "${@:2}" | maven_progress >&2; }
+
+# usage: module_folder MODULE   prints the folder of a module, which is named by its artifact id or its folder
+module_folder() {
+  if [[ $1 == */* && -f $root/$1/pom.xml ]]; then echo "${1%/}"
+  else (cd "$root" && { grep -lxF "  <artifactId>$1</artifactId>" -- */*/pom.xml || compgen -G "*/$1/pom.xml" || true; } | xargs -r dirname); fi
+}
