@@ -35,5 +35,10 @@
       <artifactId>machine</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>net.statemesh</groupId>
+      <artifactId>simulator</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

@@ -10,6 +10,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import net.statemesh.contracts.PlainElections.Miner;
 import net.statemesh.evm.type.Word;
+import net.statemesh.simulator.Seeds;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -17,7 +18,7 @@ import org.junit.jupiter.api.Test;
 @Tag("property")
 class TowerHistoriesTest {
     /** Ten thousand take minutes. */
-    private static final int HISTORIES = Integer.getInteger("statemesh.histories", 1_000);
+    private static final int HISTORIES = Integer.getInteger("statemesh.histories", Seeds.count(1_000));
 
     private static final int OPERATORS = 5;
     private static final int EPOCHS = 4;

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
+import net.statemesh.simulator.Seeds;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -35,7 +36,7 @@ class GroupLawsTest {
         Discriminant d = discriminant(bits);
         ClassGroup group = new ClassGroup(d, backend);
         Form identity = d.identity();
-        int tries = bits > 600 ? 4 : 40;
+        int tries = Seeds.count(bits > 600 ? 4 : 40);
         for (int i = 0; i < tries; i++) {
             Form x = element(group, random);
             Form y = element(group, random);

@@ -8,7 +8,17 @@ public final class Seeds {
     /** Progress is told about so often. */
     private static final int PROGRESS_LINES = 10;
 
+    private static final int QUICK_DIVISOR = 10;
+
     private Seeds() {}
+
+    /**
+     * Returns how many seeds or rounds a test runs: a tenth of {@code all} if the system property {@code statemesh.seeds} is {@code quick}, as
+     * in {@code ./build test}, and otherwise all of them.
+     */
+    public static int count(int all) {
+        return "quick".equals(System.getProperty("statemesh.seeds")) ? Math.ceilDiv(all, QUICK_DIVISOR) : all;
+    }
 
     /**
      * Runs one world for each seed.

@@ -20,13 +20,14 @@ import net.statemesh.identity.Identity;
 import net.statemesh.identity.PemFiles;
 import net.statemesh.identity.Subject;
 import net.statemesh.identity.Usage;
+import net.statemesh.simulator.Seeds;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Requests that are under way while everything about their route changes. */
 class RouterChangesTest {
-    private static final int CHANGES = 10_000;
+    private static final int CHANGES = Seeds.count(10_000);
     private static final int CHANGES_A_CERTIFICATE = 50;
     private static final String ZONE = Hostnames.suffix(RouterFixture.ZONE);
     private static final String RULES = "{limits: {perSecond: %d}, responseHeaders: {set: {X-Change: '%d'}}}";

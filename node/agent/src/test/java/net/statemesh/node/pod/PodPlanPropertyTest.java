@@ -18,6 +18,7 @@ import java.util.Set;
 import net.statemesh.node.cri.ContainerView;
 import net.statemesh.node.cri.SandboxView;
 import net.statemesh.node.probe.ProbeKind;
+import net.statemesh.simulator.Seeds;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -25,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Whatever happens to a pod in whatever order, some things always hold. The seed of a failing history stands in its message. */
 @Tag("property")
 class PodPlanPropertyTest {
-    private static final int HISTORIES = 60;
+    private static final int HISTORIES = Seeds.count(60);
     private static final int EVENTS = 60;
     private static final List<ProbeKind> PROBES = List.of(ProbeKind.STARTUP, ProbeKind.LIVENESS, ProbeKind.READINESS);
     private static final List<String> FAILING =

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import net.statemesh.block.simulator.VolumeWorld.Flaw;
+import net.statemesh.simulator.Seeds;
 import net.statemesh.simulator.Simulation.Outcome;
 import org.junit.jupiter.api.Test;
 
@@ -20,7 +21,7 @@ class VolumeWorldTest {
 
     @Test
     void noWriteIsLostNoneGoesBackAndNoTwoHeadsServe() {
-        assertThat(violations(Flaw.NONE, 100)).isEmpty();
+        assertThat(violations(Flaw.NONE, Seeds.count(100))).isEmpty();
     }
 
     @Test

@@ -4,6 +4,7 @@ package net.statemesh.validator.simulator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.stream.LongStream;
+import net.statemesh.simulator.Seeds;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -11,7 +12,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 @Tag("simulation")
 class WorldTest {
-    private static final int SEEDS = 100;
+    private static final int SEEDS = Seeds.count(100);
 
     static LongStream seeds() {
         return LongStream.rangeClosed(1, SEEDS);

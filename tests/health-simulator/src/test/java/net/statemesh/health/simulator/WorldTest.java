@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import net.statemesh.simulator.Seeds;
 import net.statemesh.simulator.Weather;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -18,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("simulation")
 class WorldTest {
-    private static final int SEEDS = 30;
+    private static final int SEEDS = Seeds.count(30);
     private static final int NODES = 60;
     private static final int WARM_MILLIS = World.WARM_UP_MILLIS;
 

@@ -7,6 +7,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.LongStream;
+import net.statemesh.simulator.Seeds;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -14,7 +15,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 @Tag("simulation")
 class WorldTest {
-    private static final int SEEDS = 300;
+    private static final int SEEDS = Seeds.count(300);
     private static final int SEEDS_BEYOND = 30;
 
     static LongStream seeds() {

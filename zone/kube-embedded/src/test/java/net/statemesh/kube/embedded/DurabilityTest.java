@@ -13,13 +13,14 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
+import net.statemesh.simulator.Seeds;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** kill -9 at random moments under writing clients: no acknowledged write lost, none half there. */
 class DurabilityTest {
     private static final String MAPS = "/api/v1/namespaces/default/configmaps";
-    private static final int ROUNDS = Integer.getInteger("statemesh.durability.rounds", 5);
+    private static final int ROUNDS = Integer.getInteger("statemesh.durability.rounds", Seeds.count(5));
     private static final int WRITERS = 4;
     private static final int OBJECTS_PER_WRITER = 8;
     private static final int MAX_ACKNOWLEDGED_BEFORE_KILL = 120;

@@ -10,13 +10,14 @@ import java.util.Locale;
 import java.util.Map;
 import net.statemesh.api.Labels;
 import net.statemesh.api.application.Domain;
+import net.statemesh.simulator.Seeds;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Random churn, and after every decision what must hold, judged by the simplest possible means. */
 @Tag("simulation")
 class SchedulerSimulationTest {
-    private static final int SEEDS = 150;
+    private static final int SEEDS = Seeds.count(150);
     private static final int TURNS = 120;
 
     @Test

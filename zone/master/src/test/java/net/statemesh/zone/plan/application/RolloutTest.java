@@ -11,6 +11,7 @@ import java.util.function.Predicate;
 import net.statemesh.api.Reason;
 import net.statemesh.api.application.ReplicaState;
 import net.statemesh.api.application.UpdateStrategy;
+import net.statemesh.simulator.Seeds;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -123,7 +124,7 @@ class RolloutTest {
     @Tag("property")
     @Test
     void rollingStepsKeepReadyReplicasFromAnyState() {
-        for (long seed = 0; seed < 20_000; seed++) {
+        for (long seed = 0; seed < Seeds.count(20_000); seed++) {
             Random random = new Random(seed);
             int desired = random.nextInt(6);
             List<Replica> live = randomReplicas(random);
@@ -147,7 +148,7 @@ class RolloutTest {
     @Tag("property")
     @Test
     void rolloutsEndWithExactlyTheWantedReplicas() {
-        for (long seed = 0; seed < 2_000; seed++) {
+        for (long seed = 0; seed < Seeds.count(2_000); seed++) {
             Random random = new Random(seed);
             UpdateStrategy strategy = random.nextBoolean() ? UpdateStrategy.ROLLING : UpdateStrategy.SIMULTANEOUS;
             int desired = random.nextInt(8);

@@ -13,12 +13,13 @@ import net.statemesh.api.application.ApplicationSpec;
 import net.statemesh.api.application.ContainerSpec;
 import net.statemesh.api.application.Phase;
 import net.statemesh.api.application.ReleaseState;
+import net.statemesh.simulator.Seeds;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Random lives of one application: good and broken releases, scaling, drained nodes, replicas that come and fail. */
 class UpdateSequencesTest {
-    private static final int SEEDS = 400;
+    private static final int SEEDS = Seeds.count(400);
     private static final int STEPS = 80;
     private static final int QUIET_STEPS = 120;
     private static final String BROKEN = "broken:";

@@ -6,6 +6,7 @@ import static net.statemesh.zone.plan.leader.ElectionSimulation.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.stream.LongStream;
+import net.statemesh.simulator.Seeds;
 import net.statemesh.zone.plan.leader.ElectionSimulation.Rule;
 import net.statemesh.zone.plan.leader.ElectionSimulation.Weather;
 import org.junit.jupiter.api.Tag;
@@ -15,7 +16,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 @Tag("simulation")
 class ElectionSimulationTest {
-    private static final int SEEDS = 1000;
+    private static final int SEEDS = Seeds.count(1000);
     private static final long MINUTE = 60 * SECOND;
     /** The lease, a look, and what is under way: a renewal (50 ms), two looks and a write (100 ms each, there and back). */
     private static final long TAKEN_OVER_WITHIN = 2_400 * MILLI;
