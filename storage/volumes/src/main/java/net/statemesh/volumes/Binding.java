@@ -20,10 +20,13 @@ record Binding(ZoneObjects objects) {
 
     void bind(PersistentVolumeClaim claim, VolumeState state) {
         Map<String, Quantity> capacity = Map.of(STORAGE, Quantities.ofBytes(state.sizeBytes()));
-        String className = objects.classOf(claim)
-                .map(found -> found.getMetadata().getName())
-                .orElse(claim.getSpec().getStorageClassName());
         Optional<PersistentVolume> present = objects.persistent(state.id());
+        // A volume that is undeleted keeps its class.
+        String className = Optional.ofNullable(claim.getSpec().getStorageClassName())
+                .or(() -> present.map(volume -> volume.getSpec().getStorageClassName()))
+                .or(() ->
+                        objects.classOf(claim).map(found -> found.getMetadata().getName()))
+                .orElse(null);
         PersistentVolume wanted = present.orElseGet(() -> blank(state.id()))
                 .edit()
                 .editSpec()

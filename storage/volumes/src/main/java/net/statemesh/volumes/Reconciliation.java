@@ -9,6 +9,8 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import net.statemesh.api.volume.Volume;
 import net.statemesh.api.volume.VolumeNames;
 import net.statemesh.api.volume.VolumeSpec;
@@ -20,13 +22,12 @@ import net.statemesh.machine.DnsNames;
 import net.statemesh.storage.catalog.View;
 import net.statemesh.storage.head.VolumeKey;
 import net.statemesh.volumes.backup.Backups;
-import net.statemesh.volumes.source.FillServer;
 import net.statemesh.volumes.source.Storage;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One look at one volume: makes it, binds it, grows it, keeps its snapshots and backups, and says how it is. */
+/** Reconciles one volume once: provisions, binds and expands it, manages its snapshots and backups, and writes its status. */
 final class Reconciliation {
     /** What all of them share. */
     record Means(
@@ -52,14 +53,14 @@ final class Reconciliation {
     private static final Logger LOG = LoggerFactory.getLogger(Reconciliation.class);
 
     private final Means means;
-    private final @Nullable PersistentVolumeClaim claim;
     private final String id;
     private final String project;
     private final VolumeStatus before;
     private final String name;
     private final String deletedAt;
+    private final Restoration restoration;
+    private @Nullable PersistentVolumeClaim claim;
     private Volume volume;
-    private String source;
 
     Reconciliation(Means means, Volume volume, @Nullable PersistentVolumeClaim claim) {
         this.means = means;
@@ -71,7 +72,7 @@ final class Reconciliation {
                 ? claim.getMetadata().getName()
                 : volume.getStatus() != null ? volume.getStatus().claim() : id;
         before = Objects.requireNonNullElse(volume.getStatus(), VolumeStatus.pending(name, "", "", ""));
-        source = before.source();
+        restoration = new Restoration(means, project, id, name, before);
         deletedAt = claim != null
                 ? ""
                 : before.deletedAt().isEmpty()
@@ -94,7 +95,8 @@ final class Reconciliation {
             return true;
         }
         if (health == null && !before.copies().isEmpty()) {
-            withoutCatalog("the catalog has lost it; its copies stay on their nodes: statemesh status");
+            withoutCatalog(
+                    "the volume is missing from the storage catalog, and its replicas remain on their nodes: statemesh status");
             return false;
         }
         String complaint = "";
@@ -107,10 +109,14 @@ final class Reconciliation {
         } catch (IOException | IllegalArgumentException | UncheckedIOException e) {
             complaint = String.valueOf(e.getMessage());
         }
+        String message = Stream.of(complaint, restoration.loss())
+                .filter(text -> !text.isEmpty())
+                .collect(Collectors.joining(". "));
         VolumeStatus status = health == null
-                ? VolumeStatus.pending(name, complaint, source, deletedAt)
-                : health.status(name, complaint, source, deletedAt, backup(health.state()));
-        write(status);
+                ? VolumeStatus.pending(name, message, restoration.source(), deletedAt)
+                : health.status(name, message, restoration.source(), deletedAt, backup(health.state()));
+        write(status.withTransfers(means.backups.progress(id).orElse(null), restoration.status()));
+        restoration.stored();
         bind(state, status);
         return complaint.isEmpty();
     }
@@ -132,16 +138,16 @@ final class Reconciliation {
             throw new IOException(
                     "a volume needs two nodes, and this zone has one: add a node, or start a zone with statemesh up --nodes 3");
         }
-        ClaimTerms terms = ClaimTerms.of(
-                wanted, means.objects.classOf(wanted).orElseThrow(() -> new IOException("its StorageClass is gone")));
+        ClaimTerms terms = termsOf(wanted);
         long sizeBytes = terms.sizeBytes();
         String asked = wanted.getMetadata().getAnnotations().get(VolumeNames.SOURCE);
         if (asked != null) {
-            Sources.Opened opened = means.sources.open(project, source.isEmpty() ? asked : source);
-            opened.source().close();
-            source = opened.exact();
-            sizeBytes = Math.max(sizeBytes, ClaimTerms.rounded(opened.source().sizeBytes()));
-            write(VolumeStatus.pending(name, "", source, "")); // before any of it is fetched
+            Restoration.Prepared prepared = restoration.prepare(wanted, asked);
+            claim = prepared.claim();
+            terms = termsOf(prepared.claim());
+            sizeBytes = Math.max(sizeBytes, prepared.sizeBytes());
+            // The choice of backup is stored before any of it is fetched.
+            write(VolumeStatus.pending(name, "", restoration.source(), "").withTransfers(null, restoration.status()));
         }
         String check = new VolumeKey(means.sources.keyOrNew(id)).check();
         means.storage
@@ -150,40 +156,31 @@ final class Reconciliation {
                         id, sizeBytes, Math.min(terms.copies(), nodes), terms.fast(), check, asked != null));
     }
 
+    private ClaimTerms termsOf(PersistentVolumeClaim wanted) throws IOException {
+        return ClaimTerms.of(
+                wanted,
+                means.objects.classOf(wanted).orElseThrow(() -> new IOException("its StorageClass does not exist")));
+    }
+
     private void keep(VolumeState state, CopyPlacement placement) throws IOException, InterruptedException {
+        restoration.proceed(state);
         keepSnapshots(state);
-        fill(state);
         long sizeBytes = claim == null ? 0 : ClaimTerms.sizeOf(claim);
         if (claim != null
                 && sizeBytes < state.sizeBytes()
                 && state.copies().placed().isEmpty()
                 && !state.filling()
                 && claim.getSpec().getVolumeName() == null) {
-            // no node had room, so nothing can be on it: the next look makes it with the smaller size
-
+            // No node had the capacity, so the volume is empty. The next reconciliation creates it with the smaller
+            // size.
             means.storage.catalog().decide(new Command.Remove(id));
         } else if (sizeBytes > state.sizeBytes()) {
             List<String> refusals = placement.refusalsToGrow(state, sizeBytes);
             if (!refusals.isEmpty()) {
                 throw new IOException(VolumeStatus.cannotGrowTo(sizeBytes) + String.join("; ", refusals)
-                        + ". Ask for less, or make room there");
+                        + ". Request a smaller size, or free disk space on those nodes");
             }
             means.storage.catalog().decide(new Command.Grow(id, sizeBytes));
-        }
-    }
-
-    private void fill(VolumeState state) throws IOException, InterruptedException {
-        FillServer fills = means.storage.fills();
-        if (!state.filling()) {
-            fills.withdraw(id);
-            return;
-        }
-        if (!fills.offers(id)) {
-            String key = means.sources.key(id);
-            fills.offer(id, means.sources.open(project, source).source(), key);
-        }
-        if (!fills.failure(id).isEmpty()) {
-            throw new IOException(fills.failure(id));
         }
     }
 
@@ -191,7 +188,7 @@ final class Reconciliation {
         List<String> wanted = volume.getSpec().snapshots();
         for (VolumeState.Snapshot each : state.snapshots().all()) {
             boolean isNeeded = Backups.isTool(each.name())
-                    ? !means.backups.isIdle()
+                    ? means.backups.isRunning(id)
                     : wanted.contains(each.name()) || means.objects.isSource((id + "#" + each.name())::equals);
             if (!isNeeded) {
                 means.storage.catalog().decide(new Command.RemoveSnapshot(id, each.id()));
@@ -218,8 +215,13 @@ final class Reconciliation {
                         id,
                         wanted,
                         () -> means.sources.key(id),
-                        () -> means.sources.repository(project, wanted.url(), true),
-                        backup -> means.objects.isSource(text -> text.endsWith("#" + backup))),
+                        () -> means.sources.repository(project, wanted.url()),
+                        backup -> means.objects.isSource(text -> text.endsWith("#" + backup)),
+                        new Backups.Details(
+                                name,
+                                Objects.requireNonNullElse(claim.getSpec().getStorageClassName(), ""),
+                                restoration.status(),
+                                means.objects::exists)),
                 before.backup());
     }
 

@@ -3,6 +3,7 @@ package net.statemesh.volumes;
 
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import net.statemesh.api.volume.BackupAccess;
@@ -16,19 +17,38 @@ import net.statemesh.volumes.backup.Repository;
 import net.statemesh.volumes.source.Source;
 import net.statemesh.volumes.source.Storage;
 
-/** Opens what the volumes of a project may be filled from, with the keys that it takes. */
+/** Opens the snapshots and backups that a project's volumes may be restored from, and finds the keys for them. */
 record Sources(ZoneObjects objects, Storage storage, Bucket.Opener buckets) {
-    /** @param exact names it for good, where the claim said "the newest" */
-    record Opened(String exact, Source source) {}
+    /**
+     * An open snapshot or backup. {@link Repository.Choice} describes the last three components.
+     *
+     * @param exact names the source permanently, also where the claim asked for the newest backup
+     */
+    record Opened(String exact, Source source, String storageClass, int keep, String warning) {}
 
-    /** See {@link VolumeNames#SOURCE}. */
-    Opened open(String project, String text) throws IOException, InterruptedException {
+    /**
+     * Opens the source of a claim.
+     *
+     * @param text see {@link VolumeNames#SOURCE}
+     * @param volume see {@link VolumeNames#SOURCE_VOLUME}; may be empty
+     */
+    Opened open(String project, String claim, String text, String volume) throws IOException, InterruptedException {
         String[] parts = (text + "#").split("#", -1);
         if (parts[0].contains("/")) {
-            Repository repository = repository(project, parts[0], false);
+            String url = parts[0];
+            Repository repository = repository(
+                    url,
+                    objects.secret(project, BackupAccess.RESTORE_SECRET, BackupAccess.restoreKeyOf(claim, url))
+                            .or(() -> storedAccess(project, url)),
+                    false);
             try {
-                String name = repository.find(parts[1]);
-                return new Opened(parts[0] + "#" + name, repository.source(name, repository::close));
+                Repository.Choice choice = repository.choose(parts[1], volume, claim);
+                return new Opened(
+                        url + "#" + choice.name(),
+                        repository.source(choice.name(), repository::close),
+                        choice.storageClass(),
+                        choice.keep(),
+                        choice.warning());
             } catch (IOException | RuntimeException e) {
                 repository.close();
                 throw e;
@@ -37,28 +57,45 @@ record Sources(ZoneObjects objects, Storage storage, Bucket.Opener buckets) {
         if (objects.volume(project, parts[0])
                 .filter(_ -> DnsNames.isLabel(parts[1]))
                 .isEmpty()) {
-            throw new IOException("its source '" + text + "' is no snapshot of a volume of this project");
+            throw new IOException("its source '" + text + "' is not a snapshot of a volume of this project");
         }
         return new Opened(
                 text,
                 storage.snapshot(parts[0], parts[1], key(parts[0]))
-                        .orElseThrow(() -> new IOException("its source has no snapshot '" + parts[1] + "'")));
+                        .orElseThrow(() -> new IOException("its source has no snapshot '" + parts[1] + "'")),
+                "",
+                0,
+                "");
     }
 
-    Repository repository(String project, String url, boolean mayBegin) throws IOException {
-        byte[] json = objects.secret(project, BackupAccess.SECRET, BackupAccess.keyOf(url))
-                .orElseThrow(
-                        () -> new IOException(
-                                "the project has no key for " + url
-                                        + ": give the command again with AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY and STATEMESH_BACKUP_PASSPHRASE set"));
-        BackupAccess access = Json.read(json, BackupAccess.class);
+    /** Opens a folder for writing backups. */
+    Repository repository(String project, String url) throws IOException {
+        return repository(url, storedAccess(project, url), true);
+    }
+
+    private Optional<byte[]> storedAccess(String project, String url) {
+        return objects.secret(project, BackupAccess.SECRET, BackupAccess.keyOf(url));
+    }
+
+    private Repository repository(String url, Optional<byte[]> credentials, boolean mayBegin) throws IOException {
+        byte[] json = credentials.orElseThrow(
+                () -> new IOException(
+                        "the project has no credentials for " + url
+                                + ": run the command again with AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY and STATEMESH_BACKUP_PASSPHRASE set"));
+        BackupAccess access;
+        try {
+            access = Json.read(json, BackupAccess.class);
+        } catch (UncheckedIOException _) {
+            // The parser's message would quote the credentials.
+            throw new IOException("the stored credentials for " + url + " are not valid JSON: set them again");
+        }
         return Repository.open(buckets.open(url, access), access.passphrase(), mayBegin);
     }
 
     String key(String volume) throws IOException {
         return findKey(volume)
                 .orElseThrow(() -> new IOException("the Secret " + VolumeNames.KEY_NAMESPACE + "/" + volume
-                        + " with its key is gone: put it back, or restore a backup"));
+                        + " with the volume's encryption key is missing: recreate the Secret, or restore a backup"));
     }
 
     /** For a volume that is not made yet. */

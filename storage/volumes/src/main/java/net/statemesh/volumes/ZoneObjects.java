@@ -88,6 +88,14 @@ final class ZoneObjects implements AutoCloseable {
         return Optional.ofNullable(volumes.getStore().getByKey(project + "/" + id));
     }
 
+    /** Whether any project has a volume with this id that is not deleted. */
+    boolean exists(String id) {
+        return volumes().stream()
+                .anyMatch(volume -> volume.getMetadata().getName().equals(id)
+                        && (volume.getStatus() == null
+                                || volume.getStatus().deletedAt().isEmpty()));
+    }
+
     Optional<PersistentVolume> persistent(String id) {
         return Optional.ofNullable(persistent.getStore().getByKey(id));
     }

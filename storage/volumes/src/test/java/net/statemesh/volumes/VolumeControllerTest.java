@@ -29,8 +29,12 @@ import java.time.ZoneOffset;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Phaser;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -38,21 +42,25 @@ import net.statemesh.api.Labels;
 import net.statemesh.api.Quantities;
 import net.statemesh.api.crd.Definitions;
 import net.statemesh.api.volume.BackupAccess;
+import net.statemesh.api.volume.RestoreStatus;
 import net.statemesh.api.volume.Volume;
 import net.statemesh.api.volume.VolumeNames;
 import net.statemesh.api.volume.VolumeStatus;
 import net.statemesh.api.volume.VolumeStatus.Phase;
+import net.statemesh.block.catalog.VolumeState;
 import net.statemesh.identity.Subject;
 import net.statemesh.kube.embedded.ApiServer;
 import net.statemesh.kube.embedded.ApiServerConfig;
 import net.statemesh.kube.embedded.authz.NodeLabels;
 import net.statemesh.machine.Parts;
+import net.statemesh.storage.catalog.Question;
 import net.statemesh.storage.cluster.LoopbackZone;
 import net.statemesh.storage.head.AttachedVolume;
 import net.statemesh.storage.mount.CsiDriver;
 import net.statemesh.storage.wire.Credentials;
 import net.statemesh.storage.wire.Json;
 import net.statemesh.volumes.backup.MemoryBucket;
+import net.statemesh.volumes.backup.S3TestServer;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterAll;
@@ -71,6 +79,7 @@ class VolumeControllerTest {
 
     private final Parts parts = new Parts();
     private final MemoryBucket bucket = new MemoryBucket();
+    private final S3TestServer store = parts.keep(new S3TestServer());
     private final AtomicInteger daysAhead = new AtomicInteger();
     private final byte[] content = new byte[3 * MIB];
     private LoopbackZone zone;
@@ -118,27 +127,34 @@ class VolumeControllerTest {
                         .withProvisioner(CsiDriver.NAME)
                         .build())
                 .create();
-        client.resource(new SecretBuilder()
+        client.resource(new StorageClassBuilder()
                         .withNewMetadata()
-                        .withName(BackupAccess.SECRET)
+                        .withName("two-copies")
                         .endMetadata()
-                        .addToData(
-                                BackupAccess.keyOf(URL),
-                                Base64.getEncoder()
-                                        .encodeToString(Json.bytes(new BackupAccess("r", "a", "s", "words"))))
+                        .withProvisioner(CsiDriver.NAME)
+                        .addToParameters("copies", "2")
                         .build())
                 .create();
+        createSecret(BackupAccess.SECRET, "writer", BackupAccess.keyOf(URL), BackupAccess.keyOf(store.url()));
         InstantSource calendar = () -> Instant.now().plus(Duration.ofDays(daysAhead.get()));
         parts.keep(new VolumeController(
                 new VolumesConfig("", zone.controllerAddress(), "", own, zone.voters(), 3, false),
                 client,
-                (_, _) -> bucket,
+                (url, access) -> url.equals(URL) ? bucket : store.bucket(access),
                 calendar.withZone(ZoneOffset.UTC)));
     }
 
     @AfterAll
     void stop() {
         parts.close();
+    }
+
+    private void createSecret(String name, String accessKey, String... keys) {
+        String entry = Base64.getEncoder().encodeToString(Json.bytes(new BackupAccess("r", accessKey, "s", "words")));
+        SecretBuilder secret =
+                new SecretBuilder().withNewMetadata().withName(name).endMetadata();
+        Stream.of(keys).forEach(key -> secret.addToData(key, entry));
+        client.resource(secret.build()).create();
     }
 
     private static ConditionFactory eventually() {
@@ -254,6 +270,71 @@ class VolumeControllerTest {
                     .isNegative();
             assertThat(Arrays.mismatch(read(volume, 100L * MIB, content.length), content))
                     .isNegative();
+        }
+    }
+
+    /** longhorn/longhorn#7458: one corrupt block failed the whole restore. */
+    @Test
+    void lostVolumeIsRestoredInParallelAroundALostObjectWithItsClassAndItsOwnCredentials() throws Exception {
+        Set<String> volumesDuringVerification = ConcurrentHashMap.newKeySet();
+        String id = filled(claim("lost", "400Mi")
+                .editSpec()
+                .withStorageClassName("two-copies")
+                .endSpec());
+        store.rule(request -> {
+            if (request.is("GET", "extents/")) {
+                volumesDuringVerification.addAll(catalog());
+            }
+            return S3TestServer.Fault.NONE;
+        });
+        wish(id, "{'backup': {'url': '" + store.url() + "', 'keep': 30}}");
+        VolumeStatus.Backup made = awaitStatus(
+                        id, status -> !status.backup().attemptedAt().isEmpty())
+                .backup();
+        assertThat(made.failure()).isEmpty();
+        assertThat(volumesDuringVerification).contains(id).allMatch(volume -> volume.startsWith("pvc-"));
+        wish(id, "{'backup': null}");
+        awaitStatus(id, status -> status.backup() == null && status.backupProgress() == null);
+
+        String lost = store.objects.ceilingKey("extents/");
+        store.objects.remove(lost);
+        store.requests.clear();
+        Phaser allAtOnce = new Phaser(content.length / MIB);
+        store.rule(request -> {
+            if (request.is("GET", "extents/") && allAtOnce.getPhase() == 0) {
+                allAtOnce.arriveAndAwaitAdvance();
+            }
+            return S3TestServer.Fault.NONE;
+        });
+        createSecret(BackupAccess.RESTORE_SECRET, "reader", BackupAccess.restoreKeyOf("recovered", store.url()));
+        String recovered = bind(from("recovered", store.url() + "#"));
+        VolumeStatus status =
+                awaitStatus(recovered, now -> !now.restore().completedAt().isEmpty());
+
+        assertThat(store.requests).extracting(S3TestServer.Request::accessKey).containsOnly("reader");
+        assertThat(status.wantedCopies()).isEqualTo(2);
+        assertThat(status.message()).contains("1Mi could not be restored");
+        assertThat(status.restore().keep()).isEqualTo(30);
+        assertThat(status.restore().missing())
+                .extracting(RestoreStatus.Missing::object)
+                .containsExactly(lost);
+        int from = (int) status.restore().missing().getFirst().offsetBytes();
+        try (AttachedVolume volume = attach(recovered)) {
+            byte[] restored = read(volume, 0, content.length);
+            assertThat(new String(restored, from, 100, StandardCharsets.US_ASCII))
+                    .startsWith(RestoreStatus.LOST_DATA);
+            System.arraycopy(content, from, restored, from, MIB);
+            assertThat(Arrays.mismatch(restored, content)).isNegative();
+        }
+    }
+
+    private List<String> catalog() {
+        try {
+            return zone.ask(new Question.Survey(Map.of(), false)).volumes().stream()
+                    .map(VolumeState::id)
+                    .toList();
+        } catch (IOException | InterruptedException e) {
+            throw new IllegalStateException(e);
         }
     }
 

@@ -19,62 +19,102 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Brings in the content of a clone or a restored volume: whatever its user touches first, and meanwhile all the rest. An extent with anything in it has been
- * filled, so there is no progress to keep or to lose; for that, nothing is erased before the end.
+ * Fetches the content of a restored volume from the controller: first whatever the application touches, and everything else in the background. An extent
+ * that holds any data has been filled, so there is no progress to store or to lose. For that reason nothing is erased until the restore has completed.
+ *
+ * <p>The background makes passes over the volume, several extents at a time. An extent that cannot be fetched is left for the next pass, so it delays only
+ * the reads and writes that need it. Everything runs in the tenure's thread.
  */
 final class Filling {
     private static final Logger LOG = LoggerFactory.getLogger(Filling.class);
     private static final Geometry GEOMETRY = Geometry.STANDARD;
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
-    private static final CompletableFuture<Boolean> THERE = CompletableFuture.completedFuture(true);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
+    private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
+    private static final int MAX_BACKGROUND_FETCHES = 16;
+    private static final CompletableFuture<Boolean> FILLED = CompletableFuture.completedFuture(true);
 
     private final Tenure tenure;
     private final Caller source;
+    private final Executor afterDelay;
     private final BitSet filled = new BitSet();
     private final Map<Integer, CompletableFuture<Boolean>> fetching = new HashMap<>();
-    private CompletableFuture<Boolean> background = THERE;
+    private final BitSet inBackground = new BitSet();
+    private int backgroundFetches;
+    private int cursor;
     private String lastFailure = "";
 
     Filling(Tenure tenure, Neighbourhood around, String volume) {
         this.tenure = tenure;
-        source = new Caller(around.transport(), () -> around.catalog().latest(around.controller()), volume, PATIENCE);
+        source = new Caller(around.transport(), () -> around.catalog().latest(around.controller()), volume, TIMEOUT);
+        afterDelay = CompletableFuture.delayedExecutor(RETRY_DELAY.toMillis(), TimeUnit.MILLISECONDS, tenure.loop);
     }
 
-    /** Completes in the tenure's thread when the extent may be used. */
+    /** Completes in the tenure's thread once the extent may be used, and fails only if the tenure ends. */
     CompletableFuture<Boolean> of(int extent) {
-        if (!tenure.volume().filling() || filled.get(extent)) {
-            return THERE;
+        if (isFilled(extent)) {
+            return FILLED;
         }
+        return attempt(extent)
+                .thenCompose(succeeded -> succeeded ? FILLED : FILLED.thenComposeAsync(_ -> of(extent), afterDelay));
+    }
+
+    /** Called on each tick while the head is serving. */
+    void proceed(Head head) {
+        if (!head.volume().filling()) {
+            return;
+        }
+        if (filled.nextClearBit(0) >= GEOMETRY.extentsIn(head.volume().sizeBytes())) {
+            head.noteFilled();
+            return;
+        }
+        if (filled.nextClearBit(cursor) >= extents()) {
+            cursor = 0;
+        }
+        fetchInBackground();
+    }
+
+    private void fetchInBackground() {
+        while (backgroundFetches < MAX_BACKGROUND_FETCHES && tenure.volume().filling() && !tenure.ended.isDone()) {
+            int extent = filled.nextClearBit(cursor);
+            if (extent >= extents()) {
+                return;
+            }
+            cursor = extent + 1;
+            if (!inBackground.get(extent)) {
+                inBackground.set(extent);
+                backgroundFetches++;
+                var _ = attempt(extent)
+                        .exceptionally(_ -> false)
+                        .thenAccept(succeeded -> (succeeded ? tenure.loop : afterDelay).execute(() -> {
+                            inBackground.clear(extent);
+                            backgroundFetches--;
+                            fetchInBackground();
+                        }));
+            }
+        }
+    }
+
+    private int extents() {
+        return GEOMETRY.extentsIn(tenure.volume().sizeBytes());
+    }
+
+    private boolean isFilled(int extent) {
+        return !tenure.volume().filling() || filled.get(extent);
+    }
+
+    /** Whether the extent is filled after one request. Callers share a request, so that no late response overwrites what the application has written. */
+    private CompletableFuture<Boolean> attempt(int extent) {
         fetching.values().removeIf(CompletableFuture::isDone);
         return fetching.computeIfAbsent(
                 extent,
                 _ -> isEmpty(extent)
-                        .thenCompose(empty -> empty ? fetch(extent) : THERE)
-                        .thenApply(_ -> {
-                            filled.set(extent);
-                            return true;
+                        .thenCompose(empty -> empty ? fetch(extent) : FILLED)
+                        .thenApply(succeeded -> {
+                            if (succeeded) {
+                                filled.set(extent);
+                            }
+                            return succeeded;
                         }));
-    }
-
-    void proceed(Head head) {
-        if (head.volume().filling() && background.isDone()) {
-            next(head);
-        }
-    }
-
-    private void next(Head head) {
-        int extent = filled.nextClearBit(0);
-        if (extent >= GEOMETRY.extentsIn(head.volume().sizeBytes())) {
-            head.noteFilled();
-        } else if (tenure.volume().filling()) {
-            background = of(extent)
-                    .thenApplyAsync(
-                            done -> {
-                                next(head);
-                                return done;
-                            },
-                            tenure.loop);
-        }
     }
 
     private CompletableFuture<Boolean> isEmpty(int extent) {
@@ -90,7 +130,7 @@ final class Filling {
                 .thenApply(found -> found && empty.get());
     }
 
-    /** The source answers with the extent, or with the next one that is not empty. It is asked for as long as it takes. */
+    /** The controller responds with the extent, or with the number of the next extent that has data. */
     private CompletableFuture<Boolean> fetch(int extent) {
         if (tenure.ended.isDone()) {
             return CompletableFuture.failedFuture(tenure.ended.resultNow());
@@ -102,20 +142,19 @@ final class Filling {
                             case Answer.Data(Blocks blocks) -> tenure.write(GEOMETRY.firstBlockOf(extent), blocks);
                             case Answer.Verified(int next) -> {
                                 filled.set(extent, next);
-                                yield THERE;
+                                yield FILLED;
                             }
-                            default -> later(extent, answer.toString());
+                            default -> failed(answer.toString());
                         },
                         tenure.loop);
     }
 
-    private CompletableFuture<Boolean> later(int extent, String failure) {
+    private CompletableFuture<Boolean> failed(String failure) {
         if (!failure.equals(lastFailure)) {
             lastFailure = failure;
             LOG.warn("event=filling-waits volume={} cause=\"{}\"", tenure.claim.volume(), failure);
         }
-        Executor pause = CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS, tenure.loop);
-        return THERE.thenComposeAsync(_ -> fetch(extent), pause);
+        return CompletableFuture.completedFuture(false);
     }
 
     void close() {

@@ -2,108 +2,71 @@
 package net.statemesh.volumes.backup;
 
 import java.io.IOException;
-import java.time.Duration;
-import java.util.Optional;
-import java.util.UUID;
-import java.util.function.LongConsumer;
-import net.statemesh.block.catalog.Command;
-import net.statemesh.block.catalog.VolumeState;
-import net.statemesh.storage.head.VolumeKey;
-import net.statemesh.volumes.source.FillServer;
-import net.statemesh.volumes.source.SnapshotSource;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.IntToLongFunction;
+import net.statemesh.api.volume.RestoreStatus;
+import net.statemesh.api.volume.VolumeStatus.BackupProgress;
 import net.statemesh.volumes.source.Source;
-import net.statemesh.volumes.source.Storage;
 
-/** One backup of one volume, and the proof that it can be restored: into a trial volume, by the same way as a customer's restore. */
-record BackupRun(Storage storage, Repository repository, String volume, String name) {
-    /** Of the snapshot that it is made from; customers cannot give such a name. */
-    static final String SNAPSHOT = ".backup";
+/** One backup of one volume: it writes and verifies the backup, then applies the retention count. */
+record BackupRun(BackupFolder folder, Backups.Order order, Consumer<BackupProgress> progress) {
+    /** @param names the volume's backups that remain, oldest first */
+    record Result(String name, long sentBytes, List<String> names, String warning) {}
 
-    /** Trial volumes have ids that begin so. */
-    static final String TRIAL = "trial-";
+    Result run(Source snapshot, IntToLongFunction digests, Instant time) throws IOException {
+        BackupHistory before = folder.history();
+        String name = before.freeName(order.volume(), time);
+        List<String> predecessors = predecessors(before);
+        VerificationMark mark = new VerificationMark(
+                before.nextSequence(),
+                order.details().name(),
+                order.details().storageClass(),
+                order.wanted().keep(),
+                predecessors);
+        long sentBytes =
+                new BackupWriter(folder, snapshot, digests, progress).write(name, before.best(order.volume()), mark);
 
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
-    private static final Duration LOOKS = Duration.ofMillis(250);
-
-    /** Slower than so, a trial counts as stuck. */
-    private static final Duration FOR_EACH_EXTENT = Duration.ofSeconds(1);
-
-    /** @param written told how many bytes were sent, once the backup is whole */
-    void run(String key, LongConsumer written) throws IOException, InterruptedException {
-        removeSnapshot();
-        try (SnapshotSource source = snapshot(volume, key, PATIENCE, () -> "")) {
-            written.accept(repository.write(name, source, source::digest));
-            prove(source);
-        } finally {
-            removeSnapshot();
-        }
+        progress.accept(new BackupProgress("pruning", 0, 0));
+        List<String> series = new ArrayList<>(predecessors);
+        series.add(order.volume());
+        List<String> names = new ArrayList<>(before.namesOf(series));
+        names.add(name);
+        Pruning.Result pruned = prune(before, name, series);
+        names.removeAll(pruned.deleted());
+        return new Result(name, sentBytes, names.stream().sorted().toList(), pruned.warning());
     }
 
-    private void prove(Source original) throws IOException, InterruptedException {
-        String trial = TRIAL + UUID.randomUUID();
-        String key = VolumeKey.generate();
-        FillServer fills = storage.fills();
-        Source backup = repository.source(name, () -> {});
-        Duration patience =
-                PATIENCE.plus(FOR_EACH_EXTENT.multipliedBy(backup.extents().cardinality()));
-        long placedByNanos = System.nanoTime() + PATIENCE.toNanos();
-        fills.offer(trial, backup, key);
+    private Pruning.Result prune(BackupHistory before, String name, List<String> series) {
         try {
-            storage.catalog()
-                    .decide(new Command.Create(trial, backup.sizeBytes(), 2, false, new VolumeKey(key).check(), true));
-            try (Source restored = snapshot(trial, key, patience, () -> {
-                String failure = fills.failure(trial);
-                if (!failure.isEmpty() && repository.mend(name, original)) {
-                    fills.withdraw(trial);
-                    fills.offer(trial, backup, key);
-                    return "";
-                }
-                boolean hasNoRoom = System.nanoTime() - placedByNanos > 0
-                        && storage.find(trial).orElseThrow().copies().placed().isEmpty();
-                return hasNoRoom
-                        ? "the backup is made, but the zone has no room for a trial volume to prove it"
-                        : failure;
-            })) {
-                repository.compare(name, restored);
+            BackupHistory after = folder.history();
+            // A backup that the listing omits would lose its extents.
+            if (!after.names().contains(name) || !after.names().containsAll(before.names())) {
+                throw new IOException("the bucket's listing omits backups that should be there");
             }
-        } finally {
-            fills.withdraw(trial);
-            storage.catalog().decide(new Command.Remove(trial));
+            List<String> expired = after.expired(series, order.wanted().keep()).stream()
+                    .filter(other -> !other.equals(name))
+                    .filter(order.isRestoredFrom().negate())
+                    .toList();
+            return Pruning.run(folder, after.names(), expired);
+        } catch (IOException e) {
+            return new Pruning.Result(List.of(), "old backups were not deleted, because " + e.getMessage());
         }
     }
 
-    @FunctionalInterface
-    private interface Obstacle {
-        /** Empty while waiting makes sense. */
-        String find() throws IOException, InterruptedException;
-    }
-
-    /** Of a volume that fills, it is taken when that has ended. */
-    private SnapshotSource snapshot(String id, String key, Duration patience, Obstacle obstacle)
-            throws IOException, InterruptedException {
-        storage.catalog().decide(new Command.AddSnapshot(id, SNAPSHOT));
-        long deadlineNanos = System.nanoTime() + patience.toNanos();
-        while (true) {
-            Optional<SnapshotSource> taken = storage.snapshot(id, SNAPSHOT, key);
-            if (taken.isPresent()) {
-                return taken.get();
-            }
-            String failure = System.nanoTime() - deadlineNanos > 0
-                    ? id + " gave no snapshot in " + patience.toMinutes() + " minutes"
-                    : obstacle.find();
-            if (!failure.isEmpty()) {
-                throw new IOException(failure);
-            }
-            Thread.sleep(LOOKS);
+    /** A volume that was restored with gaps does not replace the backups that may still hold the missing data. */
+    private List<String> predecessors(BackupHistory history) {
+        RestoreStatus restore = order.details().restore();
+        String prefix = order.wanted().url() + "#";
+        if (restore == null || restore.missingBytes() > 0 || !restore.source().startsWith(prefix)) {
+            return List.of();
         }
-    }
-
-    private void removeSnapshot() throws IOException, InterruptedException {
-        Optional<VolumeState.Snapshot> old =
-                storage.find(volume).flatMap(state -> state.snapshots().named(SNAPSHOT));
-        if (old.isPresent()) {
-            storage.catalog()
-                    .decide(new Command.RemoveSnapshot(volume, old.get().id()));
-        }
+        return history.predecessors(
+                order.volume(),
+                restore.source().substring(prefix.length()),
+                Instant.parse(restore.startedAt()),
+                order.details().volumeExists());
     }
 }

@@ -5,35 +5,37 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
+import net.statemesh.api.volume.RestoreStatus;
 import net.statemesh.api.volume.VolumeSpec;
 import net.statemesh.api.volume.VolumeStatus;
+import net.statemesh.api.volume.VolumeStatus.BackupProgress;
+import net.statemesh.volumes.source.SnapshotSource;
 import net.statemesh.volumes.source.Storage;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Makes each volume's backup once a day, and when its owner asks. */
+/** Schedules backups: each volume is backed up once a day, and whenever its owner asks. */
 public final class Backups implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Backups.class);
     private static final Duration DAILY = Duration.ofDays(1);
     private static final Duration AFTER_FAILURE = Duration.ofMinutes(15);
 
-    /** Each of another project: a slow bucket holds up only its owner, and no two write into one folder. */
+    /** Each belongs to another project and another folder, so a slow bucket delays only its owner. */
     private static final int MAX_RUNNING = 3;
 
     /**
-     * A volume that is to have backups.
+     * A volume that needs backups.
      *
-     * @param isRestoredFrom whether a backup of this name is being read, and has to stay
+     * @param isRestoredFrom whether a restore is reading the backup of this name, which must then be kept
      */
     public record Order(
             String project,
@@ -41,91 +43,134 @@ public final class Backups implements AutoCloseable {
             VolumeSpec.Backup wanted,
             Callable<String> key,
             Callable<Repository> repository,
-            Predicate<String> isRestoredFrom) {}
+            Predicate<String> isRestoredFrom,
+            Details details) {
+        /** For a volume that is known by its id alone. */
+        public Order(
+                String project,
+                String volume,
+                VolumeSpec.Backup wanted,
+                Callable<String> key,
+                Callable<Repository> repository,
+                Predicate<String> isRestoredFrom) {
+            this(project, volume, wanted, key, repository, isRestoredFrom, new Details(volume, "", null, _ -> true));
+        }
+    }
+
+    /**
+     * What a backup records about its volume, for disaster recovery.
+     *
+     * @param restore the restore that created the volume
+     * @param volumeExists whether this zone has a volume with that id which is not deleted
+     */
+    public record Details(
+            String name, String storageClass, @Nullable RestoreStatus restore, Predicate<String> volumeExists) {}
 
     private final Storage storage;
     private final Clock clock;
     private final Map<String, VolumeStatus.Backup> outcomes = new HashMap<>();
-    private final Map<String, Thread> running = new HashMap<>();
+    private final Map<String, BackupProgress> progress = new ConcurrentHashMap<>();
+    private final Map<Thread, Order> running = new HashMap<>();
 
     public Backups(Storage storage, Clock clock) {
         this.storage = storage;
         this.clock = clock;
     }
 
-    /** Whether a snapshot of this name is only there for a backup. */
+    /** Whether a snapshot of this name exists only for a backup. */
     public static boolean isTool(String snapshot) {
-        return snapshot.equals(BackupRun.SNAPSHOT);
+        return snapshot.equals(BackupSnapshot.NAME);
     }
 
+    /** Whether this is a temporary volume that an earlier release used for verification, and may have left behind. */
     public static boolean isTrial(String volume) {
-        return volume.startsWith(BackupRun.TRIAL);
+        return volume.startsWith("trial-");
     }
 
-    /** Then all such snapshots and trial volumes are left over from a process before. */
+    /** Whether no backup is running. Any backup snapshot is then left over from an earlier process. */
     public synchronized boolean isIdle() {
-        running.values().removeIf(thread -> !thread.isAlive());
+        running.keySet().removeIf(thread -> !thread.isAlive());
         return running.isEmpty();
     }
 
-    /** Begins one if it is due; says what came of the last. */
+    /** Empty unless a backup of the volume is running. */
+    public Optional<BackupProgress> progress(String volume) {
+        return Optional.ofNullable(progress.get(volume));
+    }
+
+    /** Starts a backup if one is due, and returns the result of the last attempt. */
     public synchronized VolumeStatus.Backup tend(Order order, VolumeStatus.@Nullable Backup stored) {
         VolumeStatus.Backup last = Optional.ofNullable(outcomes.get(order.volume))
                 .or(() -> Optional.ofNullable(stored))
                 .filter(known -> known.url().equals(order.wanted.url()))
                 .orElse(new VolumeStatus.Backup(order.wanted.url(), "", "", "", List.of(), 0, ""));
-        if (isDue(order.wanted, last)
-                && (isIdle() || (running.size() < MAX_RUNNING && !running.containsKey(order.project)))) {
+        if (isDue(order.wanted, last, clock.instant()) && (isIdle() || mayRunBesideOthers(order))) {
             running.put(
-                    order.project,
                     Thread.ofPlatform()
                             .daemon()
                             .name("backup " + order.volume)
-                            .start(() -> note(order.volume, attempt(order, last))));
+                            .start(() -> finish(order.volume, attempt(order, last))),
+                    order);
         }
         return last;
     }
 
-    private boolean isDue(VolumeSpec.Backup wanted, VolumeStatus.Backup last) {
-        return last.attemptedAt().isEmpty()
-                || !last.nonce().equals(wanted.nonce())
-                || !clock.instant()
-                        .isBefore(Instant.parse(last.attemptedAt())
-                                .plus(last.failure().isEmpty() ? DAILY : AFTER_FAILURE));
+    private boolean mayRunBesideOthers(Order order) {
+        return running.size() < MAX_RUNNING
+                && running.values().stream()
+                        .noneMatch(other -> other.project.equals(order.project)
+                                || other.wanted.url().equals(order.wanted.url()));
     }
 
-    private synchronized void note(String volume, VolumeStatus.Backup outcome) {
+    /** An attempt that lies in the future was made while the clock was wrong, and must not suspend the schedule. */
+    static boolean isDue(VolumeSpec.Backup wanted, VolumeStatus.Backup last, Instant now) {
+        if (last.attemptedAt().isEmpty() || !last.nonce().equals(wanted.nonce())) {
+            return true;
+        }
+        Duration distance = Duration.between(Instant.parse(last.attemptedAt()), now);
+        return distance.abs().compareTo(last.failure().isEmpty() ? DAILY : AFTER_FAILURE) >= 0;
+    }
+
+    private synchronized void finish(String volume, VolumeStatus.Backup outcome) {
+        progress.remove(volume);
         outcomes.put(volume, outcome);
     }
 
-    /** Old backups go only when a newer one is proven. */
     private VolumeStatus.Backup attempt(Order order, VolumeStatus.Backup last) {
         Instant begun = now();
-        String name = Repository.nameOf(order.volume, begun);
-        List<String> names = new ArrayList<>(last.names());
-        AtomicLong sentBytes = new AtomicLong(last.sentBytes());
-        String provenAt = last.provenAt();
-        String failure = "";
-        try (Repository repository = order.repository.call()) {
-            new BackupRun(storage, repository, order.volume, name).run(order.key.call(), sent -> {
-                sentBytes.set(sent);
-                names.add(name);
-            });
-            provenAt = now().toString();
-            repository.prune(repository.namesOf(order.volume).reversed().stream()
-                    .filter(other -> !other.equals(name))
-                    .skip(order.wanted.keep() - 1L)
-                    .filter(order.isRestoredFrom.negate())
-                    .toList());
-            List<String> kept = repository.namesOf(order.volume);
-            names.clear();
-            names.addAll(kept);
+        String nonce = order.wanted.nonce();
+        try {
+            BackupRun.Result made = backUp(order, begun);
+            LOG.info("event=backup name={} sentBytes={} warning=\"{}\"", made.name(), made.sentBytes(), made.warning());
+            return new VolumeStatus.Backup(
+                    last.url(),
+                    nonce,
+                    begun.toString(),
+                    "",
+                    made.names(),
+                    made.sentBytes(),
+                    now().toString(),
+                    made.warning());
         } catch (Exception e) {
-            failure = Objects.requireNonNullElse(e.getMessage(), e.toString());
+            String failure = Objects.requireNonNullElse(e.getMessage(), e.toString());
+            LOG.warn("event=backup-failed volume={} cause=\"{}\"", order.volume, failure);
+            return new VolumeStatus.Backup(
+                    last.url(), nonce, begun.toString(), failure, last.names(), last.sentBytes(), last.provenAt());
         }
-        LOG.info("event=backup name={} sentBytes={} failure=\"{}\"", name, sentBytes, failure);
-        return new VolumeStatus.Backup(
-                last.url(), order.wanted.nonce(), begun.toString(), failure, names, sentBytes.get(), provenAt);
+    }
+
+    /** The reconciliation of the volume removes the snapshot afterwards, also if this process has ended meanwhile. */
+    private BackupRun.Result backUp(Order order, Instant begun) throws Exception {
+        try (Repository repository = order.repository.call();
+                SnapshotSource snapshot = new BackupSnapshot(storage, order.volume).take(order.key.call())) {
+            return new BackupRun(repository.folder(), order, step -> progress.put(order.volume, step))
+                    .run(snapshot, snapshot::digest, begun);
+        }
+    }
+
+    /** Whether a backup of this volume is running, and needs its snapshot. */
+    public synchronized boolean isRunning(String volume) {
+        return !isIdle() && running.values().stream().anyMatch(order -> order.volume.equals(volume));
     }
 
     private Instant now() {
@@ -134,6 +179,6 @@ public final class Backups implements AutoCloseable {
 
     @Override
     public synchronized void close() {
-        running.values().forEach(Thread::interrupt);
+        running.keySet().forEach(Thread::interrupt);
     }
 }

@@ -6,69 +6,74 @@ import java.io.InputStream;
 import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.URI;
-import java.time.Duration;
-import java.util.List;
+import java.net.UnknownHostException;
 import java.util.NavigableSet;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import net.statemesh.api.volume.BackupAccess;
-import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
-import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
-import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
+import org.jspecify.annotations.Nullable;
+import software.amazon.awssdk.awscore.exception.AwsServiceException;
+import software.amazon.awssdk.core.exception.RetryableException;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.core.sync.RequestBody;
-import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
-import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.model.GetObjectResponse;
+import software.amazon.awssdk.services.s3.model.ListObjectsV2Response;
 import software.amazon.awssdk.services.s3.model.NoSuchKeyException;
-import software.amazon.awssdk.services.s3.model.S3Exception;
+import software.amazon.awssdk.services.s3.model.S3Object;
 
-/** A folder of a bucket at any S3. */
+/** A folder in a bucket of any S3-compatible store. */
 public final class S3Bucket implements Bucket {
-
-    private static final Duration PATIENCE = Duration.ofMinutes(5);
-    private static final int MAX_LISTED = 2 * Repository.MAX_EXTENTS;
-
-    @FunctionalInterface
-    private interface Exchange<T> {
-        T run() throws IOException;
-    }
+    private static final int MAX_LISTED = 2 * BackupFolder.MAX_EXTENTS;
+    private static final int MAX_EMPTY_PAGES = 1_000;
+    private static final Pattern HOST_LABEL = Pattern.compile("[a-z0-9][a-z0-9-]{1,61}[a-z0-9]");
+    private static final Pattern IP_ADDRESS = Pattern.compile("[\\d.]+|\\[.*");
 
     private final String url;
     private final String bucket;
     private final String folder;
     private final S3Client client;
 
-    /** @param mayBeNear whether customers may name addresses of private networks and of this machine, and plain HTTP */
+    /** Connects to a folder. With {@code mayBeNear}, customers may use plain HTTP, and addresses of private networks or of this machine. */
     public S3Bucket(String url, BackupAccess access, boolean mayBeNear) throws IOException {
+        this(url, access, mayBeNear, new S3Connection());
+    }
+
+    S3Bucket(String url, BackupAccess access, boolean mayBeNear, S3Connection connection) throws IOException {
         Matcher parts = BackupAccess.URL.matcher(url);
         if (!parts.matches() || (!mayBeNear && !url.startsWith("https:"))) {
             throw new IOException(
-                    "the bucket is '" + url
-                            + "': accepted is https://HOST/BUCKET/FOLDER, for example https://s3.eu-west-1.amazonaws.com/backups/db");
-        }
-        if (!Stream.of(InetAddress.getAllByName(parts.group(2))).allMatch(address -> isAllowed(address, mayBeNear))) {
-            throw new IOException(
-                    parts.group(2) + " lies in the zone's own surroundings: name a bucket with a public address");
+                    "the backup URL is '" + url
+                            + "': it must be https://HOST/BUCKET/FOLDER, for example https://s3.eu-west-1.amazonaws.com/backups/db");
         }
         this.url = url;
         bucket = parts.group(3);
         folder = (parts.group(4) + "/").substring(1);
-        client = S3Client.builder()
-                .httpClientBuilder(UrlConnectionHttpClient.builder())
-                .endpointOverride(URI.create(parts.group(1)))
-                .forcePathStyle(true)
-                .region(Region.of(access.region()))
-                .credentialsProvider(StaticCredentialsProvider.create(
-                        AwsBasicCredentials.create(access.accessKey(), access.secretKey())))
-                // many stores know neither, and objects carry a tag of their own
-                .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
-                .serviceConfiguration(service -> service.chunkedEncodingEnabled(false))
-                .overrideConfiguration(limits -> limits.apiCallTimeout(PATIENCE))
-                .build();
+        String host = parts.group(2);
+        // The SDK would fall back to path style, and contact another host than the one that is checked below.
+        if (access.virtualHosted()
+                && (IP_ADDRESS.matcher(host).matches()
+                        || !HOST_LABEL.matcher(bucket).matches())) {
+            throw new IOException("virtual-hosted requests need a host name, and a bucket name of 3 to 63 characters"
+                    + " from a-z, 0-9 and '-': use --addressing-style path for " + url);
+        }
+        requireAllowed(access.virtualHosted() ? bucket + "." + host : host, mayBeNear, connection);
+        client = connection.client(URI.create(parts.group(1)), access);
+    }
+
+    private static void requireAllowed(String host, boolean mayBeNear, S3Connection connection) throws IOException {
+        try {
+            if (!Stream.of(connection.resolve(host)).allMatch(address -> isAllowed(address, mayBeNear))) {
+                throw new IOException(host + " has a private or link-local address, which this zone does not allow:"
+                        + " use a store with a public address");
+            }
+        } catch (UnknownHostException e) {
+            throw new IOException("the host name " + host + " does not resolve: check the backup URL", e);
+        }
     }
 
     static boolean isAllowed(InetAddress address, boolean mayBeNear) {
@@ -82,72 +87,134 @@ public final class S3Bucket implements Bucket {
 
     @Override
     public Optional<byte[]> get(String name, int maxBytes) throws IOException {
-        return exchange("read", () -> {
-            try (InputStream in =
-                    client.getObject(request -> request.bucket(bucket).key(folder + name))) {
-                return Optional.of(in.readNBytes(maxBytes));
+        return exchange("read", name, () -> {
+            try {
+                return Optional.of(client.getObject(
+                        request -> request.bucket(bucket).key(folder + name),
+                        (response, body) -> read(response, body, maxBytes)));
             } catch (NoSuchKeyException _) {
                 return Optional.empty();
             }
         });
     }
 
+    /** Runs inside the SDK's retry loop, so that a response that breaks off is requested again. */
+    private static byte[] read(GetObjectResponse response, InputStream body, int maxBytes) {
+        try {
+            byte[] content = body.readNBytes(maxBytes);
+            Long length = response.contentLength();
+            if (length != null && content.length < Math.min(length, maxBytes)) {
+                throw RetryableException.create("the response ended early");
+            }
+            return content;
+        } catch (IOException e) {
+            throw RetryableException.create("the response ended early", e);
+        }
+    }
+
     @Override
     public void put(String name, byte[] content) throws IOException {
         exchange(
                 "write",
+                name,
                 () -> client.putObject(
                         request -> request.bucket(bucket).key(folder + name), RequestBody.fromBytes(content)));
     }
 
     @Override
     public void delete(String name) throws IOException {
-        exchange(
-                "delete",
-                () -> client.deleteObject(request -> request.bucket(bucket).key(folder + name)));
+        exchange("delete", name, () -> {
+            try {
+                client.deleteObject(request -> request.bucket(bucket).key(folder + name));
+                return true;
+            } catch (NoSuchKeyException _) {
+                return false; // Amazon reports success for an object that is already gone, but other stores do not.
+            }
+        });
     }
 
     @Override
     public NavigableSet<String> list(String prefix) throws IOException {
-        List<String> names =
-                exchange(
-                        "list",
-                        () -> client
-                                .listObjectsV2Paginator(
-                                        request -> request.bucket(bucket).prefix(folder + prefix))
-                                .contents()
-                                .stream()
-                                .limit(MAX_LISTED + 1)
-                                .map(object -> object.key().substring(folder.length() + prefix.length()))
-                                .toList());
-        if (names.size() > MAX_LISTED) {
-            throw new IOException(url + " has more than " + MAX_LISTED
-                    + " objects: give each volume a folder of its own, or keep fewer backups");
+        NavigableSet<String> names = new TreeSet<>();
+        String start = folder + prefix;
+        String token = null;
+        int emptyPages = 0;
+        while (true) {
+            ListObjectsV2Response page = page(prefix, token);
+            int before = names.size();
+            page.contents().stream()
+                    .map(S3Object::key)
+                    .filter(key -> key.startsWith(start))
+                    .forEach(key -> names.add(key.substring(start.length())));
+            if (names.size() > MAX_LISTED) {
+                throw new IOException(url + " has more than " + MAX_LISTED
+                        + " objects: give each volume its own folder, or keep fewer backups");
+            }
+            token = page.nextContinuationToken();
+            boolean hasToken = token != null && !token.isEmpty();
+            if (page.isTruncated() == null ? !hasToken : !page.isTruncated()) {
+                return names;
+            }
+            emptyPages = names.size() == before ? emptyPages + 1 : 0;
+            if (!hasToken || emptyPages > MAX_EMPTY_PAGES) {
+                throw new IOException("the store at " + url
+                        + " returns an incomplete listing: it must support ListObjectsV2 with continuation tokens");
+            }
         }
-        return new TreeSet<>(names);
     }
 
-    private <T> T exchange(String verb, Exchange<T> exchange) throws IOException {
+    private ListObjectsV2Response page(String prefix, @Nullable String token) throws IOException {
+        return exchange(
+                "list",
+                prefix,
+                () -> client.listObjectsV2(request ->
+                        request.bucket(bucket).prefix(folder + prefix).continuationToken(token)));
+    }
+
+    private <T> T exchange(String verb, String name, Supplier<T> exchange) throws IOException {
         try {
-            return exchange.run();
-        } catch (S3Exception e) {
-            String code = Objects.requireNonNullElse(e.awsErrorDetails().errorCode(), "HTTP " + e.statusCode());
+            return exchange.get();
+        } catch (AwsServiceException e) {
             throw new IOException(
-                    "the bucket at " + url + " refuses to " + verb + " (" + code + "): " + advice(code), e);
+                    "the store at " + url + " refused to " + verb + " " + name + " (" + S3Connection.codeOf(e) + "): "
+                            + advice(verb, e),
+                    e);
         } catch (SdkException e) {
-            throw new IOException("the bucket at " + url + " does not answer: " + e.getMessage(), e);
+            throw new IOException(
+                    S3Connection.isUntrusted(e)
+                            ? "the TLS certificate of " + url + " is not trusted, has expired, or is for another host:"
+                                    + " for a private CA, pass its PEM file with --ca-bundle or AWS_CA_BUNDLE"
+                            : "the store at " + url + " did not respond to a request to " + verb + " " + name + ": "
+                                    + e.getMessage(),
+                    e);
         }
     }
 
-    private String advice(String code) {
-        return switch (code) {
+    private String advice(String verb, AwsServiceException response) {
+        if (S3Connection.isThrottled(response)) {
+            return "the store is throttling requests or is unavailable, and " + S3Connection.MAX_ATTEMPTS
+                    + " attempts failed";
+        }
+        if (S3Connection.isTransient(response)) {
+            return "the store reported an error in " + S3Connection.MAX_ATTEMPTS + " attempts; check its health";
+        }
+        return switch (S3Connection.codeOf(response)) {
             case "NoSuchBucket" -> "create the bucket '" + bucket + "', or correct its name";
-            case "InvalidAccessKeyId" -> "give another AWS_ACCESS_KEY_ID";
-            case "SignatureDoesNotMatch" -> "give the AWS_SECRET_ACCESS_KEY that belongs to the key";
+            case "InvalidAccessKeyId" -> "check AWS_ACCESS_KEY_ID; a temporary key also needs AWS_SESSION_TOKEN";
+            case "SignatureDoesNotMatch" -> "set the AWS_SECRET_ACCESS_KEY that belongs to the access key";
+            case "ExpiredToken", "InvalidToken", "InvalidTokenId", "TokenRefreshRequired" ->
+                "AWS_SESSION_TOKEN has expired or is not valid; run the command again with new credentials";
             case "AuthorizationHeaderMalformed", "PermanentRedirect" ->
-                "give the bucket's AWS_REGION, and the host of that region";
-            case "RequestTimeTooSkewed" -> "the zone's clock or the store's is wrong";
-            default -> "see that this is an S3 with room, and that the key may list, read, write and delete there";
+                "set AWS_REGION to the bucket's region, and use the host of that region";
+            case "SecondLevelDomainForbidden", "PathStyleDomainForbidden", "VirtualHostDomainRequired" ->
+                "the store requires virtual-hosted requests; add --addressing-style virtual";
+            case "InvalidObjectState" ->
+                "the object is archived; restore it in the store, and exclude the folder from lifecycle rules";
+            case "RequestTimeTooSkewed" -> "correct the clock of the zone or of the store";
+            case "AccessDenied" -> "the access key needs permission to " + verb + " objects in this folder";
+            default ->
+                "check that the URL names an S3 bucket with free space, that the access key may " + verb
+                        + " objects there, and whether the store needs --addressing-style virtual";
         };
     }
 

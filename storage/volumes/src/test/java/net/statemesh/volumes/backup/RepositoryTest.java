@@ -1,121 +1,105 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.volumes.backup;
 
+import static net.statemesh.volumes.backup.S3TestServer.ACCESS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.Base64;
-import java.util.BitSet;
-import java.util.List;
 import java.util.Properties;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.IntStream;
-import net.statemesh.volumes.source.Source;
+import net.statemesh.api.volume.VolumeSpec;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 class RepositoryTest {
-    private static final String MONDAY = "20260105T000000Z-one";
-    private static final String TUESDAY = "20260106T000000Z-one";
+    private static final String UNMARKED = "20261225T000000Z-one";
 
-    private final MemoryBucket bucket = new MemoryBucket();
+    @AutoClose
+    private final S3TestServer store = new S3TestServer();
 
-    /** Each extent is one letter, a million times; a blank is an empty one. */
-    record Letters(String text, AtomicInteger reads) implements Source {
-        Letters(String text) {
-            this(text, new AtomicInteger());
-        }
-
-        @Override
-        public long sizeBytes() {
-            return (long) text.length() << 20;
-        }
-
-        @Override
-        public BitSet extents() {
-            return IntStream.range(0, text.length())
-                    .filter(i -> text.charAt(i) != ' ')
-                    .collect(BitSet::new, BitSet::set, BitSet::or);
-        }
-
-        @Override
-        public byte[] read(int extent) {
-            reads.incrementAndGet();
-            return text.substring(extent, extent + 1).repeat(1 << 20).getBytes(StandardCharsets.US_ASCII);
-        }
-
-        @Override
-        public void close() {}
+    private Repository open(String passphrase, boolean isWriter) throws IOException {
+        return Repository.open(store.bucket(ACCESS), passphrase, isWriter);
     }
 
-    /** How many extents were read for it. */
-    private static int write(Repository repository, String name, String text) throws IOException {
-        Letters source = new Letters(text);
-        repository.write(name, source, text::charAt);
-        return source.reads.get();
-    }
-
-    /** longhorn/longhorn#9784: blocks went missing, and no increment healed that. juicedata/juicefs#6479: an error while listing deleted live objects. */
-    @Test
-    void incrementSendsWhatChangedOrWasLostAndPruningSparesWhatOthersName() throws Exception {
-        Repository repository = Repository.open(bucket, "words", true);
-        assertThat(write(repository, MONDAY, "a")).isOne();
-        bucket.delete("extents/" + bucket.list("extents/").first());
-        assertThat(write(repository, MONDAY, "ab cc")).isEqualTo(4);
-        assertThat(write(repository, TUESDAY, "ax cc")).isOne();
-        write(repository, "20260101T000000Z-other", "z");
-        assertThatThrownBy(() -> repository.find("")).hasMessageContainingAll("--at", TUESDAY);
-
-        byte[] list = bucket.objects.put("backups/" + TUESDAY, new byte[40]);
-        assertThatThrownBy(() -> repository.prune(List.of(MONDAY))).hasMessageContaining("lost or changed");
-        assertThat(bucket.list("extents/")).hasSize(5);
-
-        bucket.put("backups/" + TUESDAY, list);
-        repository.prune(List.of(MONDAY));
-        assertThat(bucket.list("extents/")).hasSize(4);
-        repository.compare(TUESDAY, repository.source(TUESDAY, () -> {}));
-        assertThatThrownBy(() -> repository.compare(TUESDAY, new Letters("ab cc")))
-                .hasMessageContaining("in extent 1");
-    }
-
-    @Test
-    void formatOneOpensWithItsPassphraseAlone() throws Exception {
+    private void load(String resource) throws IOException {
         Properties objects = new Properties();
-        try (InputStream in = RepositoryTest.class.getResourceAsStream("format-1.properties")) {
+        try (InputStream in = RepositoryTest.class.getResourceAsStream(resource)) {
             objects.load(in);
         }
         objects.stringPropertyNames()
-                .forEach(name -> bucket.put(name, Base64.getDecoder().decode(objects.getProperty(name))));
+                .forEach(name -> store.objects.put(name, Base64.getDecoder().decode(objects.getProperty(name))));
+    }
 
-        assertThatThrownBy(() -> Repository.open(bucket, "cafe", false))
-                .hasMessageContaining("STATEMESH_BACKUP_PASSPHRASE");
-        Repository repository =
-                Repository.open(bucket, "cafe\u0301", false); // it was made with the accent and the letter in one
-        assertThat(repository.source(repository.find(""), () -> {}).read(1)).isEqualTo(new Letters(" a").read(1));
+    private static String backUp(Repository repository, String text, String time) throws IOException {
+        Backups.Order order = new Backups.Order(
+                "default", "one", new VolumeSpec.Backup("url", 2, ""), () -> "", () -> repository, _ -> false);
+        return new BackupRun(repository.folder(), order, _ -> {})
+                .run(new Letters(text), text::charAt, Instant.parse(time))
+                .name();
     }
 
     @Test
-    void folderThatLostItsLabelIsNotBegunAnew() {
-        bucket.put("backups/" + MONDAY, new byte[1]);
+    void folderWithoutMarksIsRestoredWithItsPassphraseAloneAndIsNotChanged() throws Exception {
+        load("format-1.properties");
 
-        assertThatThrownBy(() -> Repository.open(bucket, "words", true)).hasMessageContaining("an empty one");
+        assertThatThrownBy(() -> open("cafe", false)).hasMessageContaining("STATEMESH_BACKUP_PASSPHRASE");
+        Repository repository = open("cafe\u0301", false); // It was written with the precomposed letter.
+        Repository.Choice choice = repository.choose("", "", "again");
+
+        assertThat(choice.warning()).contains("no verification mark");
+        assertThat(Letters.of(repository.source(choice.name(), () -> {}))).startsWith(" a");
+        assertThat(store.requests).extracting(S3TestServer.Request::method).containsOnly("GET", "LIST");
     }
 
-    @ParameterizedTest
-    @CsvSource({
-        "192.0.2.1, true, true",
-        "10.0.0.1, false, true",
-        "127.0.0.1, false, true",
-        "fd00::1, false, true",
-        "169.254.0.1, false, false"
-    })
-    void customersNameNoBucketInTheZonesOwnSurroundings(String address, boolean always, boolean whereAllowed) {
-        assertThat(S3Bucket.isAllowed(InetAddress.ofLiteral(address), false)).isEqualTo(always);
-        assertThat(S3Bucket.isAllowed(InetAddress.ofLiteral(address), true)).isEqualTo(whereAllowed);
+    @Test
+    void backupWithoutMarkStaysUntilEnoughVerifiedOnesReplaceIt() throws Exception {
+        load("format-1.properties");
+        Repository repository = open("caf\u00e9", true);
+
+        String first = backUp(repository, " b", "2026-12-26T00:00:00Z");
+        assertThat(repository.find("")).isEqualTo(first);
+        assertThat(Letters.of(repository.source(repository.find("20261225"), () -> {})))
+                .startsWith(" a");
+        assertThat(repository.names()).containsExactly(UNMARKED, first);
+
+        String second = backUp(repository, " c", "2026-12-27T00:00:00Z");
+        assertThat(repository.names()).containsExactly(first, second);
+        assertThat(store.names("extents/")).hasSize(2);
+    }
+
+    /** longhorn/longhorn#1212: one corrupt metadata object made the backups unusable. */
+    @Test
+    void losingTheLabelOrAnIndexLosesNothing() throws Exception {
+        String name = backUp(open("words", true), "ab", "2026-12-26T00:00:00Z");
+        byte[] label = store.objects.put("statemesh.json", "{\"format\":1".getBytes(StandardCharsets.UTF_8));
+        store.objects.remove("backups/" + name);
+
+        Repository repository = open("words", false);
+        assertThat(Letters.of(repository.source(repository.find(""), () -> {}))).isEqualTo("ab");
+        open("words", true).close();
+        assertThat(store.objects.get("statemesh.json")).isEqualTo(label);
+
+        store.objects.put("duplicates/" + name, new byte[40]);
+        assertThatThrownBy(() -> repository.source(name, () -> {})).hasMessageContainingAll("corrupt", "--at");
+    }
+
+    @Test
+    void folderThatLostItsLabelIsNotInitializedAgain() {
+        store.objects.put("backups/" + UNMARKED, new byte[1]);
+
+        assertThatThrownBy(() -> open("words", true)).hasMessageContaining("an empty one");
+        assertThat(store.objects).hasSize(1);
+    }
+
+    @Test
+    void laterFormatIsRefusedAndLeftAlone() {
+        store.objects.put("statemesh.json", "{\"format\":2}".getBytes(StandardCharsets.UTF_8));
+
+        assertThatThrownBy(() -> open("words", true)).hasMessageContaining("install a newer version");
+        assertThat(store.objects).hasSize(1);
     }
 }

@@ -28,8 +28,11 @@ public final class VolumeNames {
     /** The organisation in the controller's certificate. */
     public static final String CONTROLLER_GROUP = "statemesh:volumes";
 
-    /** Annotation of a new claim: {@code VOLUME#SNAPSHOT}, or {@code URL#BACKUP}; the newest backup for {@code URL#}. */
+    /** Annotation of a new claim: {@code VOLUME#SNAPSHOT}, or {@code URL#BACKUP}; the newest verified backup for {@code URL#}. */
     public static final String SOURCE = ApiGroup.GROUP + "/source";
+
+    /** Annotation of a new claim whose source is a folder with backups of several volumes: the name or id of the volume to restore. */
+    public static final String SOURCE_VOLUME = ApiGroup.GROUP + "/source-volume";
 
     /** Annotation of a claim, and of a replica that uses it: nodes with a copy, with commas between. */
     public static final String COPIES_ON = ApiGroup.GROUP + "/copies-on";

@@ -13,20 +13,22 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** What the owner of a volume wants beyond what its claim says. */
+/** The desired state of a volume, in addition to what its claim specifies. */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record VolumeSpec(
         @Size(max = MAX_SNAPSHOTS)
-        @JsonPropertyDescription("Names; one that is added is taken, one that is removed is deleted.")
+        @JsonPropertyDescription(
+                "The names of the snapshots. Adding a name takes a snapshot, and removing a name deletes it.")
         List<String> snapshots,
 
-        @JsonPropertyDescription("Daily backups; none without it.") @Nullable
+        @JsonPropertyDescription("Enables daily backups.") @Nullable
         Backup backup,
 
-        @JsonPropertyDescription("true: once it has no claim, its data go at once and for good.")
+        @JsonPropertyDescription(
+                "If true, the data is destroyed as soon as the claim is deleted, instead of after 7 days.")
         Boolean purge) {
-    /** A backup needs one more. */
+    /** A running backup takes one more snapshot. */
     public static final int MAX_SNAPSHOTS = 99;
 
     public VolumeSpec {
@@ -34,16 +36,18 @@ public record VolumeSpec(
         purge = Objects.requireNonNullElse(purge, false);
     }
 
-    /** Where backups go. */
+    /** The destination and retention of backups. */
     @JsonIgnoreProperties(ignoreUnknown = true)
     public record Backup(
-            @Required @Size(max = 1024) @JsonPropertyDescription("https://HOST/BUCKET/FOLDER of any S3.")
+            @Required
+            @Size(max = 1024)
+            @JsonPropertyDescription("The backup folder in an S3-compatible store: https://HOST/BUCKET/FOLDER.")
             String url,
 
-            @Min(1) @Max(1000) @Default("7") @JsonPropertyDescription("How many backups stay.")
+            @Min(1) @Max(1000) @Default("7") @JsonPropertyDescription("The number of verified backups to keep.")
             int keep,
 
-            @Size(max = 63) @JsonPropertyDescription("Any text; a change makes a backup now.")
+            @Size(max = 63) @JsonPropertyDescription("Any text. Changing it starts a backup immediately.")
             String nonce) {
         public Backup {
             nonce = Objects.requireNonNullElse(nonce, "");

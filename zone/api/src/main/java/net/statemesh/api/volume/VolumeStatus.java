@@ -4,82 +4,173 @@ package net.statemesh.api.volume;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import java.util.List;
+import java.util.Objects;
 import net.statemesh.api.Quantities;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What the zone knows of a volume. Times are of RFC 3339; a text that does not apply is empty.
- *
- * @param claim its name for people; it stays when the claim is deleted
- * @param message what is wrong, and what to do
- * @param sizeBytes 0 until it is made
- * @param storedBytes of one copy, snapshots included
- * @param filesBytes used of its file system, while that is mounted
- * @param source what it is filled from, see {@link VolumeNames#SOURCE}; empty once that has ended
- */
+/** The observed state of a volume. Times follow RFC 3339, and a text that does not apply is empty. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record VolumeStatus(
+        @JsonPropertyDescription("The name of the volume's claim. It stays after the claim is deleted.")
         String claim,
+
+        @JsonPropertyDescription("A summary of the volume's health.")
         Phase phase,
+
+        @JsonPropertyDescription("What is wrong with the volume and how to fix it.")
         String message,
+
+        @JsonPropertyDescription("The capacity; 0 until the volume is provisioned.")
         long sizeBytes,
+
+        @JsonPropertyDescription("The disk space that one volume replica uses, including snapshots.")
         long storedBytes,
+
+        @JsonPropertyDescription("The space used in the file system while it is mounted.")
         long filesBytes,
+
+        @JsonPropertyDescription("The node that has the volume attached.")
         String usedOn,
+
+        @JsonPropertyDescription("The desired number of volume replicas.")
         int wantedCopies,
-        List<Copy> copies,
+
+        @JsonPropertyDescription("The volume replicas.") List<Copy> copies,
+
+        @JsonPropertyDescription("The snapshots that have been taken.")
         List<Snapshot> snapshots,
+
+        @JsonPropertyDescription("The snapshot or backup that is being restored; empty once the restore has completed.")
         String source,
+
+        @JsonPropertyDescription("When all volume replicas were last checked for corruption.")
         String scrubbedAt,
+
+        @JsonPropertyDescription("When the claim was deleted.")
         String deletedAt,
-        @Nullable Backup backup) {
-    /** How a volume is. */
+
+        @JsonPropertyDescription("The result of the last backup attempt.") @Nullable
+        Backup backup,
+
+        @JsonPropertyDescription("The progress of the running backup.") @Nullable
+        BackupProgress backupProgress,
+
+        @JsonPropertyDescription("The progress and result of the restore that created the volume.") @Nullable
+        RestoreStatus restore) {
+    /** A summary of a volume's health. */
     public enum Phase {
         @JsonProperty("Pending")
         PENDING,
         @JsonProperty("Healthy")
         HEALTHY,
-        /** It serves, and fetches what it has not got yet from a snapshot or a backup. */
+        /** The volume is usable while its data is fetched from a snapshot or a backup. */
         @JsonProperty("Filling")
         FILLING,
-        /** It serves with fewer copies than wanted. */
+        /** The volume is usable, with fewer replicas than desired. */
         @JsonProperty("Degraded")
         DEGRADED,
-        /** Reads and writes wait. */
+        /** Reads and writes block. */
         @JsonProperty("Unavailable")
         UNAVAILABLE,
         @JsonProperty("Deleted")
         DELETED
     }
 
-    /** Its state is in words for people. */
+    /** One volume replica. {@code whole} means in sync, and {@code state} is text for people. */
     public record Copy(String node, boolean whole, String state, long syncMicros) {}
 
     public record Snapshot(String name, String takenAt, long sizeBytes) {}
 
-    /**
-     * The last attempt, and what is in the bucket.
-     *
-     * @param names oldest first
-     * @param provenAt when one was last restored into a trial volume, read and compared
-     */
+    /** The result of the last backup attempt. */
+    @JsonIgnoreProperties(ignoreUnknown = true)
     public record Backup(
-            String url,
-            String nonce,
-            String attemptedAt,
-            String failure,
-            List<String> names,
-            long sentBytes,
-            String provenAt) {}
+            @JsonPropertyDescription("The backup folder.") String url,
 
-    /** How the message begins when nodes have no room for that size. */
+            @JsonPropertyDescription("The value of spec.backup.nonce at the last attempt.")
+            String nonce,
+
+            @JsonPropertyDescription("When the last attempt started.")
+            String attemptedAt,
+
+            @JsonPropertyDescription("Why the last attempt failed; empty if it succeeded.")
+            String failure,
+
+            @JsonPropertyDescription("The backups of this volume in the folder, oldest first.")
+            List<String> names,
+
+            @JsonPropertyDescription("The amount of data that the last backup uploaded.")
+            long sentBytes,
+
+            @JsonPropertyDescription("When a backup was last downloaded and verified.")
+            String provenAt,
+
+            @JsonPropertyDescription(
+                    "A problem that did not fail the backup, such as old backups that cannot be deleted.")
+            String warning) {
+        public Backup {
+            warning = Objects.requireNonNullElse(warning, "");
+        }
+
+        /** Without a warning. */
+        public Backup(
+                String url,
+                String nonce,
+                String attemptedAt,
+                String failure,
+                List<String> names,
+                long sentBytes,
+                String provenAt) {
+            this(url, nonce, attemptedAt, failure, names, sentBytes, provenAt, "");
+        }
+    }
+
+    /** The progress of a running backup. The stage is {@code uploading}, {@code verifying} or {@code pruning}. */
+    public record BackupProgress(String stage, long doneBytes, long totalBytes) {}
+
+    /** Without a running backup or a restore. */
+    public VolumeStatus(
+            String claim,
+            Phase phase,
+            String message,
+            long sizeBytes,
+            long storedBytes,
+            long filesBytes,
+            String usedOn,
+            int wantedCopies,
+            List<Copy> copies,
+            List<Snapshot> snapshots,
+            String source,
+            String scrubbedAt,
+            String deletedAt,
+            @Nullable Backup backup) {
+        this(
+                claim,
+                phase,
+                message,
+                sizeBytes,
+                storedBytes,
+                filesBytes,
+                usedOn,
+                wantedCopies,
+                copies,
+                snapshots,
+                source,
+                scrubbedAt,
+                deletedAt,
+                backup,
+                null,
+                null);
+    }
+
+    /** The beginning of the message when the nodes lack the capacity for this size. */
     public static String cannotGrowTo(long bytes) {
         return "it cannot grow to " + Quantities.ofBytes(Math.ceilDiv(bytes, 1L << 20) << 20) + ": ";
     }
 
-    /** Of a volume that is not in the catalog. */
+    /** The status of a volume that is not in the catalog. */
     public static VolumeStatus pending(String claim, String message, String source, String deletedAt) {
         return new VolumeStatus(
                 claim,
@@ -98,12 +189,25 @@ public record VolumeStatus(
                 null);
     }
 
-    /** The rest stays as it was last known. */
+    /** Reports that the catalog is unavailable, and keeps the last known values. */
     public VolumeStatus unknown(String why) {
+        Phase next = phase == Phase.PENDING || phase == Phase.DELETED ? phase : Phase.UNAVAILABLE;
+        return with(next, why, backupProgress, restore);
+    }
+
+    public VolumeStatus withTransfers(@Nullable BackupProgress newProgress, @Nullable RestoreStatus newRestore) {
+        return with(phase, message, newProgress, newRestore);
+    }
+
+    private VolumeStatus with(
+            Phase newPhase,
+            String newMessage,
+            @Nullable BackupProgress newProgress,
+            @Nullable RestoreStatus newRestore) {
         return new VolumeStatus(
                 claim,
-                phase == Phase.PENDING || phase == Phase.DELETED ? phase : Phase.UNAVAILABLE,
-                why,
+                newPhase,
+                newMessage,
                 sizeBytes,
                 storedBytes,
                 filesBytes,
@@ -114,6 +218,8 @@ public record VolumeStatus(
                 source,
                 scrubbedAt,
                 deletedAt,
-                backup);
+                backup,
+                newProgress,
+                newRestore);
     }
 }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Volumes: block storage that outlives replicas and nodes. */
+/** The Volume resource, and the names and ports that the components of replicated block storage share. */
 @NullMarked
 package net.statemesh.api.volume;
 

@@ -31,32 +31,32 @@ spec:
           spec:
             properties:
               backup:
-                description: "Daily backups; none without it."
+                description: "Enables daily backups."
                 properties:
                   keep:
                     default: 7
-                    description: "How many backups stay."
+                    description: "The number of verified backups to keep."
                     maximum: 1000.0
                     minimum: 1.0
                     type: "integer"
                   nonce:
-                    description: "Any text; a change makes a backup now."
+                    description: "Any text. Changing it starts a backup immediately."
                     maxLength: 63
                     type: "string"
                   url:
-                    description: "https://HOST/BUCKET/FOLDER of any S3."
+                    description: "The backup folder in an S3-compatible store: https://HOST/BUCKET/FOLDER."
                     maxLength: 1024
                     type: "string"
                 required:
                 - "url"
                 type: "object"
               purge:
-                description: "true: once it has no claim, its data go at once and\
-                  \ for good."
+                description: "If true, the data is destroyed as soon as the claim\
+                  \ is deleted, instead of after 7 days."
                 type: "boolean"
               snapshots:
-                description: "Names; one that is added is taken, one that is removed\
-                  \ is deleted."
+                description: "The names of the snapshots. Adding a name takes a snapshot,\
+                  \ and removing a name deletes it."
                 items:
                   type: "string"
                 maxItems: 99
@@ -65,34 +65,62 @@ spec:
           status:
             properties:
               backup:
+                description: "The result of the last backup attempt."
                 properties:
                   attemptedAt:
+                    description: "When the last attempt started."
                     nullable: true
                     type: "string"
                   failure:
+                    description: "Why the last attempt failed; empty if it succeeded."
                     nullable: true
                     type: "string"
                   names:
+                    description: "The backups of this volume in the folder, oldest\
+                      \ first."
                     items:
                       nullable: true
                       type: "string"
                     type: "array"
                   nonce:
+                    description: "The value of spec.backup.nonce at the last attempt."
                     nullable: true
                     type: "string"
                   provenAt:
+                    description: "When a backup was last downloaded and verified."
                     nullable: true
                     type: "string"
                   sentBytes:
+                    description: "The amount of data that the last backup uploaded."
                     type: "integer"
                   url:
+                    description: "The backup folder."
+                    nullable: true
+                    type: "string"
+                  warning:
+                    description: "A problem that did not fail the backup, such as\
+                      \ old backups that cannot be deleted."
                     nullable: true
                     type: "string"
                 type: "object"
+              backupProgress:
+                description: "The progress of the running backup."
+                properties:
+                  doneBytes:
+                    type: "integer"
+                  stage:
+                    nullable: true
+                    type: "string"
+                  totalBytes:
+                    type: "integer"
+                type: "object"
               claim:
+                description: "The name of the volume's claim. It stays after the claim\
+                  \ is deleted."
                 nullable: true
                 type: "string"
               copies:
+                description: "The volume replicas."
                 items:
                   properties:
                     node:
@@ -108,14 +136,18 @@ spec:
                   type: "object"
                 type: "array"
               deletedAt:
+                description: "When the claim was deleted."
                 nullable: true
                 type: "string"
               filesBytes:
+                description: "The space used in the file system while it is mounted."
                 type: "integer"
               message:
+                description: "What is wrong with the volume and how to fix it."
                 nullable: true
                 type: "string"
               phase:
+                description: "A summary of the volume's health."
                 enum:
                 - "Degraded"
                 - "Deleted"
@@ -124,12 +156,66 @@ spec:
                 - "Pending"
                 - "Unavailable"
                 type: "string"
+              restore:
+                description: "The progress and result of the restore that created\
+                  \ the volume."
+                properties:
+                  completedAt:
+                    description: "When the last data was fetched; empty until then."
+                    nullable: true
+                    type: "string"
+                  doneBytes:
+                    description: "The amount of data processed so far, including missing\
+                      \ data."
+                    type: "integer"
+                  keep:
+                    description: "The retention count that the backup was made with;\
+                      \ 0 if it is unknown."
+                    type: "integer"
+                  missing:
+                    description: "The first 100 ranges of the volume that could not\
+                      \ be restored."
+                    items:
+                      properties:
+                        lengthBytes:
+                          type: "integer"
+                        object:
+                          nullable: true
+                          type: "string"
+                        offsetBytes:
+                          type: "integer"
+                      type: "object"
+                    type: "array"
+                  missingBytes:
+                    description: "The amount of data that was missing or corrupt in\
+                      \ the bucket."
+                    type: "integer"
+                  source:
+                    description: "VOLUME-ID#SNAPSHOT or URL#BACKUP."
+                    nullable: true
+                    type: "string"
+                  startedAt:
+                    description: "When the restore started."
+                    nullable: true
+                    type: "string"
+                  totalBytes:
+                    description: "The amount of data in the source."
+                    type: "integer"
+                  warning:
+                    description: "Anything unusual about the chosen backup, such as\
+                      \ a missing verification mark."
+                    nullable: true
+                    type: "string"
+                type: "object"
               scrubbedAt:
+                description: "When all volume replicas were last checked for corruption."
                 nullable: true
                 type: "string"
               sizeBytes:
+                description: "The capacity; 0 until the volume is provisioned."
                 type: "integer"
               snapshots:
+                description: "The snapshots that have been taken."
                 items:
                   properties:
                     name:
@@ -143,14 +229,20 @@ spec:
                   type: "object"
                 type: "array"
               source:
+                description: "The snapshot or backup that is being restored; empty\
+                  \ once the restore has completed."
                 nullable: true
                 type: "string"
               storedBytes:
+                description: "The disk space that one volume replica uses, including\
+                  \ snapshots."
                 type: "integer"
               usedOn:
+                description: "The node that has the volume attached."
                 nullable: true
                 type: "string"
               wantedCopies:
+                description: "The desired number of volume replicas."
                 type: "integer"
             type: "object"
         required:
