@@ -3,19 +3,34 @@ package net.statemesh.cli.volumes;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import net.statemesh.api.error.StateMeshException;
+import net.statemesh.api.volume.BackupAccess;
+import net.statemesh.cli.CliErrors;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.WaitOptions;
 import net.statemesh.cli.output.Console;
 import net.statemesh.cli.output.Sizes;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code volumes backup}. */
+@Command(
+        description = BucketOptions.HELP,
+        footer = {
+            "",
+            "Examples:",
+            "  statemesh volumes backup db-data --to s3://backups/db --keep 14",
+            "  statemesh volumes backup db-data --off"
+        })
 final class BackUpVolume extends VolumeVerb {
+    private static final int MAX_KEPT = 1000;
+
     @Parameters(paramLabel = "NAME", description = "Name of the volume.")
     private String name = "";
 
@@ -23,14 +38,17 @@ final class BackUpVolume extends VolumeVerb {
             names = "--to",
             paramLabel = "URL",
             description =
-                    "s3://BUCKET/FOLDER or https://HOST/BUCKET/FOLDER; else where the last one went." + BucketKeys.HELP)
+                    "Backup folder: s3://BUCKET/FOLDER or https://HOST/BUCKET/FOLDER (default: the volume's current folder).")
     private @Nullable String to;
 
-    @Option(names = "--keep", paramLabel = "N", description = "How many backups stay (default: 7).")
+    @Option(names = "--keep", paramLabel = "N", description = "Number of verified backups to keep (default: 7).")
     private @Nullable Integer keep;
 
-    @Option(names = "--off", description = "Make no more backups; those in the bucket stay.")
+    @Option(names = "--off", description = "Stop the daily backups. Existing backups stay in the bucket.")
     private boolean off;
+
+    @Mixin
+    private final BucketOptions bucket = new BucketOptions();
 
     @Mixin
     private final WaitOptions wait = new WaitOptions();
@@ -41,47 +59,110 @@ final class BackUpVolume extends VolumeVerb {
 
     @Override
     void run(ProjectVolumes volumes, Console console) {
+        if (keep != null && (keep < 1 || keep > MAX_KEPT)) {
+            throw VolumeErrors.of(CliErrors.USAGE, "--keep is " + keep + ": it must be from 1 to " + MAX_KEPT + ".");
+        }
         if (off) {
             volumes.changeSpec(name, (_, spec) -> spec.putNull("backup"));
-            console.done("no more backups of " + name);
-            return;
+            console.done("stopped the daily backups of " + name);
+        } else {
+            backUp(volumes, console, volumes.findOwn(name));
         }
-        VolumeView before = volumes.findOwn(name);
+        reportVolume(volumes, name);
+    }
+
+    private void backUp(ProjectVolumes volumes, Console console, VolumeView before) {
+        Map<String, String> variables = session.environment().variables();
         JsonNode earlier = before.volume().at("/spec/backup");
-        BucketKeys keys = new BucketKeys(volumes, session.environment().variables());
-        String url = keys.url("--to", to != null ? to : earlier.path("url").asText());
-        Runnable undoKeys = keys.store(url);
-        String nonce = UUID.randomUUID().toString();
-        volumes.changeSpec(name, (_, spec) -> {
-            ObjectNode backup = spec.putObject("backup").put("url", url).put("nonce", nonce);
-            Optional.ofNullable(keep).ifPresent(count -> backup.put("keep", count));
-        });
+        if (to == null && !earlier.has("url")) {
+            throw VolumeErrors.of(
+                    CliErrors.USAGE,
+                    "The volume '" + name + "' has no backup folder yet.",
+                    "statemesh volumes backup " + name + " --to "
+                            + before.restoredFromUrl().orElse("s3://BUCKET/FOLDER"));
+        }
+        String url = to != null
+                ? BucketOptions.url("--to", to, variables)
+                : earlier.path("url").asText();
+        StoredCredentials credentials = StoredCredentials.ofBackups(volumes);
+        String key = BackupAccess.keyOf(url);
+        Optional<BackupAccess> stored = credentials.find(key);
+        BackupAccess access = bucket.access(url, variables, stored);
+        boolean areNew = !stored.equals(Optional.of(access));
+        if (areNew) {
+            credentials.put(key, access);
+            console.progress("  using new credentials for " + url + " (access key " + access.accessKey() + ")");
+        }
+        if (!access.sessionToken().isEmpty()) {
+            warn("the access key is temporary, so daily backups will fail when AWS_SESSION_TOKEN expires."
+                    + " Run this command again with new credentials before then");
+        }
+        String nonce = schedule(volumes, name, url, keep);
         if (!wait.wanted()) {
             return;
         }
-        console.progress(name + "  is backed up to " + url + ", then restored into a trial volume");
-        VolumeView after = volumes.await(
-                before.claim(),
-                wait.timeout(),
-                "backed up",
-                volume -> volume.text("/backup/nonce").equals(nonce));
+        console.progress("backing up " + name + " to " + url);
+        VolumeView after = transferWatch(volumes, wait)
+                .await(
+                        before.claim(),
+                        "backed up",
+                        BackUpVolume::step,
+                        volume -> volume.text("/backup/nonce").equals(nonce));
         if (after.text("/backup/failure").isEmpty()) {
-            console.done("backed up and proven; "
-                    + Sizes.binary(after.status().at("/backup/sentBytes").asLong())
-                    + " were sent. From now on every day");
+            console.done("backed up and verified " + name + "; uploaded "
+                    + Sizes.binary(after.status().at("/backup/sentBytes").asLong()) + ". The backup repeats every day");
+            warn(after.text("/backup/warning"));
             return;
         }
-        JsonNode names = after.status().at("/backup/names");
-        if (names.isEmpty()
-                || names.equals(
-                        before.status().at("/backup/names"))) { // a mistyped key must not end backups that worked
-            undoKeys.run();
+        // A mistyped key or URL must not end backups that worked.
+        if (areNew) {
+            stored.ifPresentOrElse(old -> credentials.put(key, old), () -> credentials.removeIf(key::equals));
+        }
+        boolean isUndone = areNew || !earlier.path("url").asText().equals(url);
+        if (isUndone) {
             volumes.changeSpec(
                     name, (_, spec) -> spec.set("backup", earlier.isMissingNode() ? spec.nullNode() : earlier));
         }
-        throw VolumeErrors.of(
+        throw failure(after, url, isUndone);
+    }
+
+    private StateMeshException failure(VolumeView after, String url, boolean isUndone) {
+        return VolumeErrors.of(
                 VolumeErrors.REFUSED,
-                "The backup of '" + name + "' failed: " + after.text("/backup/failure") + ".",
+                "The backup of '" + name + "' failed: " + after.text("/backup/failure") + ". "
+                        + (isUndone
+                                ? "The backup settings and the stored credentials are unchanged."
+                                : "The zone tries again every 15 minutes."),
                 "statemesh volumes backup " + name + " --to " + url);
+    }
+
+    /**
+     * Enables daily backups, starts one now, and returns the nonce that its result will carry. A restored volume that writes to the folder it came from
+     * inherits the retention count, so that the default does not shorten the history.
+     */
+    static String schedule(ProjectVolumes volumes, String name, String url, @Nullable Integer keep) {
+        String nonce = UUID.randomUUID().toString();
+        volumes.changeSpec(name, (volume, spec) -> {
+            ObjectNode backup = spec.putObject("backup").put("url", url).put("nonce", nonce);
+            int inherited = volume.status().at("/restore/keep").asInt();
+            if (keep != null) {
+                backup.put("keep", keep);
+            } else if (inherited > 0
+                    && !volume.volume().at("/spec/backup").has("url")
+                    && volume.restoredFromUrl().equals(Optional.of(url))) {
+                backup.put("keep", inherited);
+            }
+        });
+        return nonce;
+    }
+
+    private static Optional<TransferWatch.Step> step(VolumeView volume) {
+        return Optional.ofNullable(volume.status().get("backupProgress"))
+                .map(progress -> new TransferWatch.Step(
+                        progress.path("stage").asText(),
+                        progress.path("doneBytes").asLong(),
+                        progress.path("totalBytes").asLong(),
+                        ""))
+                .or(() -> volume.restoreStep());
     }
 }

@@ -17,10 +17,13 @@ final class DeleteVolume extends VolumeVerb {
     @Parameters(paramLabel = "NAME", description = "Name or id of the volume.")
     private String name = "";
 
-    @Option(names = "--snapshot", paramLabel = "SNAPSHOT", description = "Delete only this snapshot of it, for good.")
+    @Option(names = "--snapshot", paramLabel = "SNAPSHOT", description = "Delete only this snapshot, permanently.")
     private @Nullable String snapshot;
 
-    @Option(names = "--purge", description = "Destroy its data and its key now; only a backup brings it back.")
+    @Option(
+            names = "--purge",
+            description =
+                    "Destroy the data and the encryption key now. Only a backup can restore the volume afterwards.")
     private boolean purge;
 
     @Mixin
@@ -41,12 +44,15 @@ final class DeleteVolume extends VolumeVerb {
             requireUnused(volumes, volume);
         }
         String consequence = purge || !volume.isOwn()
-                ? " for good?"
-                : "? It can be brought back for " + VolumeNames.KEPT.toDays() + " days.";
+                ? " permanently?"
+                : "? It can be restored for " + VolumeNames.KEPT.toDays() + " days.";
         if (confirmation.given(
                 session,
                 "Delete the volume '" + volume.name() + "' (" + Sizes.binary(volume.sizeBytes()) + ")" + consequence)) {
             console.done(volumes.delete(volume, purge));
+            report(
+                    volume.name(),
+                    () -> volume.document().put("phase", "Deleted").put("purged", purge));
         }
     }
 
@@ -64,7 +70,7 @@ final class DeleteVolume extends VolumeVerb {
             throw VolumeErrors.of(
                     VolumeErrors.IN_USE,
                     "The pod '" + pods.getFirst() + "' has the volume '" + name + "'.",
-                    "delete that pod, or the workload that it belongs to");
+                    "delete that pod, or the workload that owns it");
         }
     }
 
@@ -75,13 +81,14 @@ final class DeleteVolume extends VolumeVerb {
                     "'" + name + "' has no snapshot '" + which + "'.",
                     "statemesh volumes info " + name);
         }
-        if (confirmation.given(session, "Delete the snapshot '" + which + "' of '" + name + "' for good?")) {
+        if (confirmation.given(session, "Delete the snapshot '" + which + "' of '" + name + "' permanently?")) {
             volumes.changeSpec(
                     name,
                     (volume, spec) -> volume.wantedSnapshots().stream()
                             .filter(each -> !each.equals(which))
                             .forEach(spec.putArray("snapshots")::add));
             session.console().done("deleted  snapshot " + name + "/" + which);
+            report(which, () -> volumes.find(name).document().put("deletedSnapshot", which));
         }
     }
 }

@@ -8,15 +8,10 @@ import net.statemesh.cli.output.Ages;
 import net.statemesh.cli.output.Console;
 import net.statemesh.cli.output.Listing;
 import net.statemesh.cli.output.Listing.Column;
-import net.statemesh.cli.output.OutputOption;
 import net.statemesh.cli.output.Sizes;
-import picocli.CommandLine.Mixin;
 
 /** {@code volumes list}. */
 final class ListVolumes extends VolumeVerb {
-    @Mixin
-    private final OutputOption output = new OutputOption();
-
     ListVolumes(Session session) {
         super(session);
     }
@@ -38,7 +33,7 @@ final class ListVolumes extends VolumeVerb {
                                         volume -> Integer.toString(
                                                 volume.takenSnapshots().size())),
                                 Column.of(
-                                        "RESTORE PROVEN",
+                                        "BACKUP VERIFIED",
                                         volume -> volume.provenAt().isEmpty()
                                                 ? "-"
                                                 : Ages.since(volume.provenAt(), now) + " ago"),

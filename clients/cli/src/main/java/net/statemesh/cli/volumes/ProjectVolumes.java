@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -101,7 +102,7 @@ public record ProjectVolumes(ApiClient api, String project) {
         if (!found.isOwn()) {
             throw VolumeErrors.of(
                     VolumeErrors.REFUSED,
-                    "The volume '" + name + "' is not made yet, or not by StateMesh's own storage.",
+                    "The volume '" + name + "' is not provisioned yet, or belongs to another storage driver.",
                     "statemesh volumes info " + name);
         }
         return found;
@@ -127,18 +128,32 @@ public record ProjectVolumes(ApiClient api, String project) {
 
     /** @param doing completes "The volume is not … after 5 s" */
     VolumeView await(JsonNode claim, Duration timeout, String doing, Predicate<VolumeView> reached) {
-        String name = claim.at("/metadata/name").asText();
+        return watch(claim, timeout, reached).orElseThrow(() -> timedOut(claim, timeout, doing, List.of()));
+    }
+
+    /** Empty if the volume does not reach that state in time. */
+    Optional<VolumeView> watch(JsonNode claim, Duration timeout, Predicate<VolumeView> reached) {
         return new ObjectStates(api, ApiPaths.volumes(project), idOf(claim))
                 .await(
                         timeout,
                         volume -> volume.filter(found -> found.has("status"))
                                 .map(found -> new VolumeView(claim, found))
-                                .filter(reached))
-                .orElseThrow(() -> VolumeErrors.of(
-                        VolumeErrors.TIMEOUT,
-                        "The volume '" + name + "' is not " + doing + " after " + timeout.toSeconds()
-                                + " s; the zone goes on with it.",
-                        "statemesh volumes info " + name));
+                                .filter(reached));
+    }
+
+    static StateMeshException timedOut(JsonNode claim, Duration timeout, String doing, List<String> evidence) {
+        String name = claim.at("/metadata/name").asText();
+        return new StateMeshException(
+                VolumeErrors.TIMEOUT,
+                "The volume '" + name + "' is not " + doing + " after " + timeout.toSeconds()
+                        + " s. The operation continues in the background.",
+                evidence,
+                List.of("statemesh volumes info " + name));
+    }
+
+    /** Removes the credentials that were given for restoring this volume. */
+    void forgetRestoreCredentials(String name) {
+        StoredCredentials.ofRestores(this).removeIf(key -> key.startsWith(name + "."));
     }
 
     /** Those of StatefulSets and the like that mount a volume or are about to; replicas of applications are not among them. */
@@ -220,11 +235,16 @@ public record ProjectVolumes(ApiClient api, String project) {
         }
         if (!volume.isDeleted()) {
             api.delete(claimPath(volume.name()));
+            boolean isFinished = purge || volume.text("/source").isEmpty();
+            if (isFinished && volume.askedSource().contains("/")) {
+                forgetRestoreCredentials(volume.name());
+            }
         }
         boolean isKept = !purge && !volume.status().path("copies").isEmpty();
         return "deleted  volume " + volume.name()
                 + (isKept
-                        ? "; for " + VolumeNames.KEPT.toDays() + " days: statemesh volumes restore " + volume.name()
+                        ? "; to undo this within " + VolumeNames.KEPT.toDays() + " days: statemesh volumes restore "
+                                + volume.name()
                         : "");
     }
 

@@ -22,7 +22,7 @@ final class ResizeVolume extends VolumeVerb {
     @Parameters(index = "0", paramLabel = "NAME", description = "Name of the volume.")
     private String name = "";
 
-    @Parameters(index = "1", paramLabel = "SIZE", description = "The new size: 20Gi.")
+    @Parameters(index = "1", paramLabel = "SIZE", description = "New size, such as 20Gi.")
     private String size = "";
 
     @Mixin
@@ -39,9 +39,9 @@ final class ResizeVolume extends VolumeVerb {
         if (bytes < before.sizeBytes() - (1 << 20)) {
             throw VolumeErrors.of(
                     CliErrors.USAGE,
-                    "SIZE is '" + size + "': accepted is " + Sizes.binary(before.sizeBytes())
-                            + " or more; a volume does not shrink.",
-                    "copy its files to a smaller one");
+                    "SIZE is '" + size + "': it must be " + Sizes.binary(before.sizeBytes())
+                            + " or more, because a volume cannot shrink.",
+                    "copy its files to a smaller volume");
         }
         request(volumes, before, bytes);
         if (wait.wanted()) {
@@ -49,15 +49,16 @@ final class ResizeVolume extends VolumeVerb {
             VolumeView after = volumes.await(
                     before.claim(),
                     wait.timeout(),
-                    "larger",
+                    "resized",
                     volume -> volume.sizeBytes() >= bytes || volume.trouble().startsWith(refusal));
             if (after.sizeBytes() < bytes) {
                 request(volumes, before, after.sizeBytes());
                 throw VolumeErrors.of(
-                        VolumeErrors.REFUSED, "The volume '" + name + "' stays as it is: " + after.trouble() + ".");
+                        VolumeErrors.REFUSED, "The volume '" + name + "' was not resized: " + after.trouble() + ".");
             }
             console.done("resized  " + name + " to " + Sizes.binary(after.sizeBytes()));
         }
+        reportVolume(volumes, name);
     }
 
     private static void request(ProjectVolumes volumes, VolumeView volume, long bytes) {

@@ -20,7 +20,11 @@ final class TakeSnapshot extends VolumeVerb {
     @Parameters(index = "0", paramLabel = "NAME", description = "Name of the volume.")
     private String name = "";
 
-    @Parameters(index = "1", arity = "0..1", paramLabel = "SNAPSHOT", description = "Its name; else date and time.")
+    @Parameters(
+            index = "1",
+            arity = "0..1",
+            paramLabel = "SNAPSHOT",
+            description = "Name of the snapshot (default: the current date and time).")
     private String snapshot = TIME.format(Instant.now());
 
     @Mixin
@@ -38,14 +42,14 @@ final class TakeSnapshot extends VolumeVerb {
                     || volume.takenSnapshots().contains(snapshot)) {
                 throw VolumeErrors.of(
                         VolumeErrors.IN_USE,
-                        "'" + name + "' has a snapshot '" + snapshot + "' already.",
-                        "another name",
+                        "'" + name + "' already has a snapshot '" + snapshot + "'.",
+                        "choose another name",
                         remove + snapshot);
             }
             if (volume.wantedSnapshots().size() >= VolumeSpec.MAX_SNAPSHOTS) {
                 throw VolumeErrors.of(
                         VolumeErrors.REFUSED,
-                        "'" + name + "' has " + VolumeSpec.MAX_SNAPSHOTS + " snapshots, which is the most.",
+                        "'" + name + "' has " + VolumeSpec.MAX_SNAPSHOTS + " snapshots, which is the limit.",
                         remove + volume.wantedSnapshots().getFirst());
             }
             Stream.concat(volume.wantedSnapshots().stream(), Stream.of(label("SNAPSHOT", snapshot)))
@@ -57,9 +61,13 @@ final class TakeSnapshot extends VolumeVerb {
                     wait.timeout(),
                     "snapshotted",
                     volume -> volume.takenSnapshots().contains(snapshot));
-            console.done("snapshot of " + name + "; to use it: statemesh volumes restore NEW --snapshot " + name + "/"
-                    + snapshot);
+            console.done("took a snapshot of " + name + "; to restore it: statemesh volumes restore NEW --snapshot "
+                    + name + "/" + snapshot);
         }
-        console.result(snapshot);
+        if (output.format().isDocument()) {
+            report(snapshot, () -> volumes.find(name).document().put("snapshot", snapshot));
+        } else {
+            console.result(snapshot);
+        }
     }
 }

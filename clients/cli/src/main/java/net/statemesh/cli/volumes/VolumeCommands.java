@@ -12,16 +12,16 @@ public final class VolumeCommands {
     public static CommandEntry.Group group() {
         return CommandEntry.group(
                 "volumes",
-                "Storage that outlives replicas and nodes.",
-                leaf("list", "List the volumes of a project, deleted ones too.", ListVolumes::new),
-                leaf("info", "Show copies, snapshots and backups.", VolumeInfo::new),
-                leaf("snapshot", "Keep a volume's content of this moment.", TakeSnapshot::new),
+                "Manage persistent volumes, snapshots and backups.",
+                leaf("list", "List the volumes of a project, including deleted ones.", ListVolumes::new),
+                leaf("info", "Show a volume's health, replicas, snapshots and backups.", VolumeInfo::new),
+                leaf("snapshot", "Take a snapshot of a volume.", TakeSnapshot::new),
                 leaf(
                         "restore",
-                        "Bring a deleted volume back, or make a new one of a snapshot or a backup.",
+                        "Restore a deleted volume, or create a volume from a snapshot or a backup.",
                         RestoreVolume::new),
-                leaf("resize", "Make a volume larger while it is in use.", ResizeVolume::new),
-                leaf("backup", "Back a volume up to an S3 bucket, now and every day.", BackUpVolume::new),
-                leaf("delete", "Delete a volume; it can be brought back for a week.", DeleteVolume::new));
+                leaf("resize", "Expand a volume, also while it is in use.", ResizeVolume::new),
+                leaf("backup", "Back up a volume to an S3 bucket, now and every day.", BackUpVolume::new),
+                leaf("delete", "Delete a volume. It can be restored for 7 days.", DeleteVolume::new));
     }
 }

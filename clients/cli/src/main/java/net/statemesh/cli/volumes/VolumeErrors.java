@@ -16,6 +16,8 @@ public final class VolumeErrors {
     public static final ErrorCode REFUSED = new ErrorCode("SM-VOLUME-003", ErrorKind.USER);
     /** It was not done within the time given; the zone goes on with it. */
     public static final ErrorCode TIMEOUT = new ErrorCode("SM-VOLUME-004", ErrorKind.TIMEOUT);
+    /** The volume was restored in part, because objects of the backup are missing or corrupt. */
+    public static final ErrorCode INCOMPLETE = new ErrorCode("SM-VOLUME-005", ErrorKind.PLATFORM);
 
     private VolumeErrors() {}
 

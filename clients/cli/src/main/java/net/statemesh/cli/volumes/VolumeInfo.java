@@ -11,18 +11,13 @@ import net.statemesh.cli.Session;
 import net.statemesh.cli.output.Console;
 import net.statemesh.cli.output.Documents;
 import net.statemesh.cli.output.Facts;
-import net.statemesh.cli.output.OutputOption;
 import net.statemesh.cli.output.Sizes;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** {@code volumes info}. */
 final class VolumeInfo extends VolumeVerb {
     @Parameters(paramLabel = "NAME", description = "Name or id of the volume.")
     private String name = "";
-
-    @Mixin
-    private final OutputOption output = new OutputOption();
 
     VolumeInfo(Session session) {
         super(session);
@@ -44,23 +39,23 @@ final class VolumeInfo extends VolumeVerb {
         BiConsumer<String, String> known =
                 (what, text) -> Optional.of(text).filter(any -> !any.isEmpty()).ifPresent(_ -> facts.say(what, text));
         facts.say("volume", volume.name() + " · " + volume.phase());
-        known.accept("trouble", volume.trouble());
+        known.accept("problem", volume.trouble());
         known.accept("id", volume.id());
-        known.accept("class", volume.claim().at("/spec/storageClassName").asText());
+        known.accept("class", volume.storageClass());
         facts.say(
                 "size",
                 Sizes.binary(volume.sizeBytes())
                         + amount(status.path("filesBytes"), "used")
                         + amount(status.path("storedBytes"), "on each disk"));
-        known.accept("named by", String.join(", ", users));
-        known.accept("used on", volume.text("/usedOn"));
-        known.accept("fills from", volume.text("/source"));
+        known.accept("used by", String.join(", ", users));
+        known.accept("attached to", volume.text("/usedOn"));
+        describeRestore(volume, known);
         for (JsonNode copy : status.path("copies")) {
             long micros = copy.path("syncMicros").asLong();
             facts.say(
-                    "copy",
+                    "replica",
                     copy.path("node").asText() + " · " + copy.path("state").asText()
-                            + (micros == 0 ? "" : " · its disk syncs in " + micros + " µs"));
+                            + (micros == 0 ? "" : " · disk sync takes " + micros + " µs"));
         }
         known.accept("scrubbed", volume.text("/scrubbedAt"));
         status.path("snapshots")
@@ -68,16 +63,47 @@ final class VolumeInfo extends VolumeVerb {
                         "snapshot",
                         each.path("name").asText() + " · "
                                 + each.path("takenAt").asText()));
+        JsonNode schedule = volume.volume().at("/spec/backup");
         known.accept("bucket", volume.text("/backup/url"));
+        if (volume.isOwn()) {
+            facts.say(
+                    "schedule",
+                    schedule.has("url")
+                            ? "daily · keeps " + schedule.path("keep").asInt() + " verified backups"
+                            : "no backups");
+        }
         status.at("/backup/names")
                 .forEach(each -> facts.say("backup", each.asText().replaceFirst("-.*", "")));
-        known.accept("proven", volume.provenAt());
+        known.accept("verified", volume.provenAt());
+        known.accept("warning", volume.text("/backup/warning"));
+        JsonNode running = status.path("backupProgress");
+        known.accept("backing up", running.path("stage").asText() + share(running));
         if (!volume.text("/deletedAt").isEmpty()) {
             facts.say(
                     "kept until",
                     Instant.parse(volume.text("/deletedAt")).plus(VolumeNames.KEPT) + ": statemesh volumes restore "
                             + volume.name());
         }
+    }
+
+    private static void describeRestore(VolumeView volume, BiConsumer<String, String> known) {
+        JsonNode restore = volume.status().path("restore");
+        if (volume.text("/restore/completedAt").isEmpty()) {
+            known.accept("restoring", volume.text("/source") + share(restore));
+        } else {
+            known.accept("restored", volume.text("/restore/source") + " · " + volume.text("/restore/completedAt"));
+        }
+        known.accept("warning", volume.text("/restore/warning"));
+        long missingBytes = restore.path("missingBytes").asLong();
+        known.accept("not restored", missingBytes == 0 ? "" : Sizes.binary(missingBytes));
+        volume.missingRanges().forEach(range -> known.accept("missing", range));
+    }
+
+    private static String share(JsonNode progress) {
+        long totalBytes = progress.path("totalBytes").asLong();
+        return totalBytes == 0
+                ? ""
+                : " · " + Sizes.binary(progress.path("doneBytes").asLong()) + " of " + Sizes.binary(totalBytes);
     }
 
     private static String amount(JsonNode bytes, String what) {

@@ -1,23 +1,38 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.volumes;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.util.concurrent.Callable;
+import java.util.function.Supplier;
 import net.statemesh.api.Hostnames;
 import net.statemesh.cli.CliErrors;
 import net.statemesh.cli.ProjectOption;
 import net.statemesh.cli.Session;
+import net.statemesh.cli.WaitOptions;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.output.Console;
+import net.statemesh.cli.output.Documents;
+import net.statemesh.cli.output.Format;
+import net.statemesh.cli.output.OutputOption;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
 
-/** What the verbs share. */
+/** The options and the output that all {@code volumes} commands share. */
 @Command(mixinStandardHelpOptions = true)
 abstract class VolumeVerb implements Callable<Integer> {
     final Session session;
 
     @Mixin
+    final OutputOption output = new OutputOption();
+
+    @Mixin
     private final ProjectOption project = new ProjectOption();
+
+    @Spec
+    private @Nullable CommandSpec command;
 
     VolumeVerb(Session session) {
         this.session = session;
@@ -33,11 +48,38 @@ abstract class VolumeVerb implements Callable<Integer> {
         return 0;
     }
 
+    /** Prints the result for {@code -o json}, {@code -o yaml} and {@code -o name}. */
+    final void report(String name, Supplier<JsonNode> document) {
+        if (output.format().isDocument()) {
+            session.console().result(Documents.text(document.get(), output.format()));
+        } else if (output.format() == Format.NAME) {
+            session.console().result(name);
+        }
+    }
+
+    /** The result is the volume as {@code volumes info} shows it now. */
+    final void reportVolume(ProjectVolumes volumes, String name) {
+        report(name, () -> volumes.find(name).document());
+    }
+
+    final void warn(String text) {
+        if (!text.isEmpty()) {
+            session.environment().err().println("warning: " + text + ".");
+        }
+    }
+
+    /** A large transfer outlasts any default timeout, so only a timeout that the user gave ends one that is advancing. */
+    final TransferWatch transferWatch(ProjectVolumes volumes, WaitOptions wait) {
+        boolean isGiven =
+                command != null && command.commandLine().getParseResult().hasMatchedOption("--timeout");
+        return new TransferWatch(volumes, session.console(), wait.timeout(), isGiven);
+    }
+
     static String label(String what, String name) {
         if (!Hostnames.isDnsLabel(name)) {
             throw VolumeErrors.of(
                     CliErrors.USAGE,
-                    what + " is '" + name + "': accepted is a name of a-z, 0-9 and -, of at most 63 characters.");
+                    what + " is '" + name + "': it must consist of a-z, 0-9 and '-', and have at most 63 characters.");
         }
         return name;
     }

@@ -6,11 +6,14 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.Quantity;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import net.statemesh.api.Quantities;
+import net.statemesh.api.volume.VolumeNames;
+import net.statemesh.cli.output.Sizes;
 
-/** A volume as people know it: its claim, which a deleted one lacks, and its Volume, which one of somebody else's class lacks. */
+/** A volume as the user sees it. A deleted volume has no claim, and a volume of another storage driver has no Volume resource. */
 public record VolumeView(JsonNode claim, JsonNode volume) {
     public String project() {
         return any().at("/metadata/namespace").asText();
@@ -63,6 +66,53 @@ public record VolumeView(JsonNode claim, JsonNode volume) {
                 .collect(Collectors.joining(". "));
     }
 
+    String storageClass() {
+        return claim.at("/spec/storageClassName").asText();
+    }
+
+    /** See {@link VolumeNames#SOURCE}. */
+    String askedSource() {
+        return annotation(VolumeNames.SOURCE);
+    }
+
+    /** Whether a restore with exactly this selection has not completed yet. */
+    boolean isRestoring(String source, String sourceVolume) {
+        return !isGoing()
+                && askedSource().equals(source)
+                && annotation(VolumeNames.SOURCE_VOLUME).equals(sourceVolume)
+                && (phase().equals("Pending") || !text("/source").isEmpty());
+    }
+
+    /** The backup folder that the volume was restored from. */
+    Optional<String> restoredFromUrl() {
+        return Optional.of(text("/restore/source").replaceFirst("#.*", "")).filter(url -> url.contains("/"));
+    }
+
+    /** Empty unless a restore is running. */
+    Optional<TransferWatch.Step> restoreStep() {
+        return Optional.ofNullable(status().get("restore"))
+                .filter(_ -> !text("/source").isEmpty())
+                .map(restore -> new TransferWatch.Step(
+                        "restoring",
+                        restore.path("doneBytes").asLong(),
+                        restore.path("totalBytes").asLong(),
+                        text("/message")));
+    }
+
+    /** One line for each range that the restore could not fetch. */
+    List<String> missingRanges() {
+        return status().at("/restore/missing")
+                .valueStream()
+                .map(range -> Sizes.binary(range.path("lengthBytes").asLong()) + " at byte "
+                        + range.path("offsetBytes").asLong() + ": "
+                        + range.path("object").asText())
+                .toList();
+    }
+
+    private String annotation(String key) {
+        return claim.at("/metadata/annotations").path(key).asText();
+    }
+
     long sizeBytes() {
         long made = status().path("sizeBytes").asLong();
         return made > 0
@@ -103,7 +153,7 @@ public record VolumeView(JsonNode claim, JsonNode volume) {
         status().properties().forEach(field -> document.set(field.getKey(), field.getValue()));
         return document.put("phase", phase())
                 .put("sizeBytes", sizeBytes())
-                .put("class", claim.at("/spec/storageClassName").asText())
+                .put("class", storageClass())
                 .put("created", created());
     }
 

@@ -1,0 +1,219 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.cli.endtoend;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
+import io.fabric8.kubernetes.api.model.Quantity;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import net.statemesh.api.volume.BackupAccess;
+import net.statemesh.cli.ZoneContext;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class VolumeCommandsTest extends EndToEndFixture {
+    private static final String STORE = "https://store.test/vault/";
+    private static final String PASSPHRASE = "STATEMESH_BACKUP_PASSPHRASE";
+
+    private static PlayedVolumeController controller;
+
+    @BeforeAll
+    static void startController() {
+        controller = new PlayedVolumeController(zone.folder().resolve("kubeconfig"));
+    }
+
+    @AfterAll
+    static void stopController() {
+        controller.close();
+    }
+
+    @BeforeEach
+    void useZone() {
+        ZoneContext.useZone(home, zone.folder());
+    }
+
+    private static Map<String, String> key(String accessKey, String... more) {
+        Map<String, String> variables =
+                new HashMap<>(Map.of("AWS_ACCESS_KEY_ID", accessKey, "AWS_SECRET_ACCESS_KEY", "secret"));
+        for (int i = 0; i < more.length; i += 2) {
+            variables.put(more[i], more[i + 1]);
+        }
+        return variables;
+    }
+
+    private Run volumes(Map<String, String> variables, String line) {
+        return run(variables, home, ("volumes " + line).split(" ", -1));
+    }
+
+    private Run ok(Map<String, String> variables, String line) {
+        Run run = volumes(variables, line);
+        assertThat(run.code()).as(run.err()).isZero();
+        return run;
+    }
+
+    private static JsonNode onlyDocument(Run run) throws IOException {
+        return new ObjectMapper()
+                .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+                .readTree(run.out());
+    }
+
+    private JsonNode json(String line) throws IOException {
+        return onlyDocument(ok(Map.of(), line + " -o json"));
+    }
+
+    private static String stored(String folder) {
+        return controller
+                .credentials(BackupAccess.SECRET, BackupAccess.keyOf(STORE + folder))
+                .orElse("");
+    }
+
+    /** A volume with backups in the folder of its name. */
+    private void backedUp(String name) {
+        controller
+                .client
+                .resource(new PersistentVolumeClaimBuilder()
+                        .withNewMetadata()
+                        .withName(name)
+                        .endMetadata()
+                        .withNewSpec()
+                        .withAccessModes("ReadWriteOnce")
+                        .withNewResources()
+                        .addToRequests("storage", new Quantity("1Gi"))
+                        .endResources()
+                        .endSpec()
+                        .build())
+                .create();
+        Awaitility.await()
+                .atMost(Duration.ofMinutes(1))
+                .until(() -> volumes(Map.of(), "info " + name).out().contains("Healthy"));
+        ok(key("writer", PASSPHRASE, "words"), "backup " + name + " --to " + STORE + name);
+    }
+
+    @Test
+    void everyCommandPrintsItsResultAsJson() throws IOException {
+        backedUp("notes");
+
+        assertThat(json("snapshot notes early").path("snapshot").asText()).isEqualTo("early");
+        assertThat(json("resize notes 1Gi").path("sizeBytes").asLong()).isEqualTo(1L << 30);
+        assertThat(json("backup notes").at("/backup/provenAt").asText()).isNotEmpty();
+        assertThat(json("restore old --snapshot notes/early")
+                        .at("/restore/completedAt")
+                        .asText())
+                .isNotEmpty();
+        assertThat(json("delete notes --snapshot early --yes")
+                        .path("deletedSnapshot")
+                        .asText())
+                .isEqualTo("early");
+        assertThat(json("backup notes --off").path("name").asText()).isEqualTo("notes");
+        assertThat(json("delete old --yes").path("phase").asText()).isEqualTo("Deleted");
+        assertThat(ok(Map.of(), "snapshot notes late").out()).isEqualTo("late\n");
+    }
+
+    @Test
+    void newAccessKeyReplacesTheStoredOneOnlyIfItWorks() {
+        backedUp("rotated");
+
+        assertThat(ok(key("temporary", "AWS_SESSION_TOKEN", "for-an-hour"), "backup rotated")
+                        .err())
+                .contains("AWS_SESSION_TOKEN expires");
+        assertThat(stored("rotated")).contains("temporary", "for-an-hour", "words");
+        assertThat(ok(key("appender"), "backup rotated").err()).contains("warning: old backups were not deleted");
+        String working = stored("rotated");
+        assertThat(working).contains("appender", "words").doesNotContain("for-an-hour");
+
+        assertThat(volumes(key("wrong"), "backup rotated").err()).contains("InvalidAccessKeyId");
+        assertThat(volumes(Map.of("AWS_ACCESS_KEY_ID", "half"), "backup rotated")
+                        .err())
+                .contains("AWS_SECRET_ACCESS_KEY is not set");
+        assertThat(volumes(key("other"), "backup rotated --keep 0").err()).contains("--keep is 0");
+        assertThat(stored("rotated")).isEqualTo(working);
+    }
+
+    @Test
+    void connectionSettingsAreStoredWithoutAPrivateKey() throws IOException {
+        backedUp("private");
+        Path bundle = Files.writeString(
+                home.resolve("ca.pem"),
+                Files.readString(zone.folder().resolve("ca.key"))
+                        + Files.readString(zone.folder().resolve("ca.crt")));
+
+        ok(Map.of("AWS_CA_BUNDLE", bundle.toString()), "backup private --addressing-style virtual");
+        ok(key("successor"), "backup private");
+
+        assertThat(stored("private"))
+                .contains("BEGIN CERTIFICATE", "\"virtualHosted\":true")
+                .doesNotContain("PRIVATE KEY");
+        assertThat(volumes(
+                                Map.of(),
+                                "backup private --ca-bundle " + zone.folder().resolve("ca.key"))
+                        .err())
+                .contains("--ca-bundle is");
+        assertThat(ok(key("a", PASSPHRASE, "b"), "backup private --to https://my.vault.s3.eu-west-1.amazonaws.com/db/")
+                        .err())
+                .contains("https://s3.eu-west-1.amazonaws.com/my.vault/db\n");
+    }
+
+    @Test
+    void restoreLeavesStoredCredentialsAloneAndKeepsNoneOfItsOwn() {
+        backedUp("live");
+        String before = stored("live");
+
+        assertThat(ok(key("reader"), "restore drill --backup " + STORE + "live").err())
+                .contains("drill has no daily backups");
+        assertThat(volumes(key("wrong"), "restore refused --backup " + STORE + "live")
+                        .code())
+                .isOne();
+
+        assertThat(stored("live")).isEqualTo(before);
+        assertThat(controller
+                        .client
+                        .secrets()
+                        .withName(BackupAccess.RESTORE_SECRET)
+                        .get()
+                        .getData()
+                        .keySet())
+                .noneMatch(key -> key.startsWith("drill.") || key.startsWith("refused."));
+    }
+
+    @Test
+    void restoreReportsProgressUntilItIsCompleteAndCanBeFollowedAgain() {
+        String line = "restore slow --backup " + STORE + "slow";
+        ok(key("reader", PASSPHRASE, "words"), line + " --no-wait");
+        Awaitility.await()
+                .atMost(Duration.ofMinutes(1))
+                .until(() -> volumes(Map.of(), "info slow").out().contains("Filling"));
+
+        Run unfinished = volumes(Map.of(), line + " --timeout 2s");
+        assertThat(unfinished.code()).isEqualTo(3);
+        assertThat(unfinished.err()).contains("(50 %)").doesNotContain("✓");
+        assertThat(ok(key("renewed"), line).err()).contains("✓ restored  slow");
+    }
+
+    @Test
+    void restoreWithMissingDataFailsAndListsIt() throws IOException {
+        Run run = volumes(key("reader", PASSPHRASE, "words"), "restore damaged -o json --backup " + STORE + "damaged");
+
+        assertThat(run.code()).isEqualTo(2);
+        assertThat(onlyDocument(run).toString()).contains("SM-VOLUME-005", "at byte 1048576: extents/abc");
+        assertThat(ok(Map.of(), "info damaged").out()).contains("extents/abc");
+    }
+
+    @Test
+    void disasterRecoveryResumesTheBackupsWithTheirRetention() {
+        ok(key("writer", PASSPHRASE, "words"), "restore recovered --resume-backups --backup " + STORE + "lost");
+
+        assertThat(ok(Map.of(), "info recovered").out()).contains("daily · keeps 30");
+        assertThat(stored("lost")).contains("writer");
+    }
+}
