@@ -218,7 +218,8 @@ public final class Roles {
                         rule("", List.of("nodes"), FOLLOW),
                         rule("", "nodes/status", "patch"),
                         rule("storage.k8s.io", List.of("storageclasses"), FOLLOW),
-                        named(rule("", "secrets", "get"), BackupAccess.SECRET)),
+                        named(rule("", "secrets", "get"), BackupAccess.SECRET),
+                        named(rule("", "secrets", "get"), BackupAccess.RESTORE_SECRET)),
                 binding(name, VolumeNames.CONTROLLER_GROUP),
                 role(name, name, rule("", "secrets", "get", "create", "delete")),
                 roleBinding(name, name)
