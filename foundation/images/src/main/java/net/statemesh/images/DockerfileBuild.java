@@ -31,8 +31,14 @@ public final class DockerfileBuild {
      * @param name under which nodes pull it: {@code registry/repository@sha256:…}
      * @param exposedPorts TCP ports that the image says it listens on, lowest first
      * @param warnings what its author should know, though it was built
+     * @param volumes paths that the image declares with {@code VOLUME}
      */
-    public record Built(String name, List<Integer> exposedPorts, List<String> warnings) {}
+    public record Built(String name, List<Integer> exposedPorts, List<String> warnings, List<String> volumes) {
+        /** An image that declares no volumes. */
+        public Built(String name, List<Integer> exposedPorts, List<String> warnings) {
+            this(name, exposedPorts, warnings, List.of());
+        }
+    }
 
     private DockerfileBuild() {}
 

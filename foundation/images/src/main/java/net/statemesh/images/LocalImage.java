@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import net.statemesh.images.DockerfileBuild.Built;
 import net.statemesh.images.DockerfileBuild.Credentials;
 import org.jspecify.annotations.Nullable;
@@ -78,7 +79,8 @@ record LocalImage(String id, String repository, JsonNode config, List<String> wa
                 registry + "/" + repository + "@"
                         + new Digest(Files.readString(digest).strip()),
                 exposedPorts(),
-                warnings);
+                warnings,
+                config.path("Volumes").propertyStream().map(Map.Entry::getKey).toList());
     }
 
     void export(Path target) throws IOException {

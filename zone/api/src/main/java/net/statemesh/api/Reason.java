@@ -11,6 +11,7 @@ public final class Reason {
     public static final String HOST_TAKEN = "HostTaken";
     public static final String SECRET_MISSING = "SecretMissing";
     public static final String VOLUME_NOT_MOUNTED = "VolumeNotMounted";
+    public static final String IMAGE_VOLUME_NOT_PERSISTENT = "ImageVolumeNotPersistent";
     public static final String IMAGE_PULL_FAILED = "ImagePullFailed";
     public static final String CRASH_LOOPING = "CrashLooping";
     public static final String PORT_NOT_LISTENING = "PortNotListening";

@@ -36,8 +36,9 @@ public final class ZoneNames {
         return new ZoneNames(services, pointers);
     }
 
+    /** No Service has an underscore in its name, so {@code orders_store}, as Compose allows it, is an alias of {@code orders-store}. */
     Optional<ServiceNames> service(String namespace, String name) {
-        return Optional.ofNullable(services.get(name + '.' + namespace));
+        return Optional.ofNullable(services.get(name.replace('_', '-') + '.' + namespace));
     }
 
     /** Name of whoever has the address, without {@code svc} and what follows. */

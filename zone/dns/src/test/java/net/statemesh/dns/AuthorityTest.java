@@ -36,6 +36,7 @@ class AuthorityTest {
                     List.of(
                             new Endpoint("10.64.1.5", "db-0", List.of(HTTP)),
                             new Endpoint("10.64.2.6", "", List.of(new Port("http", "tcp", 9090))))),
+            new ServiceNames("team", "orders-store", List.of("10.64.240.9"), "", List.of(), List.of()),
             new ServiceNames("team", "empty", List.of(), "", List.of(HTTP), List.of()),
             new ServiceNames("team", "mail", List.of(), "smtp.example.com", List.of(), List.of())));
     private final Authority authority = new Authority("eu-1", address -> address.startsWith("10.64."));
@@ -46,6 +47,7 @@ class AuthorityTest {
             value = {
                 "web.team.svc.cluster.local|A|web.team.svc.cluster.local. 5 IN A 10.64.240.7",
                 "WEB.Team.svc.Cluster.local|A|WEB.Team.svc.Cluster.local. 5 IN A 10.64.240.7",
+                "orders_store.team.svc.cluster.local|A|orders_store.team.svc.cluster.local. 5 IN A 10.64.240.9",
                 "web.team.svc.eu-1|A|web.team.svc.eu-1. 5 IN A 10.64.240.7",
                 "db.team.svc.cluster.local|A|db.team.svc.cluster.local. 5 IN A 10.64.1.5;db.team.svc.cluster.local. 5 IN A 10.64.2.6",
                 "db-0.db.team.svc.cluster.local|A|db-0.db.team.svc.cluster.local. 5 IN A 10.64.1.5",

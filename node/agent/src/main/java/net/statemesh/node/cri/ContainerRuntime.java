@@ -53,6 +53,11 @@ public interface ContainerRuntime {
     /** SIGTERM, then SIGKILL when {@code grace} is over; answers when the container has ended. */
     void stopContainer(String containerId, Duration grace);
 
+    /** Like {@link #stopContainer}, with this signal first. A runtime that cannot choose the signal sends the image's. */
+    default void stopContainerWithSignal(String containerId, int signal, Duration grace) {
+        stopContainer(containerId, grace);
+    }
+
     void removeContainer(String containerId);
 
     /** Tells the runtime that the log file was moved away. */

@@ -36,7 +36,7 @@ final class CriCalls {
                 && status.getStatus().getCode() == Status.Code.NOT_FOUND;
     }
 
-    private static StateMeshException failure(String what, Duration deadline, StatusRuntimeException cause) {
+    static StateMeshException failure(String what, Duration deadline, StatusRuntimeException cause) {
         Status status = cause.getStatus();
         String words = String.valueOf(status.getDescription());
         if (status.getCode() == Status.Code.DEADLINE_EXCEEDED) {

@@ -6,7 +6,9 @@ import static net.statemesh.node.cri.CriCalls.LIGHT;
 import static net.statemesh.node.cri.CriCalls.PULL;
 import static net.statemesh.node.cri.CriCalls.call;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import net.statemesh.node.cri.wire.AuthConfig;
 import net.statemesh.node.cri.wire.ImageFsInfoRequest;
@@ -38,13 +40,11 @@ final class CriImages {
         if (!answer.hasImage()) {
             return Optional.empty();
         }
-        String user = CriViews.json(answer.getInfoOrDefault("info", "{}"))
-                .path("imageSpec")
-                .path("config")
-                .path("User")
-                .asText("");
-        return Optional.of(
-                user.isEmpty() ? CriViews.image(answer.getImage()) : CriViews.image(answer.getImage(), user));
+        JsonNode config = CriViews.json(answer.getInfoOrDefault("info", "{}")).at("/imageSpec/config");
+        String user = config.path("User").asText("");
+        ImageView image = user.isEmpty() ? CriViews.image(answer.getImage()) : CriViews.image(answer.getImage(), user);
+        return Optional.of(image.withVolumes(
+                config.path("Volumes").propertyStream().map(Map.Entry::getKey).toList()));
     }
 
     String pull(String reference, @Nullable AuthConfig credentials, PodSandboxConfig sandbox) {

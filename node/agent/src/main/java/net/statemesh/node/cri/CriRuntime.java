@@ -18,6 +18,8 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import net.statemesh.api.error.StateMeshException;
+import net.statemesh.node.cri.ContainerRuntime.ExecResult;
+import net.statemesh.node.cri.ContainerRuntime.Streams;
 import net.statemesh.node.cri.wire.AttachRequest;
 import net.statemesh.node.cri.wire.AuthConfig;
 import net.statemesh.node.cri.wire.Container;
@@ -64,12 +66,14 @@ public final class CriRuntime implements ContainerRuntime {
 
     private final RuntimeServiceBlockingStub runtime;
     private final CriImages images;
+    private final TaskSignals signals;
 
     private final Semaphore execs = new Semaphore(MAX_EXECS_AT_ONCE);
 
     public CriRuntime(CriChannel channel) {
         this.runtime = RuntimeServiceGrpc.newBlockingStub(channel.channel());
         this.images = new CriImages(channel);
+        this.signals = new TaskSignals(channel);
     }
 
     @Override
@@ -201,6 +205,14 @@ public final class CriRuntime implements ContainerRuntime {
                 .setTimeout(Math.max(0, grace.toSeconds()))
                 .build();
         call("stop the container", runtime, grace.plus(HEAVY), s -> s.stopContainer(request));
+    }
+
+    @Override
+    public void stopContainerWithSignal(String containerId, int signal, Duration grace) {
+        if (grace.isPositive()) {
+            signals.signalAndWait(containerId, signal, grace);
+        }
+        stopContainer(containerId, Duration.ZERO);
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodStatus;
 import io.fabric8.kubernetes.api.model.Probe;
+import io.fabric8.kubernetes.api.model.VolumeMount;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -12,6 +13,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import net.statemesh.api.Reason;
+import net.statemesh.api.application.ContainerOverrides;
+import net.statemesh.api.application.ImageVolumes;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.node.NodeErrors;
 import net.statemesh.node.container.ContainerConfigs;
@@ -21,6 +24,7 @@ import net.statemesh.node.container.PodFields;
 import net.statemesh.node.container.References;
 import net.statemesh.node.container.SandboxConfigs;
 import net.statemesh.node.cri.ContainerRuntime;
+import net.statemesh.node.cri.ImageView;
 import net.statemesh.node.cri.PodView;
 import net.statemesh.node.cri.SandboxView;
 import net.statemesh.node.cri.wire.ContainerConfig;
@@ -165,7 +169,7 @@ final class PodActions {
                     action.attempt(),
                     action.restartStep(),
                     action.imageRef(),
-                    runtime.image(action.imageRef()),
+                    image(action, container, target.pod()),
                     node.volumes().mounts(container, action.attempt(), fields, references),
                     OomScore.of(Qos.of(target.pod().getSpec()) == Qos.GUARANTEED, container, node.capacity()));
             id = create(start, action.sandboxId(), ContainerConfigs.of(start, fields, references), sandbox);
@@ -184,6 +188,28 @@ final class PodActions {
         postStart(container, id, target);
         node.events().normal(target.pod(), "Started", "Started container " + container.getName());
         return memory -> memory.imageUsed(action.container());
+    }
+
+    /** The image, with the user that the pod names. Warns about declared volumes that would lose their data. */
+    private Optional<ImageView> image(Action.StartContainer action, Container container, Pod pod) {
+        Optional<ImageView> image = runtime.image(action.imageRef());
+        List<String> mounted = container.getVolumeMounts().stream()
+                .map(VolumeMount::getMountPath)
+                .toList();
+        ImageVolumes.warnings(image.map(ImageView::volumes).orElse(List.of()), mounted)
+                .forEach(warning -> node.events().warning(pod, Reason.IMAGE_VOLUME_NOT_PERSISTENT, warning));
+        Optional<String> user = ContainerOverrides.user(pod, container.getName());
+        return user.isEmpty()
+                ? image
+                : Optional.of(image.orElseThrow(() -> imageGone(container)).withUser(user.get()));
+    }
+
+    private static StateMeshException imageGone(Container container) {
+        return new StateMeshException(
+                NodeErrors.RUNTIME,
+                "The image " + container.getImage() + " is no longer on this node.",
+                List.of(),
+                List.of());
     }
 
     private String create(
@@ -237,7 +263,12 @@ final class PodActions {
         if (hook && !action.grace().isZero()) {
             left = new Hooks(node).preStop(container, action.containerId(), target, action.grace());
         }
-        runtime.stopContainer(action.containerId(), left);
+        Optional<Integer> signal = ContainerOverrides.stopSignal(target.pod(), container.getName());
+        if (signal.isPresent()) {
+            runtime.stopContainerWithSignal(action.containerId(), signal.get(), left);
+        } else {
+            runtime.stopContainer(action.containerId(), left);
+        }
         return memory -> memory;
     }
 

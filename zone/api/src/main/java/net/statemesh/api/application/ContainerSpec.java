@@ -41,10 +41,21 @@ public record ContainerSpec(
         @Size(max = 1024) @Pattern("^/") @JsonPropertyDescription("Replaces the working folder of the image.") @Nullable
         String workingDir,
 
-        @Pattern("^[0-9]{1,9}(:[0-9]{1,9})?$")
-        @JsonPropertyDescription("UID or UID:GID, in quotes; replaces the user of the image.")
+        @Pattern(USER_PATTERN)
+        @JsonPropertyDescription(
+                "USER or USER:GROUP to run as, instead of the image's user. Each is a quoted number, or a name from the image's /etc/passwd and /etc/group. Names require the embedded API server.")
         @Nullable
-        String user) {
+        String user,
+
+        @Pattern("^SIG[A-Z0-9]{2,6}$")
+        @JsonPropertyDescription(
+                "Signal that stops the container, such as SIGINT, instead of the image's stop signal. Requires the embedded API server.")
+        @Nullable
+        String stopSignal) {
+    /** {@code USER[:GROUP]}, each a number or a name. */
+    public static final String USER_PATTERN =
+            "^([0-9]{1,9}|[A-Za-z_][-A-Za-z0-9_.]{0,31})(:([0-9]{1,9}|[A-Za-z_][-A-Za-z0-9_.]{0,31}))?$";
+
     public static final int MAX_ENV = 1000;
     public static final int MAX_PORTS = 100;
 
@@ -55,7 +66,37 @@ public record ContainerSpec(
         ports = Absent.list(ports);
     }
 
-    /** With the working folder and the user of the image. */
+    /** With the stop signal of the image. */
+    public ContainerSpec(
+            String name,
+            String image,
+            List<String> command,
+            List<String> args,
+            List<EnvVariable> env,
+            @Nullable ComputeResources resources,
+            List<PortSpec> ports,
+            @Nullable ProbeSpec readinessProbe,
+            @Nullable ProbeSpec livenessProbe,
+            @Nullable ProbeSpec startupProbe,
+            @Nullable String workingDir,
+            @Nullable String user) {
+        this(
+                name,
+                image,
+                command,
+                args,
+                env,
+                resources,
+                ports,
+                readinessProbe,
+                livenessProbe,
+                startupProbe,
+                workingDir,
+                user,
+                null);
+    }
+
+    /** With the working directory, the user and the stop signal of the image. */
     public ContainerSpec(
             String name,
             String image,
@@ -99,7 +140,8 @@ public record ContainerSpec(
                 livenessProbe,
                 startupProbe,
                 workingDir,
-                user);
+                user,
+                stopSignal);
     }
 
     public ContainerSpec withImage(String newImage) {
@@ -115,7 +157,8 @@ public record ContainerSpec(
                 livenessProbe,
                 startupProbe,
                 workingDir,
-                user);
+                user,
+                stopSignal);
     }
 
     public ContainerSpec withProcess(@Nullable String newWorkingDir, @Nullable String newUser) {
@@ -131,7 +174,8 @@ public record ContainerSpec(
                 livenessProbe,
                 startupProbe,
                 newWorkingDir,
-                newUser);
+                newUser,
+                stopSignal);
     }
 
     public ContainerSpec withEnv(List<EnvVariable> newEnv) {
@@ -147,7 +191,8 @@ public record ContainerSpec(
                 livenessProbe,
                 startupProbe,
                 workingDir,
-                user);
+                user,
+                stopSignal);
     }
 
     public ContainerSpec withResources(@Nullable ComputeResources newResources) {
@@ -163,7 +208,8 @@ public record ContainerSpec(
                 livenessProbe,
                 startupProbe,
                 workingDir,
-                user);
+                user,
+                stopSignal);
     }
 
     public ContainerSpec withPorts(List<PortSpec> newPorts) {
@@ -179,12 +225,42 @@ public record ContainerSpec(
                 livenessProbe,
                 startupProbe,
                 workingDir,
-                user);
+                user,
+                stopSignal);
     }
 
     public ContainerSpec withProbes(
             @Nullable ProbeSpec readiness, @Nullable ProbeSpec liveness, @Nullable ProbeSpec startup) {
         return new ContainerSpec(
-                name, image, command, args, env, resources, ports, readiness, liveness, startup, workingDir, user);
+                name,
+                image,
+                command,
+                args,
+                env,
+                resources,
+                ports,
+                readiness,
+                liveness,
+                startup,
+                workingDir,
+                user,
+                stopSignal);
+    }
+
+    public ContainerSpec withStopSignal(@Nullable String signal) {
+        return new ContainerSpec(
+                name,
+                image,
+                command,
+                args,
+                env,
+                resources,
+                ports,
+                readinessProbe,
+                livenessProbe,
+                startupProbe,
+                workingDir,
+                user,
+                signal);
     }
 }

@@ -2,6 +2,7 @@
 package net.statemesh.api.validation;
 
 import java.util.regex.Pattern;
+import net.statemesh.api.application.ContainerOverrides;
 import net.statemesh.api.application.ContainerSpec;
 import net.statemesh.api.application.EnvVariable;
 import net.statemesh.api.application.PortSpec;
@@ -52,6 +53,12 @@ final class ContainerValidation {
     }
 
     private void identity(String field, ContainerSpec container) {
+        String signal = container.stopSignal();
+        violations.require(
+                signal == null || ContainerOverrides.signalName(signal).isPresent(),
+                field + ".stopSignal",
+                signal,
+                "a signal such as SIGINT or SIGQUIT");
         if (violations.present(container.name(), field + ".name", "a DNS label (a-z, 0-9 and -)")) {
             names.check(field + ".name", container.name());
         }

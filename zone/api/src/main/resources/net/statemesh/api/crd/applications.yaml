@@ -458,10 +458,18 @@ spec:
                           minimum: 1.0
                           type: "integer"
                       type: "object"
+                    stopSignal:
+                      description: "Signal that stops the container, such as SIGINT,\
+                        \ instead of the image's stop signal. Requires the embedded\
+                        \ API server."
+                      pattern: "^SIG[A-Z0-9]{2,6}$"
+                      type: "string"
                     user:
-                      description: "UID or UID:GID, in quotes; replaces the user of\
-                        \ the image."
-                      pattern: "^[0-9]{1,9}(:[0-9]{1,9})?$"
+                      description: "USER or USER:GROUP to run as, instead of the image's\
+                        \ user. Each is a quoted number, or a name from the image's\
+                        \ /etc/passwd and /etc/group. Names require the embedded API\
+                        \ server."
+                      pattern: "^([0-9]{1,9}|[A-Za-z_][-A-Za-z0-9_.]{0,31})(:([0-9]{1,9}|[A-Za-z_][-A-Za-z0-9_.]{0,31}))?$"
                       type: "string"
                     workingDir:
                       description: "Replaces the working folder of the image."
@@ -1122,10 +1130,18 @@ spec:
                           minimum: 1.0
                           type: "integer"
                       type: "object"
+                    stopSignal:
+                      description: "Signal that stops the container, such as SIGINT,\
+                        \ instead of the image's stop signal. Requires the embedded\
+                        \ API server."
+                      pattern: "^SIG[A-Z0-9]{2,6}$"
+                      type: "string"
                     user:
-                      description: "UID or UID:GID, in quotes; replaces the user of\
-                        \ the image."
-                      pattern: "^[0-9]{1,9}(:[0-9]{1,9})?$"
+                      description: "USER or USER:GROUP to run as, instead of the image's\
+                        \ user. Each is a quoted number, or a name from the image's\
+                        \ /etc/passwd and /etc/group. Names require the embedded API\
+                        \ server."
+                      pattern: "^([0-9]{1,9}|[A-Za-z_][-A-Za-z0-9_.]{0,31})(:([0-9]{1,9}|[A-Za-z_][-A-Za-z0-9_.]{0,31}))?$"
                       type: "string"
                     workingDir:
                       description: "Replaces the working folder of the image."

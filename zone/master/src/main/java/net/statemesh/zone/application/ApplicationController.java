@@ -27,6 +27,7 @@ import net.statemesh.api.project.ProjectQuota;
 import net.statemesh.api.project.ProjectSpec;
 import net.statemesh.api.run.Run;
 import net.statemesh.api.validation.ApplicationValidation;
+import net.statemesh.api.validation.KubeletValidation;
 import net.statemesh.api.validation.Violation;
 import net.statemesh.daemon.Backoff;
 import net.statemesh.zone.cache.ChangeHandler;
@@ -303,6 +304,9 @@ public final class ApplicationController implements AutoCloseable {
                 application.getSpec(),
                 zone.get(),
                 IngressHosts.before(claims, application, cache, zone.get())));
+        if (!cache.isOwnEngine()) {
+            violations.addAll(KubeletValidation.check(application.getSpec()));
+        }
         UdpPorts.missing(application, zone.get()).forEach(violations::add);
         claims.outsideQuota(project == null ? null : project.quota()).ifPresent(violations::add);
         ApplicationValidation.abovePriority(application.getSpec(), project).ifPresent(violations::add);

@@ -20,6 +20,7 @@ import java.util.Objects;
 import java.util.Set;
 import net.statemesh.api.Quantities;
 import net.statemesh.api.application.ComputeResources.Amounts;
+import net.statemesh.api.application.ContainerOverrides;
 import net.statemesh.api.application.ContainerSpec;
 import net.statemesh.api.application.EnvVariable;
 import net.statemesh.api.application.PortSpec;
@@ -78,9 +79,9 @@ final class ContainerBlueprint {
                 .build();
     }
 
-    /** Of {@code UID[:GID]}. */
+    /** One part of {@code UID[:GID]}. A user with a name is passed by {@link ContainerOverrides} instead. */
     private static @Nullable Long id(@Nullable String user, int position) {
-        String[] ids = user == null ? new String[0] : user.split(":", -1);
+        String[] ids = user == null || ContainerOverrides.isNamed(user) ? new String[0] : user.split(":", -1);
         return position < ids.length ? Long.valueOf(ids[position]) : null;
     }
 

@@ -23,6 +23,7 @@ import net.statemesh.api.SystemNames;
 import net.statemesh.api.ZoneSettings;
 import net.statemesh.api.application.Application;
 import net.statemesh.api.application.ApplicationSpec;
+import net.statemesh.api.application.ContainerOverrides;
 import net.statemesh.api.application.Entrypoint;
 import net.statemesh.api.application.Placement;
 import net.statemesh.api.application.ReplicaPorts;
@@ -75,6 +76,7 @@ public final class PodBlueprint {
                         .addToLabels(Labels.PRIORITY, spec.priority().label())
                         .withAnnotations(spec.annotations())
                         .addToAnnotations(PlacementDemands.annotations(spec))
+                        .addToAnnotations(ContainerOverrides.annotations(spec))
                         .addToAnnotations(Annotations.PORTS, json(ReplicaPorts.of(spec)))
                         .build())
                 .withSpec(podSpec(spec))
