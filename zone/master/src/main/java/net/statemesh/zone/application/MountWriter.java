@@ -5,7 +5,6 @@ import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Quantity;
-import io.fabric8.kubernetes.api.model.VolumeNodeAffinity;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.Resource;
@@ -59,6 +58,7 @@ final class MountWriter {
                 .map(pod -> pod.getSpec().getNodeName())
                 .filter(Objects::nonNull)
                 .findFirst()
+                .or(() -> nodeOfRun(seen))
                 .orElse("");
         Written now = new Written(application.getMetadata().getGeneration(), node);
         List<Pod> made = actions.stream()
@@ -74,8 +74,12 @@ final class MountWriter {
             }
             for (Mounts.Volume volume : spec.volumes()) {
                 writeClaim(blueprint.claim(volume), volume.size(), node)
-                        .ifPresent(claim -> made.forEach(pod -> lead(pod, claim)));
+                        .ifPresent(claim -> made.forEach(pod -> VolumeTopology.steer(client, pod, claim)));
             }
+            // on any other node, the replica would wait for the volume until the run has finished
+            nodeOfRun(seen)
+                    .ifPresent(holder -> made.forEach(
+                            pod -> pod.getMetadata().getAnnotations().put(VolumeNames.COPIES_ON, holder)));
         } catch (KubernetesClientException e) {
             if (!ReplicaActions.REFUSALS.contains(e.getCode()) || e.getStatus() == null) {
                 throw e;
@@ -133,19 +137,13 @@ final class MountWriter {
                 changed.equals(present) ? present : client.resource(changed).update());
     }
 
-    /** Towards the copies of StateMesh's own volumes, and to where those of others can be reached at all. */
-    private void lead(Pod pod, PersistentVolumeClaim claim) {
-        String copiesOn = claim.getMetadata().getAnnotations().get(VolumeNames.COPIES_ON);
-        if (copiesOn != null) {
-            pod.getMetadata()
-                    .getAnnotations()
-                    .merge(VolumeNames.COPIES_ON, copiesOn, (some, more) -> some + "," + more);
-            return;
-        }
-        Optional.ofNullable(claim.getSpec().getVolumeName())
-                .map(name -> client.persistentVolumes().withName(name).get())
-                .map(volume -> volume.getSpec().getNodeAffinity())
-                .map(VolumeNodeAffinity::getRequired)
-                .ifPresent(reach -> pod.setSpec(MountBlueprint.confined(pod.getSpec(), reach.getNodeSelectorTerms())));
+    /** The node on which a run that the master started has the application's volumes attached. */
+    private static Optional<String> nodeOfRun(Observation seen) {
+        return seen.runs().stream()
+                .filter(run -> !seen.application().getSpec().volumes().isEmpty()
+                        && !run.state().phase().isOver())
+                .map(run -> run.state().node())
+                .filter(Objects::nonNull)
+                .findFirst();
     }
 }

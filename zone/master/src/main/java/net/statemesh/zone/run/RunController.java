@@ -10,6 +10,7 @@ import java.net.HttpURLConnection;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -24,12 +25,14 @@ import net.statemesh.api.run.RunStatus;
 import net.statemesh.daemon.Daemon;
 import net.statemesh.machine.Parts;
 import net.statemesh.zone.application.ReplicaActions;
+import net.statemesh.zone.application.VolumeTopology;
 import net.statemesh.zone.cache.ChangeHandler;
 import net.statemesh.zone.cache.ObjectKey;
 import net.statemesh.zone.cache.ZoneCache;
 import net.statemesh.zone.event.EventRecorder;
 import net.statemesh.zone.exact.ExactDeletion;
 import net.statemesh.zone.plan.project.ProjectBandwidth;
+import net.statemesh.zone.plan.run.RunPlacement;
 import net.statemesh.zone.plan.run.RunPlan;
 import net.statemesh.zone.plan.run.RunPlanner;
 import net.statemesh.zone.plan.run.RunPod;
@@ -131,6 +134,14 @@ public final class RunController implements AutoCloseable {
         if (plan.step() != RunPlan.Step.CREATE || !(wanted instanceof RunPod.Possible(Pod pod))) {
             return plan.status();
         }
+        List<Pod> others = cache.podsOfProject(run.getMetadata().getNamespace());
+        switch (RunPlacement.of(pod, others, nodes, clock.instant())) {
+            case RunPlacement.Later _ -> {
+                return plan.status();
+            }
+            case RunPlacement.OnNode beside -> pod.setSpec(beside.confine(pod.getSpec()));
+            case RunPlacement.Anywhere _ -> steerToVolumes(pod);
+        }
         try {
             Project project =
                     cache.projects().getIndexer().getByKey(run.getMetadata().getNamespace());
@@ -147,6 +158,16 @@ public final class RunController implements AutoCloseable {
             return RunPlanner.withoutPod(run, wanted, e.getStatus().getMessage(), clock.instant())
                     .status();
         }
+    }
+
+    private void steerToVolumes(Pod pod) {
+        RunPlacement.claims(pod).stream()
+                .map(name -> client.persistentVolumeClaims()
+                        .inNamespace(pod.getMetadata().getNamespace())
+                        .withName(name)
+                        .get())
+                .filter(Objects::nonNull)
+                .forEach(claim -> VolumeTopology.steer(client, pod, claim));
     }
 
     private RunStatus follow(Run run, Pod pod) {

@@ -18,6 +18,7 @@ import net.statemesh.api.ZoneSettings;
 import net.statemesh.api.application.Application;
 import net.statemesh.api.application.ApplicationSpec;
 import net.statemesh.api.application.ApplicationStatus;
+import net.statemesh.api.application.ContainerOverrides;
 import net.statemesh.api.application.ContainerSpec;
 import net.statemesh.api.application.EnvVariable;
 import net.statemesh.api.application.Release;
@@ -31,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The pod of a run, or why it cannot have one. */
 public sealed interface RunPod {
-    /** Nobody ever sets it: the pod has the label of its application, to be behind the same walls, and must get none of its requests. */
+    /** A readiness gate that is never set: the pod carries its application's label for network policies, but must receive no requests. */
     String NEVER_READY = ApiGroup.GROUP + "/serves";
 
     record Possible(Pod pod) implements RunPod {}
@@ -73,9 +74,17 @@ public sealed interface RunPod {
         return releases.stream()
                 .filter(release -> release.getSpec().number().equals(number))
                 .findFirst()
-                .map(release ->
-                        of(run, application.getMetadata(), id, release.getSpec().template(), zone))
+                .map(release -> release.getSpec().template())
+                .map(template -> startsSecondServer(spec, template, application)
+                        ? new Impossible("it has no command, so it would start a second copy of '" + spec.application()
+                                + "' on the volume that its replica uses; give it a command")
+                        : of(run, application.getMetadata(), id, template, zone))
                 .orElseGet(() -> new Impossible("'" + spec.application() + "' has no release " + number));
+    }
+
+    /** Databases guard their files with process IDs, which mean nothing in another container. */
+    private static boolean startsSecondServer(RunSpec run, ApplicationSpec template, Application application) {
+        return run.command().isEmpty() && !template.volumes().isEmpty() && application.wantedReplicas() > 0;
     }
 
     private static RunPod of(Run run, ObjectMeta owner, String id, ApplicationSpec template, ZoneSettings zone) {
@@ -91,6 +100,9 @@ public sealed interface RunPod {
         }
         return new Possible(new PodBuilder()
                 .withMetadata(metadata(run, template))
+                .editMetadata()
+                .addToAnnotations(ContainerOverrides.annotations(alike.getSpec()))
+                .endMetadata()
                 .withSpec(PodBlueprint.podSpec(alike, id, zone))
                 .editSpec()
                 .withRestartPolicy("Never")
@@ -101,7 +113,7 @@ public sealed interface RunPod {
                 .build());
     }
 
-    /** Without what belongs to serving, and without volumes, which a replica has alone. */
+    /** The first container with all its mounts, but without ports and probes. */
     private static ApplicationSpec once(RunSpec run, ApplicationSpec template) {
         ContainerSpec first = template.containers().getFirst();
         Map<String, EnvVariable> variables = new LinkedHashMap<>();
@@ -119,6 +131,7 @@ public sealed interface RunPod {
                         .toList())
                 .terminationGracePeriodSeconds(template.terminationGracePeriodSeconds())
                 .requirements(template.requirements())
+                .volumes(template.volumes())
                 .files(template.files())
                 .secrets(template.secrets())
                 .scratch(template.scratch())
