@@ -10,12 +10,19 @@ import org.jspecify.annotations.Nullable;
  * @param file by which it was recognised
  * @param notes what its author should know
  * @param steps for a language; null where the folder has its own Dockerfile, or is web pages as it is
+ * @param releaseCommand the {@code release} line of the Procfile; empty where there is none
  */
 public record BuildPlan(
         SourceKind kind,
         String file,
         List<String> notes,
-        @Nullable Steps steps) {
+        @Nullable Steps steps,
+        String releaseCommand) {
+    /** A plan without a release command. */
+    public BuildPlan(SourceKind kind, String file, List<String> notes, @Nullable Steps steps) {
+        this(kind, file, notes, steps, "");
+    }
+
     /**
      * The build of a language.
      *

@@ -4,6 +4,7 @@ package net.statemesh.cli.source;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
@@ -49,12 +50,21 @@ final class Node implements Language {
 
     @Override
     public String programs() {
-        return "node|npm|npx|pnpm|yarn|next";
+        return "node|npm|npx|pnpm|yarn|next|bunx?";
     }
 
     @Override
     public Recipe recipe(SourceFiles files, String marker, @Nullable String start) {
         PackageJson project = new PackageJson(files.json(MANIFEST));
+        if (Bun.isUsed(files, project, start)) {
+            return Bun.recipe(files, project, start);
+        }
+        if (Objects.requireNonNullElse(start, project.script("start")).matches("(?s)(.*[\\s&;])?deno\\s.*")) {
+            throw SourceErrors.malformed(
+                    MANIFEST,
+                    "belongs to a project that starts with Deno, for which there is no built-in build",
+                    "add a Dockerfile");
+        }
         NodeInstaller installer = NodeInstaller.of(files, project);
         Version version = Version.choose(wish(files, project), LINES);
         Recipe recipe = new Recipe(
@@ -101,10 +111,7 @@ final class Node implements Language {
         }
         String main = project.root().path("main").asText().replaceFirst("^\\./", "");
         boolean mainIsBuilt = project.hasScript("build") && main.matches("(dist|build|lib|out)/.*");
-        return BUILT_SERVERS.keySet().stream()
-                .filter(project::uses)
-                .findFirst()
-                .map(BUILT_SERVERS::get)
+        return builtServer(project)
                 .or(() -> Optional.of(main)
                         .filter(file -> SourceFiles.isPlain(file) && (files.has(file) || mainIsBuilt))
                         .or(() -> files.first("server.js", "server.mjs", "index.js", "index.mjs", "app.js"))
@@ -115,6 +122,11 @@ final class Node implements Language {
                         MANIFEST,
                         "scripts.start, main, server.js, index.js, app.js, and scripts.build for web pages",
                         "add \"scripts\": {\"start\": \"node FILE\"} to package.json"));
+    }
+
+    /** The command that starts the server which the project's framework builds. */
+    static Optional<String> builtServer(PackageJson project) {
+        return BUILT_SERVERS.keySet().stream().filter(project::uses).findFirst().map(BUILT_SERVERS::get);
     }
 
     private static Optional<Version.Wish> wish(SourceFiles files, PackageJson project) {

@@ -1,8 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.source;
 
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Projects of Node whose build writes web pages, and which need no Node to run. */
 final class NodePages {
@@ -30,9 +36,11 @@ final class NodePages {
             "@solidjs/router");
     private static final Pattern SCRIPT =
             Pattern.compile("<script\\b[^>]*\\bsrc=[\"']?\\.?/?([\\w./-]+)", Pattern.CASE_INSENSITIVE);
-    /** An import of a package by its bare name, or of a style sheet. */
-    private static final String BUNDLED_IMPORT =
-            "^import\\s+(?:[^'\";]*\\sfrom\\s*)?['\"](?:[\\w@][^:'\"]*|[^'\"]*\\.css)['\"]";
+    private static final Pattern INLINE_MODULE =
+            Pattern.compile("(?is)<script\\b[^>]*\\btype=[\"']?module[^>]*>(.*?)</script>");
+    private static final Pattern IMPORT = Pattern.compile(
+            "(?m)(?:(?:^|;)\\h*(?:import|export)\\b\\s*(?:[\\w\\s{},*$]*\\bfrom\\s*)?|\\bimport\\(\\s*)['\"]([^'\"\\n]+)['\"]");
+    private static final int MAX_MODULES = 500;
 
     private NodePages() {}
 
@@ -43,13 +51,50 @@ final class NodePages {
         }
         String page = top.text("index.html").replaceAll("(?s)<!--.*?-->", "");
         boolean translatesItself = page.contains("importmap") || page.contains("text/babel");
-        return !translatesItself
-                && SCRIPT.matcher(page)
+        if (translatesItself) {
+            return false;
+        }
+        Deque<String> waiting = SCRIPT.matcher(page)
+                .results()
+                .map(script -> script.group(1))
+                .collect(Collectors.toCollection(ArrayDeque::new));
+        if (top.first("vite.config.js", "vite.config.mjs", "vite.config.ts", "vite.config.mts")
+                        .isPresent()
+                || INLINE_MODULE
+                        .matcher(page)
                         .results()
-                        .map(script -> script.group(1))
-                        .anyMatch(file -> file.matches(".*\\.(ts|tsx|jsx)")
-                                ? !top.text(file).isEmpty()
-                                : top.says(file, BUNDLED_IMPORT));
+                        .anyMatch(script -> needsBundler("index.html", script.group(1), waiting))) {
+            return true;
+        }
+        Set<String> seen = new HashSet<>();
+        while (!waiting.isEmpty() && seen.size() < MAX_MODULES) {
+            String file = waiting.removeFirst();
+            String text = seen.add(file) ? top.text(file) : "";
+            if (!text.isEmpty() && (file.matches(".*\\.(ts|tsx|jsx)") || needsBundler(file, text, waiting))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Browsers import only URLs and paths of JavaScript files. The local ones are added to {@code waiting}. */
+    private static boolean needsBundler(String file, String text, Deque<String> waiting) {
+        for (String imported :
+                IMPORT.matcher(text).results().map(match -> match.group(1)).toList()) {
+            if (imported.matches("(\\w+:|//).*") || imported.endsWith(".json")) {
+                continue;
+            }
+            if (!imported.matches("\\.{0,2}/[\\w@./ -]*\\.m?js(\\?.*)?")) {
+                return true;
+            }
+            String path = imported.replaceFirst("\\?.*", "");
+            waiting.add(Path.of("/" + file)
+                    .resolveSibling(path)
+                    .normalize()
+                    .toString()
+                    .substring(1));
+        }
+        return text.contains("import.meta.env");
     }
 
     /** Whether a script starts the server that a tool has for whoever edits. */

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -39,6 +40,14 @@ final class Php implements Language {
         return List.of(MANIFEST, "index.php", "public/index.php");
     }
 
+    /** A site of HTML pages with a few PHP scripts has none of the usual files. */
+    @Override
+    public Optional<String> marker(SourceFiles files) {
+        return Language.super
+                .marker(files)
+                .or(() -> files.matching(".*\\.php").stream().findFirst().filter(_ -> files.has("index.html")));
+    }
+
     @Override
     public String programs() {
         return "php|heroku-php-\\w+";
@@ -61,8 +70,8 @@ final class Php implements Language {
         }
         String served = start != null
                 ? Objects.requireNonNullElse(heroku.group(1), "")
-                : files.first("public/index.php", "web/index.php", "index.php")
-                        .map(index -> index.replace("index.php", ""))
+                : files.first("public/index.php", "web/index.php", "index.php", "index.html")
+                        .map(index -> index.replaceFirst("index\\.\\w+", ""))
                         .orElseThrow(() -> SourceErrors.noStart(
                                 marker, "index.php at the top, in public and in web", "add public/index.php"));
         recipe.finish = "printf '%s\\n' "

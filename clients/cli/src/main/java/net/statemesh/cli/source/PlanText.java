@@ -33,6 +33,7 @@ public final class PlanText {
                             ? "a web server for the pages that the build writes"
                                     + (steps.singlePage() ? ", as a single page" : "")
                             : steps.start());
+            add(lines, "release", plan.releaseCommand());
             add(lines, "port", steps.port() == 0 ? "none, so it gets no URL" : String.valueOf(steps.port()));
         }
         plan.notes().forEach(note -> add(lines, "note", note));
@@ -54,6 +55,9 @@ public final class PlanText {
                     .put("build", steps.build())
                     .put("start", steps.start())
                     .put("port", steps.port());
+        }
+        if (!plan.releaseCommand().isEmpty()) {
+            document.put("release", plan.releaseCommand());
         }
         plan.notes().forEach(document.putArray("notes")::add);
         return document.put("dockerfile", dockerfile);

@@ -14,6 +14,7 @@ record Procfile(Map<String, String> commands) {
     static final String FILE = "Procfile";
 
     private static final String WEB = "web";
+    private static final String RELEASE = "release";
     private static final Pattern LINE = Pattern.compile("([\\w-]+)\\h*:\\h*(\\S.*)");
 
     static Procfile of(SourceFiles files) {
@@ -41,9 +42,8 @@ record Procfile(Map<String, String> commands) {
 
     /** The one that is deployed: {@code web}, else the only one that keeps running. */
     Optional<String> process() {
-        List<String> lasting = commands.keySet().stream()
-                .filter(name -> !name.equals("release"))
-                .toList();
+        List<String> lasting =
+                commands.keySet().stream().filter(name -> !name.equals(RELEASE)).toList();
         return lasting.contains(WEB)
                 ? Optional.of(WEB)
                 : lasting.stream().findFirst().filter(only -> lasting.size() == 1);
@@ -57,11 +57,16 @@ record Procfile(Map<String, String> commands) {
         return process().filter(name -> !name.equals(WEB)).isPresent();
     }
 
+    /** Empty where there is none. */
+    String release() {
+        return commands.getOrDefault(RELEASE, "");
+    }
+
     List<String> notes() {
         return commands.keySet().stream()
-                .filter(name -> !process().equals(Optional.of(name)))
-                .map(name -> "'" + name + "' of the Procfile is not run"
-                        + (name.equals("release") ? "" : ": deploy it under a name of its own, with --start-command"))
+                .filter(name -> !name.equals(RELEASE) && !process().equals(Optional.of(name)))
+                .map(name -> "'" + name
+                        + "' of the Procfile is not run: deploy it as a separate application, with --start-command")
                 .toList();
     }
 }

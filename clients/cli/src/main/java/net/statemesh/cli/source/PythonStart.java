@@ -3,6 +3,7 @@ package net.statemesh.cli.source;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the application in a project of Python. */
@@ -19,14 +20,44 @@ final class PythonStart {
                 .or(() -> django)
                 .or(() -> framework(files, "FastAPI", UVICORN, "--factory %s:create_app", recipe))
                 .or(() -> framework(files, "Flask", GUNICORN, "'%s:create_app()'", recipe))
+                .or(() -> streamlit(files, recipe))
                 .or(() -> files.first("main.py", "app.py", "server.py").map(file -> "python " + file))
                 .orElseThrow(() -> SourceErrors.noStart(
                         marker,
                         "manage.py with a wsgi.py (Django), `app = FastAPI(`, `app = Flask(`, create_app, main.py, app.py, server.py",
                         "name the program main.py"));
+        listenOnPort(files, marker, recipe);
         if (recipe.start.matches("python3? \\w+\\.py")) {
             recipe.readPort(files, recipe.start.replaceFirst(".* ", ""), "(?i)\\bport *= *(\\d{2,5})\\b");
         }
+    }
+
+    /** These servers listen on the loopback address and a port of their own, unless a variable or an option says otherwise. */
+    private static void listenOnPort(SourceFiles files, String marker, Recipe recipe) {
+        if (recipe.start.contains("streamlit ")) {
+            recipe.environment.put("STREAMLIT_SERVER_HEADLESS", "true");
+            recipe.portVariables.add("STREAMLIT_SERVER_PORT");
+        } else if (recipe.start.contains("uvicorn ") && !recipe.start.startsWith(UVICORN)) {
+            recipe.environment.put("UVICORN_HOST", "0.0.0.0");
+            recipe.portVariables.add("UVICORN_PORT");
+        } else if (recipe.start.matches(".*\\bflask\\b.* run\\b.*")) {
+            recipe.environment.put("FLASK_RUN_HOST", "0.0.0.0");
+            recipe.portVariables.add("FLASK_RUN_PORT");
+        } else if (files.says(marker, "(?i)^\\W*gradio\\b")) {
+            recipe.environment.put("GRADIO_SERVER_NAME", "0.0.0.0");
+            recipe.portVariables.add("GRADIO_SERVER_PORT");
+        }
+    }
+
+    /** The main script: one with a customary name, else the one nearest to the top. The scripts in {@code pages} are its subpages. */
+    private static Optional<String> streamlit(SourceFiles files, Recipe recipe) {
+        Optional<String> main = Stream.concat(
+                        files.present("streamlit_app.py", "app.py", "main.py", "Home.py").stream(),
+                        files.matching("(?!(.*/)?pages/)" + MODULES).stream())
+                .filter(file -> files.says(file, "^(?:import|from) +streamlit\\b"))
+                .findFirst();
+        main.ifPresent(file -> recipe.tools.add("Streamlit"));
+        return main.map(file -> "python -m streamlit run " + file + " --server.address 0.0.0.0 --server.port $PORT");
     }
 
     private static Optional<String> django(SourceFiles files, Recipe recipe) {

@@ -42,6 +42,8 @@ final class Recipe {
     boolean singlePage;
     /** The port that the program has written into it; 0 where it takes PORT, as far as can be seen. */
     int fixedPort;
+    /** Variables besides PORT from which the server reads its port. */
+    final List<String> portVariables = new ArrayList<>();
 
     final List<String> notes = new ArrayList<>();
 

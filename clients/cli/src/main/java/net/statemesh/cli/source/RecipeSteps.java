@@ -71,7 +71,7 @@ final class RecipeSteps {
         }
         if (recipe.fixedPort != 0 && recipe.fixedPort != given) {
             recipe.notes.add("the program seems to listen on " + recipe.fixedPort + " and not on PORT: --port "
-                    + recipe.fixedPort + " leads there");
+                    + recipe.fixedPort + " routes requests there");
         }
         return given;
     }
@@ -119,6 +119,7 @@ final class RecipeSteps {
         lines.addAll(recipe.instructions);
         if (port != 0) {
             lines.add("ENV PORT=" + port);
+            recipe.portVariables.forEach(name -> lines.add("ENV " + name + "=" + port));
         }
         Matcher last = LAST_PROGRAM.matcher(recipe.start);
         lines.add("ENTRYPOINT " + words("/bin/sh", "-c", INIT, "init"));

@@ -34,21 +34,40 @@ public final class Recognition {
      * @param kept those that a build gets to see, at any depth; asked for only where a language is built
      */
     public static BuildPlan plan(String folder, SourceFiles top, Supplier<SourceFiles> kept, Overrides overrides) {
+        return plan(folder, top, kept, kept, overrides);
+    }
+
+    /** As the other form; {@code published} lists the files that a static site would serve, which ignore files do not reduce. */
+    public static BuildPlan plan(
+            String folder,
+            SourceFiles top,
+            Supplier<SourceFiles> kept,
+            Supplier<SourceFiles> published,
+            Overrides overrides) {
         SourceKind kind = overrides.kind();
         Optional<String> dockerfile =
                 Optional.ofNullable(overrides.dockerfile()).or(() -> top.first("Dockerfile"));
         if (kind == SourceKind.DOCKERFILE || (kind == null && dockerfile.isPresent())) {
             String file = dockerfile.or(() -> top.first("Containerfile")).orElse("Dockerfile");
-            return asItIs(SourceKind.DOCKERFILE, file, List.of(), overrides);
+            return asItIs(SourceKind.DOCKERFILE, file, besideDockerfile(top), overrides);
         }
         if (kind == SourceKind.PAGES) {
-            return asItIs(kind, INDEX, List.of(), overrides);
+            ServerCode code = ServerCode.in(published.get());
+            return asItIs(
+                    kind,
+                    INDEX,
+                    code.isEmpty() ? List.of() : List.of("visitors can download the source of " + code.names()),
+                    overrides);
         }
         if (kind == null && top.has(INDEX) && !overrides.concernsRecipe() && !NodePages.needBuild(top)) {
+            ServerCode code = ServerCode.in(published.get());
+            if (!code.isEmpty()) {
+                throw code.refusal(folder);
+            }
             return asItIs(SourceKind.PAGES, INDEX, besidePages(top), overrides);
         }
         if (kind == null && top.has("Containerfile")) {
-            return asItIs(SourceKind.DOCKERFILE, "Containerfile", List.of(), overrides);
+            return asItIs(SourceKind.DOCKERFILE, "Containerfile", besideDockerfile(top), overrides);
         }
         SourceFiles files = kept.get();
         List<Language> asked = LANGUAGES.stream()
@@ -73,6 +92,32 @@ public final class Recognition {
                     List.of("leave them out", "--as LANGUAGE builds the sources instead"));
         }
         return new BuildPlan(kind, file, notes, null);
+    }
+
+    private static List<String> besideDockerfile(SourceFiles top) {
+        Stream<String> release = top.find(Procfile.FILE, "^\\h*release\\h*:\\h*(\\S.*)").stream()
+                .map(line -> "the Procfile is not used with a Dockerfile: --release-command "
+                        + Shell.quoted(line.strip()) + " runs its release line");
+        Stream<String> compose =
+                composeFile(top).stream().map(file -> file + " is not read: -f " + file + " deploys all its services");
+        return Stream.concat(release, compose).toList();
+    }
+
+    private static Optional<String> composeFile(SourceFiles top) {
+        return top.first("compose.yaml", "compose.yml", "docker-compose.yml", "docker-compose.yaml");
+    }
+
+    /** The command for a folder that holds a description of a deployment instead of source code. */
+    private static Optional<String> deployByFile(String folder, SourceFiles top) {
+        String path = Shell.quoted(folder);
+        if (top.has("Chart.yaml")) {
+            return Optional.of("helm template NAME " + path + " | statemesh deploy -f -");
+        }
+        return composeFile(top)
+                .or(() -> top.matching("[^/]+\\.ya?ml").stream()
+                        .filter(file -> top.says(file, "^apiVersion:"))
+                        .findFirst())
+                .map(file -> "statemesh deploy -f " + path + " deploys " + file);
     }
 
     private static List<String> besidePages(SourceFiles top) {
@@ -110,6 +155,7 @@ public final class Recognition {
             String marker = language.marker(files).orElseThrow();
             try {
                 Recipe recipe = language.recipe(files, marker, start);
+                StartPort.read(files, recipe);
                 recipe.notes.addAll(procfile.notes());
                 recipe.notes.addAll(notes);
                 found.stream()
@@ -117,7 +163,12 @@ public final class Recognition {
                         .forEach(other -> recipe.notes.add(other.marker(files).orElseThrow() + " is not built: --as "
                                 + other.kind() + " takes it instead, a Dockerfile can build both"));
                 BuildPlan.Steps steps = RecipeSteps.of(recipe, overrides, procfile.startsWorker());
-                return new BuildPlan(language.kind(), marker, List.copyOf(recipe.notes), steps);
+                return new BuildPlan(
+                        language.kind(),
+                        marker,
+                        List.copyOf(recipe.notes),
+                        steps,
+                        steps.writesPages() ? "" : procfile.release());
             } catch (StateMeshException e) {
                 if (!e.code().equals(SourceErrors.NO_START)) {
                     throw e;
@@ -163,8 +214,11 @@ public final class Recognition {
                                 ? "nothing that says how it is built."
                                 : "no project of --as " + asked.getFirst().kind() + "."),
                 evidence,
-                List.of(
-                        "name the folder that has one of these files",
-                        "add one of them; a Dockerfile builds anything"));
+                Stream.concat(
+                                deployByFile(folder, top).stream(),
+                                Stream.of(
+                                        "deploy the folder that contains one of these files",
+                                        "add one of them; a Dockerfile can build any project"))
+                        .toList());
     }
 }

@@ -15,6 +15,9 @@ public final class SourceErrors {
     /** Git is missing, or could not fetch the sources or add the remote. */
     public static final ErrorCode GIT = new ErrorCode("SM-SOURCE-003", ErrorKind.USER);
 
+    /** A folder that would be published as a static site contains server code or credentials. */
+    public static final ErrorCode SERVER_CODE = new ErrorCode("SM-SOURCE-004", ErrorKind.USER);
+
     private SourceErrors() {}
 
     static StateMeshException malformed(String file, String problem, String next) {

@@ -9,9 +9,11 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -66,7 +68,40 @@ public final class SourceFolder {
         return new SourceFiles(names, this::read);
     }
 
-    /** What a build gets to see. */
+    /** The files that a static site would serve: all but the hidden ones, whatever the ignore files say. */
+    public SourceFiles published() {
+        SortedSet<String> paths = new TreeSet<>();
+        collectPublished(folder, new HashSet<>(), paths);
+        return new SourceFiles(paths, this::read);
+    }
+
+    /** Links that leave the folder, and folders over the limits, are refused when the site is packed. */
+    private void collectPublished(Path directory, Set<Path> seen, SortedSet<String> paths) {
+        try {
+            Path real = directory.toRealPath();
+            if (!real.startsWith(folder)
+                    || !seen.add(real)
+                    || paths.size() > MAX_FILES
+                    || real.getNameCount() > folder.getNameCount() + MAX_DEPTH) {
+                return;
+            }
+        } catch (IOException e) {
+            throw unreadable(directory, e);
+        }
+        for (Path entry : entries(directory)) {
+            String name = String.valueOf(entry.getFileName());
+            if (name.startsWith(".") && !name.equals(".well-known")) {
+                continue;
+            }
+            if (Files.isDirectory(entry)) {
+                collectPublished(entry, seen, paths);
+            } else {
+                paths.add(folder.relativize(entry).toString());
+            }
+        }
+    }
+
+    /** The files that a build receives. */
     public SourceFiles kept() {
         if (kept == null) {
             kept = new Walk().all();
