@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.CliErrors;
@@ -18,6 +19,7 @@ import net.statemesh.cli.compose.Workload;
 import net.statemesh.cli.manifest.Manifest;
 import net.statemesh.cli.manifest.PodTrouble;
 import net.statemesh.cli.output.Format;
+import net.statemesh.images.DockerfileBuild;
 import org.jspecify.annotations.Nullable;
 
 /** Deploys compose files. Until everything is checked and built, nothing is written. */
@@ -29,7 +31,7 @@ final class ComposeDeployment {
     private final Deployment.Mode mode;
     private final FileFlags flags;
     private final Map<String, GivenSecrets> secrets = new HashMap<>();
-    private final Map<Build, String> images = new HashMap<>();
+    private final Map<Build, DockerfileBuild.Built> images = new HashMap<>();
 
     ComposeDeployment(Session session, Applications applications, Deployment.Mode mode, FileFlags flags) {
         this.session = session;
@@ -56,7 +58,11 @@ final class ComposeDeployment {
                             .progress(workload.name() + "  would be built, and changed if its image changes"));
         } else {
             if (planned.workloads().stream().anyMatch(workload -> workload.build() != null)) {
-                stack = planned.built(this::build);
+                stack = planned.built(workload -> {
+                    DockerfileBuild.Built built = build(workload);
+                    deployment.imageVolumes().ofBuild(workload.name(), built.volumes(), workload.spec());
+                    return built.name();
+                });
                 deployment.check(manifests(stack), DeployedStack::mustMakeRoom);
             }
             secrets.values().forEach(GivenSecrets::write);
@@ -70,9 +76,7 @@ final class ComposeDeployment {
         ComposeProject.Input input = new ComposeProject.Input(
                 files.texts(),
                 files.folder(),
-                flags.envFiles.stream()
-                        .map(file -> file.toAbsolutePath().normalize())
-                        .toList(),
+                flags.absoluteEnvFiles(),
                 session.environment().variables(),
                 session.environment().home());
         return Translation.of(
@@ -80,6 +84,7 @@ final class ComposeDeployment {
                 flags.profiles,
                 only,
                 Zone.settings(applications.api()),
+                Zone.isEmbedded(applications.api()),
                 (service, data) -> secrets.computeIfAbsent(service, name -> new GivenSecrets(applications, name))
                         .place(data));
     }
@@ -102,17 +107,18 @@ final class ComposeDeployment {
         }
     }
 
-    private String build(Workload workload) {
-        return images.computeIfAbsent(
-                Objects.requireNonNull(workload.build()),
-                build -> SourceImage.build(
-                                build.context(),
-                                build.options(),
-                                applications.project(),
-                                workload.name(),
-                                applications.api(),
-                                session.console())
-                        .name());
+    private DockerfileBuild.Built build(Workload workload) {
+        return images.computeIfAbsent(Objects.requireNonNull(workload.build()), build -> {
+            Function<Build, DockerfileBuild.Built> builder = ready -> SourceImage.build(
+                    ready.context(),
+                    ready.options(),
+                    applications.project(),
+                    workload.name(),
+                    applications.api(),
+                    session.console());
+            Build.Layer layer = build.layer();
+            return layer == null ? builder.apply(build) : FileLayer.build(layer, builder);
+        });
     }
 
     /** Names first: the master gives an application a Service of its own where it finds none. */

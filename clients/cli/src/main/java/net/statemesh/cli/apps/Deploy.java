@@ -13,6 +13,7 @@ import net.statemesh.cli.ProjectOption;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.WaitOptions;
 import net.statemesh.cli.client.ApiClient;
+import net.statemesh.cli.compose.EnvFiles;
 import net.statemesh.cli.output.Format;
 import net.statemesh.cli.output.OutputOption;
 import net.statemesh.cli.source.git.GitAddress;
@@ -135,7 +136,9 @@ public final class Deploy implements Callable<Integer> {
             throw usage("Flags that say how sources are built need sources.", "--path DIR or --git URL");
         }
         if (manifests.isEmpty()) {
-            fileFlags.refuse();
+            fileFlags.refuseComposeFlags();
+            flags.fileVariables =
+                    EnvFiles.read(fileFlags.absoluteEnvFiles(), Path.of("").toAbsolutePath(), new DiskTree());
         }
         boolean forPeople = output.format() == Format.TABLE || output.format() == Format.WIDE;
         sources.ifPresent(found ->

@@ -1,10 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.apps;
 
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import net.statemesh.api.application.ApplicationSpec;
+import net.statemesh.api.application.EnvVariable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -60,6 +66,31 @@ final class DeployFlags {
 
     @Mixin
     final RouteFlags route = new RouteFlags();
+
+    /** The variables of {@code --env-file}. They are stored in a Secret, because such files usually hold passwords. */
+    Map<String, String> fileVariables = Map.of();
+
+    /** @param store names the Secret that will hold these values */
+    ApplicationSpec withFileVariables(ApplicationSpec spec, Function<Map<String, byte[]>, String> store) {
+        Map<String, byte[]> contents = new TreeMap<>();
+        fileVariables.forEach((name, value) -> contents.put(name, value.getBytes(StandardCharsets.UTF_8)));
+        contents.keySet().removeAll(env.keySet());
+        unsetEnv.forEach(contents::remove);
+        if (contents.isEmpty()) {
+            return spec;
+        }
+        String secret = store.apply(contents);
+        return SpecChange.withVariables(
+                spec,
+                contents.keySet().stream()
+                        .map(name -> new EnvVariable(name, null, new EnvVariable.SecretKey(secret, name)))
+                        .toList());
+    }
+
+    /** The value that {@code -e} or {@code --env-file} gives to a variable. */
+    Optional<String> variable(String name) {
+        return Optional.ofNullable(env.getOrDefault(name, fileVariables.get(name)));
+    }
 
     boolean isEmpty() {
         return port == null

@@ -94,7 +94,9 @@ final class DeployedStack {
                         .findFirst()
                         .ifPresent(obstacles::add);
             }
-            workload.spec().volumes().forEach(volume -> moved(workload, volume).ifPresent(obstacles::add));
+            workload.spec()
+                    .volumes()
+                    .forEach(volume -> moved(stack, workload, volume).ifPresent(obstacles::add));
         }
         return obstacles;
     }
@@ -149,6 +151,7 @@ final class DeployedStack {
                 .api()
                 .find(collection(manifest.kind()) + "/" + ApiPaths.encode(manifest.name()))
                 .map(present -> present.at("/metadata/labels").path(Stack.LABEL).asText())
+                .filter(other -> !lostItsLabels(workload, manifest, other))
                 .map(other -> new Finding(
                         true,
                         workload.place(),
@@ -161,10 +164,11 @@ final class DeployedStack {
     }
 
     /** A volume is named after its service, so it would begin empty in another one. */
-    private Optional<Finding> moved(Workload workload, Mounts.Volume volume) {
+    private Optional<Finding> moved(Stack stack, Workload workload, Mounts.Volume volume) {
         List<Present> users = own.stream()
                 .filter(present -> volume.size() != null
                         && ProjectVolumes.namedBy(present.object()).contains(volume.claim(present.name())))
+                .filter(present -> present.name().equals(workload.name()) || !keeps(stack, present.name(), volume))
                 .toList();
         if (users.isEmpty() || users.stream().anyMatch(user -> user.name().equals(workload.name()))) {
             return Optional.empty();
@@ -177,6 +181,23 @@ final class DeployedStack {
                         + "', and it would begin empty",
                 "statemesh apps delete " + user + "; to keep the data, declare the volume as {external: true, name: "
                         + volume.claim(user) + "}"));
+    }
+
+    /** Two services may each have a volume of the same name, when both mount the same path without naming the volume. */
+    private static boolean keeps(Stack stack, String service, Mounts.Volume volume) {
+        return stack.workloads().stream()
+                .filter(workload -> workload.name().equals(service))
+                .flatMap(workload -> workload.spec().volumes().stream())
+                .anyMatch(kept -> kept.name().equals(volume.name()));
+    }
+
+    /** Earlier versions removed an application's compose labels on a rollback. Its Service still shows whose it is. */
+    private boolean lostItsLabels(Workload workload, Manifest wanted, String stackLabel) {
+        return wanted.isApplication()
+                && stackLabel.isEmpty()
+                && own.stream()
+                        .anyMatch(
+                                present -> !present.runs() && present.workload().equals(workload.name()));
     }
 
     private static boolean isHeadless(JsonNode service) {

@@ -4,6 +4,7 @@ package net.statemesh.cli.apps;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -37,6 +38,7 @@ final class Deployment {
     private final Console console;
     private final FirstAnswer firstAnswer;
     private final Mode mode;
+    private final ImageVolumeWarnings imageVolumes;
     private @Nullable ZoneSettings zone;
 
     /**
@@ -68,14 +70,20 @@ final class Deployment {
         }
     }
 
-    /** A spec that is ready to be written. */
-    private record Ready(String name, Plan plan, ObjectNode manifest) {}
+    /**
+     * A validated manifest.
+     *
+     * @param before the normalized spec of the existing application
+     * @param whole whether the spec replaces the existing one. Otherwise, fields that other commands have set are kept.
+     */
+    private record Ready(String name, Optional<JsonNode> before, ObjectNode manifest, boolean whole) {}
 
     Deployment(Applications applications, Console console, FirstAnswer firstAnswer, Mode mode) {
         this.applications = applications;
         this.console = console;
         this.firstAnswer = firstAnswer;
         this.mode = mode;
+        this.imageVolumes = new ImageVolumeWarnings(applications, console);
     }
 
     /** On top of what is there when the image is; where somebody changes it in that moment, on top of that. */
@@ -84,6 +92,7 @@ final class Deployment {
         Optional<SourceBuild.Result> built =
                 Optional.ofNullable(source.build).map(build -> build.run(target(name, flags), mode.dryRun(), console));
         built.ifPresent(result -> port(flags, result.port(), name));
+
         for (int attempt = 1; ; attempt++) {
             Optional<JsonNode> before = applications.byName(name);
             String image = built.map(SourceBuild.Result::image)
@@ -92,15 +101,13 @@ final class Deployment {
                             Statuses.spec(object).containers().getFirst().image()))
                     .orElseThrow(() -> needsSource(name));
             GivenSecrets secrets = new GivenSecrets(applications, name);
-            ApplicationSpec spec = flags.mounts.change(
+            ApplicationSpec changed = flags.withFileVariables(
                     SpecChange.apply(name, before.map(Statuses::spec), image, flags), secrets::place);
-            ObjectNode manifest = manifest(name, Statuses.tree(spec));
-            before.ifPresent(object -> manifest.withObject("/metadata")
-                    .put(
-                            "resourceVersion",
-                            object.at("/metadata/resourceVersion").asText()));
+            ApplicationSpec spec = flags.mounts.change(
+                    built.map(result -> result.complete(changed, flags)).orElse(changed), secrets::place);
+            built.ifPresent(result -> imageVolumes.ofBuild(name, result.volumes(), spec));
             try {
-                Ready ready = ready(name, before, manifest);
+                Ready ready = ready(name, before, manifest(name, spec, before), true);
                 if (!mode.dryRun()) {
                     secrets.write();
                 }
@@ -152,7 +159,7 @@ final class Deployment {
                         List.of(),
                         List.of("--project " + namespace));
             }
-            ready.add(ready(name, existing(name), manifest));
+            ready.add(ready(name, existing(name), manifest, false));
         }
         return roll(ready);
     }
@@ -161,13 +168,12 @@ final class Deployment {
     Outcome fromSpec(ApplicationView seen, ApplicationSpec spec) {
         JsonNode before = seen.object();
         for (int attempt = 1; ; attempt++) {
-            ObjectNode manifest = manifest(seen.name(), Statuses.tree(spec));
-            manifest.withObject("/metadata")
-                    .put(
-                            "resourceVersion",
-                            before.at("/metadata/resourceVersion").asText());
             try {
-                return roll(List.of(ready(seen.name(), Optional.of(before), manifest)))
+                return roll(List.of(ready(
+                                seen.name(),
+                                Optional.of(before),
+                                manifest(seen.name(), spec, Optional.of(before)),
+                                true)))
                         .getFirst();
             } catch (StateMeshException e) {
                 if (attempt == MAX_ATTEMPTS || !e.code().equals(ClientErrors.CONFLICT)) {
@@ -188,7 +194,7 @@ final class Deployment {
         return array;
     }
 
-    private Ready ready(String name, Optional<JsonNode> before, ObjectNode manifest) {
+    private Ready ready(String name, Optional<JsonNode> before, ObjectNode manifest, boolean whole) {
         JsonNode spec = manifest.path("spec");
         List<Violation> violations = new ArrayList<>(Schema.ofApplications().check(spec));
         if (violations.isEmpty()) {
@@ -206,35 +212,56 @@ final class Deployment {
                             .toList(),
                     List.of("statemesh apps deploy --help"));
         }
-        JsonNode normal = Statuses.tree(Statuses.spec(manifest));
-        Plan plan = Plan.between(before.map(object -> Statuses.tree(Statuses.spec(object))), normal);
-        if (mode.onlyNew() && plan.kind() == Plan.Kind.UPDATED) {
-            throw taken(ApplicationView.of(before.orElseThrow()));
+        before.ifPresent(object -> AppliedFields.keepStack(object, manifest));
+        Ready ready = new Ready(name, before.map(Deployment::normalSpec), manifest, whole);
+        if (mode.onlyNew()
+                && before.isPresent()
+                && plan(ready, write(ready, true)).kind() == Plan.Kind.UPDATED) {
+            throw taken(ApplicationView.of(before.get()));
         }
-        return new Ready(name, plan, manifest);
+        return ready;
     }
 
     private List<Outcome> roll(List<Ready> all) {
         List<JsonNode> written = new ArrayList<>();
         for (Ready ready : all) {
-            Authorship.sign(ready.manifest(), applications.api());
-            written.add(applications
-                    .api()
-                    .apply(
-                            ApiPaths.application(applications.project(), ready.name()),
-                            ready.manifest(),
-                            mode.dryRun()));
+            written.add(write(ready, mode.dryRun()));
             // only now: a write may be refused, or tried again
-            console.progress(
-                    ready.name() + "  project " + applications.project() + "  " + (mode.dryRun() ? "would be " : "")
-                            + ready.plan().kind().name().toLowerCase(Locale.ROOT));
-            ready.plan().changes().forEach(line -> console.progress("    " + line));
+            Plan plan = plan(ready, written.getLast());
+            console.progress(ready.name() + "  project " + applications.project() + "  "
+                    + (mode.dryRun() ? "would be " : "") + plan.kind().name().toLowerCase(Locale.ROOT));
+            plan.changes().forEach(line -> console.progress("    " + line));
         }
         List<Outcome> outcomes = new ArrayList<>();
         for (int i = 0; i < all.size(); i++) {
             outcomes.add(outcome(all.get(i), written.get(i)));
         }
         return outcomes;
+    }
+
+    /** Server-side apply keeps fields that other commands have set, so a whole spec may need a patch that removes them. */
+    private JsonNode write(Ready ready, boolean dryRun) {
+        String path = ApiPaths.application(applications.project(), ready.name());
+        Authorship.sign(ready.manifest(), applications.api());
+        JsonNode applied = applications.api().apply(path, ready.manifest(), dryRun);
+        if (dryRun || !ready.whole() || ready.before().isEmpty()) {
+            return applied;
+        }
+        ObjectNode rest = AppliedFields.difference(normalSpec(applied), normalSpec(ready.manifest()));
+        return rest.isEmpty()
+                ? applied
+                : applications
+                        .api()
+                        .mergePatch(path, JsonNodeFactory.instance.objectNode().set("spec", rest));
+    }
+
+    /** Only the API server knows what a manifest removes, so the plan is read from its response. */
+    private static Plan plan(Ready ready, JsonNode written) {
+        return Plan.between(ready.before(), normalSpec(ready.whole() ? ready.manifest() : written));
+    }
+
+    private static JsonNode normalSpec(JsonNode object) {
+        return Statuses.tree(Statuses.spec(object));
     }
 
     private Outcome outcome(Ready ready, JsonNode written) {
@@ -247,11 +274,12 @@ final class Deployment {
             view = new Rollout(applications, console)
                     .await(ready.name(), written.at("/metadata/generation").asLong(), wanted, mode.timeout());
             UrlCheck.await(firstAnswer, view, console, mode.timeout());
+            imageVolumes.ofReplicas(view);
             String seconds = String.format(Locale.ROOT, "%.1f s", (System.nanoTime() - started) / 1e9);
             console.done(
                     view.phaseOrPending().toLowerCase(Locale.ROOT) + "  " + view.ready() + " replicas  " + seconds);
         }
-        return new Outcome(view, ready.plan().kind(), ready.manifest());
+        return new Outcome(view, plan(ready, written).kind(), ready.manifest());
     }
 
     private Optional<JsonNode> existing(String name) {
@@ -311,12 +339,17 @@ final class Deployment {
         flags.port = listensOn;
     }
 
-    private ObjectNode manifest(String name, JsonNode spec) {
+    /** With the resource version of the existing object, so that a concurrent change is a conflict. */
+    private ObjectNode manifest(String name, ApplicationSpec spec, Optional<JsonNode> before) {
         ObjectNode manifest = new ObjectMapper().createObjectNode();
         manifest.put("apiVersion", ApiGroup.API_VERSION);
         manifest.put("kind", "Application");
         manifest.putObject("metadata").put("name", name).put("namespace", applications.project());
-        manifest.set("spec", spec);
+        manifest.set("spec", Statuses.tree(spec));
+        before.ifPresent(object -> {
+            manifest.withObject("/metadata").set("resourceVersion", object.at("/metadata/resourceVersion"));
+            AppliedFields.keepMetadata(object, manifest);
+        });
         return manifest;
     }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.apps;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -23,9 +24,11 @@ final class DiskTree implements FileTree {
             if (attributes.isDirectory()) {
                 return folder(path);
             }
-            if (!attributes.isRegularFile() || attributes.size() > MAX_FILE_BYTES) {
-                return new Unreadable(
-                        attributes.isRegularFile() ? "is larger than 1 MiB" : "is neither file nor folder");
+            if (!attributes.isRegularFile()) {
+                return new Unreadable("is neither a file nor a folder");
+            }
+            if (attributes.size() > MAX_FILE_BYTES) {
+                return new Large(attributes.size());
             }
             return new File(Files.readAllBytes(path), Files.isExecutable(path));
         } catch (NoSuchFileException e) {

@@ -29,7 +29,7 @@ record FileDeployment(
             new ComposeDeployment(session, applications, mode, flags).run(files, name, format);
             return;
         }
-        flags.refuse();
+        flags.refuseForManifests();
         if (files.texts().entrySet().stream()
                 .allMatch(file -> ManifestSet.hasOnlyApplications(file.getValue(), file.getKey()))) {
             List<Manifest> all = files.texts().entrySet().stream()

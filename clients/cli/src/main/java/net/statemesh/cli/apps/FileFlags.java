@@ -27,14 +27,32 @@ final class FileFlags {
             description = "Of a compose file: delete services that have left it; their volumes stay.")
     boolean removeOrphans;
 
-    /** Throws if any is given: there is no compose file. */
-    void refuse() {
-        if (!profiles.isEmpty() || !envFiles.isEmpty() || removeOrphans) {
+    /** Throws if a flag is given that needs a compose file. */
+    void refuseComposeFlags() {
+        if (!profiles.isEmpty() || removeOrphans) {
             throw new StateMeshException(
                     CliErrors.USAGE,
-                    "--profile, --env-file and --remove-orphans go with a compose file only.",
+                    "--profile and --remove-orphans go with a compose file only.",
                     List.of(),
                     List.of("statemesh deploy -f compose.yaml"));
         }
+    }
+
+    /** Throws if any flag is given: manifests describe everything themselves. */
+    void refuseForManifests() {
+        refuseComposeFlags();
+        if (!envFiles.isEmpty()) {
+            throw new StateMeshException(
+                    CliErrors.USAGE,
+                    "--env-file cannot be used with manifests.",
+                    List.of(),
+                    List.of(
+                            "put the variables into the manifest",
+                            "statemesh deploy NAME --env-file FILE sets them on an existing application"));
+        }
+    }
+
+    List<Path> absoluteEnvFiles() {
+        return envFiles.stream().map(file -> file.toAbsolutePath().normalize()).toList();
     }
 }

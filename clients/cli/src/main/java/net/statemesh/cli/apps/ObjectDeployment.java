@@ -27,6 +27,7 @@ final class ObjectDeployment {
     private final Applications applications;
     private final Deployment.Mode mode;
     private final ObjectWrites writes;
+    private final ImageVolumeWarnings imageVolumes;
     private final Map<String, ObjectWrites.Write> checked = new HashMap<>();
     private final Map<String, Runnable> waits = new LinkedHashMap<>();
     private final Map<String, Deployment.Outcome> outcomes = new LinkedHashMap<>();
@@ -37,6 +38,11 @@ final class ObjectDeployment {
         this.applications = applications;
         this.mode = mode;
         this.writes = new ObjectWrites(applications);
+        this.imageVolumes = new ImageVolumeWarnings(applications, session.console());
+    }
+
+    ImageVolumeWarnings imageVolumes() {
+        return imageVolumes;
     }
 
     /** Changes nothing; throws with what the zone would refuse. */
@@ -141,6 +147,7 @@ final class ObjectDeployment {
         Console console = session.console();
         ApplicationView view = awaited(outcome.view(), toleratedRestarts);
         UrlCheck.await(session.firstAnswer(), view, console, mode.timeout());
+        imageVolumes.ofReplicas(view);
         console.done(view.name() + "  " + view.phaseOrPending().toLowerCase(Locale.ROOT) + "  " + view.ready()
                 + " replicas");
         return new Deployment.Outcome(view, outcome.change(), outcome.manifest());

@@ -8,7 +8,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import net.statemesh.api.application.ApplicationSpec;
+import net.statemesh.api.application.EnvVariable;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.CliErrors;
 import net.statemesh.cli.Environment;
@@ -17,6 +20,7 @@ import net.statemesh.cli.source.BuildPlan;
 import net.statemesh.cli.source.Overrides;
 import net.statemesh.cli.source.PlanText;
 import net.statemesh.cli.source.Recognition;
+import net.statemesh.cli.source.ServerCode;
 import net.statemesh.cli.source.SourceKind;
 import net.statemesh.cli.source.folder.SourceFolder;
 import net.statemesh.images.BuildOptions;
@@ -39,8 +43,26 @@ record SourceBuild(Sources sources, BuildFlags flags, SiteOptions site, Environm
      *
      * @param image as nodes pull it
      * @param port that it listens on; 0 when the caller has to know
+     * @param volumes paths that the image declares with {@code VOLUME}
+     * @param releaseCommand the release line of the Procfile; empty where there is none
+     * @param needsPort whether it is built by a Dockerfile that does not set PORT itself
      */
-    record Result(String image, int port, ObjectNode plan) {}
+    record Result(
+            String image, int port, ObjectNode plan, List<String> volumes, String releaseCommand, boolean needsPort) {
+        /** Adds the Procfile's release command, and the PORT variable that a built-in build would have put into the image. */
+        ApplicationSpec complete(ApplicationSpec spec, DeployFlags flags) {
+            ApplicationSpec released = flags.tasks.withProcfileRelease(spec, releaseCommand);
+            boolean decided = flags.unsetEnv.contains(SpecChange.PORT)
+                    || spec.containers().getFirst().env().stream()
+                            .anyMatch(each -> each.name().equals(SpecChange.PORT));
+            return needsPort && flags.port != null && !decided
+                    ? SpecChange.withVariables(
+                            released, List.of(EnvVariable.of(SpecChange.PORT, flags.port.toString())))
+                    : released;
+        }
+    }
+
+    private static final Pattern SETS_PORT = Pattern.compile("(?m)^\\h*(?i:ENV)\\h+(?:PORT[\\h=]|.*\\hPORT=)");
 
     /**
      * Whose image it becomes.
@@ -64,7 +86,8 @@ record SourceBuild(Sources sources, BuildFlags flags, SiteOptions site, Environm
         try (WorkFolder work = WorkFolder.create()) {
             Path path = sources.fetch(work.path(), console);
             SourceFolder folder = new SourceFolder(path, sources instanceof Sources.Commit);
-            BuildPlan plan = Recognition.plan(sources.toString(), folder.top(), folder::kept, overrides);
+            BuildPlan plan =
+                    Recognition.plan(sources.toString(), folder.top(), folder::kept, folder::published, overrides);
             refuseUnheeded(plan);
             BuildPlan.Steps steps = plan.steps();
             String dockerfile = steps != null
@@ -77,12 +100,22 @@ record SourceBuild(Sources sources, BuildFlags flags, SiteOptions site, Environm
             if (dryRun && plan.kind() == SourceKind.PAGES) {
                 StaticSite.describe(path, site); // refuses what could not be packed
             }
-            String image = dryRun
-                    ? images.unbuilt()
+            DockerfileBuild.Built image = dryRun
+                    ? named(images.unbuilt())
                     : steps != null
                             ? byRecipe(folder, steps, options, images, work.path())
                             : asItIs(path, plan, options, images, target.hasUrl());
-            return new Result(image, port, PlanText.document(plan, dockerfile));
+            boolean needsPort = plan.kind() == SourceKind.DOCKERFILE
+                    && !SETS_PORT
+                            .matcher(dockerfile.replaceAll("\\\\\\h*\\R", " "))
+                            .find();
+            return new Result(
+                    image.name(),
+                    port,
+                    PlanText.document(plan, dockerfile),
+                    image.volumes(),
+                    plan.releaseCommand(),
+                    needsPort);
         } catch (IOException e) {
             throw new StateMeshException(
                     CliErrors.LOCAL_FILE,
@@ -94,17 +127,22 @@ record SourceBuild(Sources sources, BuildFlags flags, SiteOptions site, Environm
         }
     }
 
-    private String asItIs(Path path, BuildPlan plan, BuildOptions options, SourceImage images, boolean hasUrl) {
+    private static DockerfileBuild.Built named(String image) {
+        return new DockerfileBuild.Built(image, List.of(), List.of());
+    }
+
+    private DockerfileBuild.Built asItIs(
+            Path path, BuildPlan plan, BuildOptions options, SourceImage images, boolean hasUrl) {
         if (plan.kind() == SourceKind.PAGES) {
-            return images.pack(path, site);
+            return named(images.pack(path, site));
         }
         DockerfileBuild.Built built =
                 images.build(path, new BuildOptions(Path.of(plan.file()), options.target(), options.arguments()));
         offerPorts(hasUrl ? List.of() : built.exposedPorts(), images.console());
-        return built.name();
+        return built;
     }
 
-    private String byRecipe(
+    private DockerfileBuild.Built byRecipe(
             SourceFolder folder, BuildPlan.Steps steps, BuildOptions options, SourceImage images, Path work)
             throws IOException {
         Path context = Files.createDirectory(work.resolve("context"));
@@ -112,11 +150,14 @@ record SourceBuild(Sources sources, BuildFlags flags, SiteOptions site, Environm
         RecipeBuild build =
                 new RecipeBuild(context, steps.dockerfile(), options.arguments(), images.repository(), caches());
         if (!steps.writesPages()) {
-            return images.build(build).name();
+            return images.build(build);
         }
         Path pages = Files.createDirectory(work.resolve("pages"));
         build.export(pages);
-        return images.pack(pages, new SiteOptions(site.singlePage() || steps.singlePage()));
+        if (flags.pages == null) {
+            ServerCode.refuseInOutput(sources.toString(), new SourceFolder(pages, true).published());
+        }
+        return named(images.pack(pages, new SiteOptions(site.singlePage() || steps.singlePage())));
     }
 
     private void say(BuildPlan plan, String dockerfile, boolean dryRun, Console console) {

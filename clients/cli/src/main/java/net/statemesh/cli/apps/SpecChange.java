@@ -24,6 +24,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Computes the spec that flags ask for, on top of what is there. Pure. */
 final class SpecChange {
+    static final String PORT = "PORT";
+
     private static final int PROBE_PERIOD_SECONDS = 1;
     private static final Pattern EXPANDED_DOLLAR =
             Pattern.compile("\\$(?!\\(" + EnvVariable.INGRESS_DOMAIN + "\\))(?:(?=[$(])|(?<=\\$\\$))");
@@ -34,7 +36,7 @@ final class SpecChange {
     static ApplicationSpec apply(String name, Optional<ApplicationSpec> before, String image, DeployFlags flags) {
         ContainerSpec first =
                 before.map(spec -> spec.containers().getFirst()).orElseGet(() -> ContainerSpec.of(name, image));
-        ContainerSpec changed = container(first, image, flags);
+        ContainerSpec changed = container(followingPort(first, before, flags), image, flags);
         Entrypoint.Protocol protocol = Optional.ofNullable(flags.route.protocol)
                 .or(() -> before.flatMap(spec ->
                         spec.entrypoints().stream().map(Entrypoint::speaks).findFirst()))
@@ -72,11 +74,39 @@ final class SpecChange {
     /** Where sources are to listen: what flags say, else where the application does; nothing where neither says. */
     static Optional<Integer> port(Optional<ApplicationSpec> before, DeployFlags flags) {
         return Optional.ofNullable(flags.port)
-                .or(() -> Optional.ofNullable(flags.env.get("PORT"))
+                .or(() -> flags.variable(PORT)
                         .filter(text -> text.matches("[1-9]\\d{0,4}"))
                         .map(Integer::valueOf))
                 .or(() -> before.flatMap(spec ->
                         spec.entrypoints().stream().map(Entrypoint::port).findFirst()));
+    }
+
+    /** Sets variables of the first container, in place of those with the same names. */
+    static ApplicationSpec withVariables(ApplicationSpec spec, List<EnvVariable> variables) {
+        List<ContainerSpec> containers = new ArrayList<>(spec.containers());
+        Map<String, EnvVariable> merged = new LinkedHashMap<>();
+        Stream.concat(containers.getFirst().env().stream(), variables.stream())
+                .forEach(each -> merged.put(each.name(), each));
+        containers.set(0, containers.getFirst().withEnv(List.copyOf(merged.values())));
+        return spec.toBuilder().containers(containers).build();
+    }
+
+    /** A PORT variable that names the routed port moves with {@code --port}. */
+    private static ContainerSpec followingPort(
+            ContainerSpec container, Optional<ApplicationSpec> before, DeployFlags flags) {
+        List<Integer> routed = before.stream()
+                .flatMap(spec -> spec.entrypoints().stream())
+                .map(Entrypoint::port)
+                .distinct()
+                .toList();
+        if (flags.port == null || routed.size() != 1) {
+            return container;
+        }
+        EnvVariable old = EnvVariable.of(PORT, routed.getFirst().toString());
+        EnvVariable moved = EnvVariable.of(PORT, flags.port.toString());
+        return container.withEnv(container.env().stream()
+                .map(each -> each.equals(old) ? moved : each)
+                .toList());
     }
 
     private static ContainerSpec container(ContainerSpec before, String image, DeployFlags flags) {

@@ -15,6 +15,11 @@ import net.statemesh.cli.client.ClientErrors;
 public final class Zone {
     private Zone() {}
 
+    /** Whether the zone runs on the embedded API server, and so on StateMesh's own node agents and DNS. */
+    static boolean isEmbedded(ApiClient api) {
+        return api.get("/version").path("gitVersion").asText().endsWith("+statemesh");
+    }
+
     public static ZoneSettings settings(ApiClient api) {
         JsonNode data = api.find(ApiPaths.zoneSettings())
                 .orElseThrow(() -> new StateMeshException(

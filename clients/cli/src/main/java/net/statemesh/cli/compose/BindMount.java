@@ -6,56 +6,176 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
-import net.statemesh.api.application.Mounts;
 
-/** A bind mount as copies of its files: nodes are other machines. That keeps configuration, and would lose data, so data is refused. */
+/**
+ * Decides what a bind mount becomes. Nodes are other machines, so nothing can be mounted from the user's own: configuration is copied, a
+ * data folder becomes a volume, and the rest is refused.
+ */
 record BindMount(ProjectFiles project, Value mount) {
     private static final int MAX_DEPTH = 16;
+    private static final int MAX_FILES = 10_000;
     private static final Set<String> CLOCK = Set.of("/etc/localtime", "/etc/timezone");
 
-    /** Where programs find configuration and pages, and keep no data. */
+    /** Container paths from which programs read configuration and pages, and where they keep no data. */
     private static final Pattern ONLY_READ = Pattern.compile(
             "(/usr/local)?/etc/(?!letsencrypt|pihole|gitlab).*|/docker-entrypoint[^/]*(/.*)?|/usr/share/nginx/html(/.*)?");
 
-    /** By their paths in the container; none where the mount is left out or refused. */
-    Map<String, Path> files() {
+    /** Host paths that belong to the operating system. A service that mounts one wants the host itself. */
+    private static final Pattern SYSTEM = Pattern.compile(
+            "/|/(home|root|var|var/lib)|/(bin|boot|dev|etc|lib\\w*|proc|run|sbin|sys|usr|var/(run|log|lib/(docker|containerd|kubelet)))(/.*)?|.*\\.sock");
+
+    private static final Pattern DATA = Pattern.compile(
+            "(?i)(.*[-_./])?(\\w*data|db|databases?|storage|state|uploads?|media|cache|logs?|backups?|volumes?|letsencrypt)([-_./].*)?|/var/lib/.*");
+    private static final Pattern FILE_NAME =
+            Pattern.compile(".+\\.(?!d$)[A-Za-z]\\w{0,7}|[A-Z]\\w*file|\\.env|\\.htpasswd");
+
+    /** What the mount becomes. */
+    sealed interface Use {}
+
+    /** It is left out or refused, and a finding says so. */
+    record Nothing() implements Use {}
+
+    /** An empty folder that is not kept. */
+    record Empty() implements Use {}
+
+    /** A persistent volume. */
+    record Data(String name, Path source) implements Use {}
+
+    /** Copies of local files, by their paths in the container. */
+    record Copies(Path source, Map<String, Path> files) implements Use {}
+
+    Use use() {
         Value source = mount.get("source");
         Path path = project.path(source);
-        String target = mount.get("target").text();
-        Map<String, Path> files = new LinkedHashMap<>();
         if (CLOCK.contains(source.text())) {
-            project.findings().note(mount, "it is left out: containers have UTC", "set the variable TZ");
-        } else if (!source.isGiven()) {
-            project.findings().refuse(source, "a 'source': a file or folder");
-        } else if (source.text().matches("(?s)[/~].*") && !path.startsWith(project.root())) {
-            refuse(
-                    "'" + path + "' is of this machine, and nodes show nothing of theirs",
-                    "use a named volume, or a file of the project");
-        } else if (!(project.tree().at(path) instanceof FileTree.Folder) && project.exists(path)) {
-            files.put(target, path);
-            noteCopy();
-        } else if (!mount.get("read_only").isTrue()
-                && !ONLY_READ.matcher(target).matches()) {
-            refuse(
-                    "what the service writes to '" + project.name(path) + "' would be lost",
-                    "for data use a named volume; for files that are only read add :ro; sources belong into the image");
-        } else if (!project.exists(path)) {
-            refuse("'" + project.name(path) + "' is not there", "make it, or leave the mount out");
-        } else if (!collect(path, target, 0, files)) {
-            files.clear();
-        } else if (files.isEmpty()) {
-            project.findings().note(mount, "it is left out: '" + project.name(path) + "' has no files", "");
-        } else {
-            noteCopy();
+            project.findings().note(mount, "this mount is ignored, because containers use UTC", "set the variable TZ");
+            return new Nothing();
         }
-        return files;
+        if (!source.isGiven()) {
+            project.findings().refuse(source, "a 'source': a file or folder");
+            return new Nothing();
+        }
+        FileTree.Entry entry = project.tree().at(path);
+        boolean onHost = source.text().matches("(?s)[/~].*") && !path.startsWith(project.root());
+        if (holdsData(path, entry) && !(onHost && isSystem(path))) {
+            return data(path, entry);
+        }
+        if (onHost) {
+            return refuse(
+                    "'" + path + "' is a path of the host, and containers have no access to their node's files",
+                    "use a named volume, or a file in the project");
+        }
+        return switch (entry) {
+            case FileTree.Missing _ -> missing(path);
+            case FileTree.Folder _ -> folder(path);
+            case FileTree.File _, FileTree.Large _, FileTree.Unreadable _ -> new Copies(path, Map.of(target(), path));
+        };
+    }
+
+    boolean isReadOnly() {
+        return mount.get("read_only").isTrue();
+    }
+
+    private String target() {
+        return mount.get("target").text();
+    }
+
+    private boolean isSystem(Path path) {
+        return SYSTEM.matcher(path.toString()).matches()
+                || project.home().startsWith(path)
+                || path.toString().startsWith(project.home() + "/.");
+    }
+
+    /**
+     * A writable folder holds data if Docker would create it, or if it is named like data. The name keeps the decision the same after a
+     * local {@code docker compose up} has filled the folder.
+     */
+    private boolean holdsData(Path path, FileTree.Entry entry) {
+        if (isReadOnly()
+                || project.root().startsWith(path)
+                || target().matches("/docker-entrypoint.*|/usr/share/nginx/html.*")) {
+            return false;
+        }
+        boolean namedLikeData = !ONLY_READ.matcher(target()).matches()
+                && (DATA.matcher(target()).matches()
+                        || DATA.matcher(String.valueOf(path.getFileName())).matches());
+        return switch (entry) {
+            case FileTree.Missing _ -> isCreatedAsFolder(path);
+            case FileTree.Folder folder -> namedLikeData || isEmpty(folder);
+            // a database's folder usually belongs to the container's user
+            case FileTree.Unreadable _ -> namedLikeData && !looksLikeFile(path);
+            case FileTree.File _, FileTree.Large _ -> false;
+        };
+    }
+
+    private boolean isCreatedAsFolder(Path path) {
+        return !looksLikeFile(path) && !mount.get("bind", "create_host_path").isFalse();
+    }
+
+    private boolean looksLikeFile(Path path) {
+        return FILE_NAME.matcher(String.valueOf(path.getFileName())).matches()
+                && FILE_NAME
+                        .matcher(target().substring(target().lastIndexOf('/') + 1))
+                        .matches();
+    }
+
+    private static boolean isEmpty(FileTree.Folder folder) {
+        return Set.of(".gitkeep", ".keep", ".gitignore", ".DS_Store").containsAll(folder.names());
+    }
+
+    private Use data(Path path, FileTree.Entry entry) {
+        boolean hasFiles =
+                entry instanceof FileTree.Folder folder ? !isEmpty(folder) : !(entry instanceof FileTree.Missing);
+        project.findings()
+                .note(
+                        mount,
+                        "the folder '" + project.name(path) + "' becomes a persistent volume of 10 GiB"
+                                + (hasFiles ? ". It starts empty: the local files are not copied" : ""),
+                        hasFiles
+                                ? "copy them with statemesh apps copy, or add :ro if the service only reads them"
+                                : "");
+        // the name must not depend on where the project is checked out, or on whose home it is
+        return new Data(
+                ServiceMounts.volumeName(
+                        mount.get("source").text().startsWith("/")
+                                ? target()
+                                : mount.get("source").text()),
+                path);
+    }
+
+    private Use missing(Path path) {
+        if (!isCreatedAsFolder(path)) {
+            return refuse("'" + project.name(path) + "' does not exist", "create it, or remove the mount");
+        }
+        project.findings()
+                .note(mount, "'" + project.name(path) + "' does not exist, so the container gets an empty folder", "");
+        return new Empty();
+    }
+
+    private Use folder(Path path) {
+        if (!isReadOnly() && !ONLY_READ.matcher(target()).matches()) {
+            return refuse(
+                    "'" + project.name(path)
+                            + "' is a writable folder with local files. It cannot be mounted live, and what the service writes there would be lost",
+                    "for source code, remove the mount and COPY it into the image; for configuration, add :ro; for data, use a named volume");
+        }
+        Map<String, Path> files = new LinkedHashMap<>();
+        if (!collect(path, target(), 0, files)) {
+            return new Nothing();
+        }
+        if (files.isEmpty()) {
+            project.findings()
+                    .note(mount, "this mount is ignored, because '" + project.name(path) + "' has no files", "");
+            return new Nothing();
+        }
+        return new Copies(path, files);
     }
 
     private boolean collect(Path path, String target, int depth, Map<String, Path> files) {
-        if (files.size() >= Mounts.MAX_OF_A_KIND || depth > MAX_DEPTH) {
+        if (files.size() >= MAX_FILES || depth > MAX_DEPTH) {
             refuse(
-                    "it has more than " + Mounts.MAX_OF_A_KIND + " files",
-                    "COPY them into an image, and name that in 'build'");
+                    "the folder has more than " + MAX_FILES + " files or " + MAX_DEPTH + " levels",
+                    "COPY it into an image, and use 'build'");
             return false;
         }
         if (!(project.tree().at(path) instanceof FileTree.Folder folder)) {
@@ -64,7 +184,9 @@ record BindMount(ProjectFiles project, Value mount) {
         }
         for (String name : folder.names()) {
             if (folder.links().contains(name)) {
-                refuse("'" + project.name(path.resolve(name)) + "' is a symbolic link", "put the file in its place");
+                refuse(
+                        "'" + project.name(path.resolve(name)) + "' is a symbolic link",
+                        "replace it with the file itself");
                 return false;
             }
             if (!collect(path.resolve(name), target + "/" + name, depth + 1, files)) {
@@ -74,14 +196,8 @@ record BindMount(ProjectFiles project, Value mount) {
         return true;
     }
 
-    private void noteCopy() {
-        if (!mount.get("read_only").isTrue()) {
-            project.findings()
-                    .note(mount, "it is a copy that cannot be written, and changes with the next deploy", "add :ro");
-        }
-    }
-
-    private void refuse(String why, String next) {
+    private Use refuse(String why, String next) {
         project.findings().stop(mount, why, next);
+        return new Nothing();
     }
 }

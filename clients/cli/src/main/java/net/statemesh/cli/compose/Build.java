@@ -7,13 +7,28 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import net.statemesh.images.BuildOptions;
+import org.jspecify.annotations.Nullable;
 
 /**
  * How the image of a service is built.
  *
  * @param context an absolute folder
+ * @param layer files to add to an existing image, in place of the context and its Dockerfile
  */
-public record Build(Path context, BuildOptions options) {
+public record Build(
+        Path context, BuildOptions options, @Nullable Layer layer) {
+    /**
+     * Bind mounts that are too large for an application's {@code files}.
+     *
+     * @param mounts local files and folders, by their paths in the container
+     */
+    public record Layer(String image, Map<String, Path> mounts) {}
+
+    /** A build by a Dockerfile. */
+    public Build(Path context, BuildOptions options) {
+        this(context, options, null);
+    }
+
     /** Its own, or that of the service which builds the image that it names. */
     static Optional<Build> of(ComposeProject project, Value service) {
         String image = service.get("image").text();

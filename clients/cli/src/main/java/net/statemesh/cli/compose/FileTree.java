@@ -16,7 +16,10 @@ public interface FileTree {
     /** There is nothing. */
     record Missing() implements Entry {}
 
-    /** Too large, forbidden, or neither file nor folder; {@code why} completes a sentence that begins with its name. */
+    /** A regular file that is too large to be read into memory. */
+    record Large(long sizeBytes) implements Entry {}
+
+    /** Forbidden, or neither a file nor a folder; {@code why} completes a sentence that begins with its name. */
     record Unreadable(String why) implements Entry {}
 
     /** A file, or what a link leads to. */

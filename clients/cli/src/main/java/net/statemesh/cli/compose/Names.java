@@ -22,10 +22,13 @@ final class Names {
     private static final Pattern HOST_VARIABLE = Pattern.compile("(?i)HOST|SERVER|ADDR|ENDPOINT|URL|URI");
 
     private final ComposeProject project;
+    private final boolean embedded;
     private final Map<String, String> owners = new HashMap<>();
     private final Map<String, Value> unresolved = new LinkedHashMap<>();
 
-    Names(ComposeProject project) {
+    /** @param embedded whether StateMesh's own DNS answers, which resolves {@code my_db} to the Service {@code my-db} */
+    Names(ComposeProject project, boolean embedded) {
+        this.embedded = embedded;
         this.project = project;
         project.get("services").fields().forEach((name, service) -> {
             String other = owners.putIfAbsent(label(name), name);
@@ -66,10 +69,12 @@ final class Names {
             names.add(label(name));
         }
         for (Value alias : written) {
-            String host = alias.text().toLowerCase(Locale.ROOT);
+            String lower = alias.text().toLowerCase(Locale.ROOT);
+            String host = embedded ? lower.replace('_', '-') : lower;
             if (RESOLVED.matcher(host).matches()) {
                 String owner = owners.computeIfAbsent(host, free -> name);
-                if (!owner.equals(name)) {
+                // two services with the same label are reported by the constructor
+                if (!owner.equals(name) && !host.equals(label(name))) {
                     project.findings()
                             .stop(
                                     alias,
@@ -87,7 +92,9 @@ final class Names {
     /** After {@link #of} for all: a name that leads nowhere stops the deploy if a service is seen to ask for it. */
     void checkUse(Map<String, ApplicationSpec> specs) {
         unresolved.forEach((name, written) -> {
-            String why = "'" + name + "' leads nowhere: names begin with a letter, and have letters, digits and '-'";
+            String why =
+                    "'" + name + "' will not resolve: a name must begin with a letter and contain only letters, digits"
+                            + (embedded ? ", '_' and '-'" : " and '-'");
             specs.entrySet().stream()
                     .filter(user -> asksFor(name, project.get("services", user.getKey()), user.getValue()))
                     .findFirst()

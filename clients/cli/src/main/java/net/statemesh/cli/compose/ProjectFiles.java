@@ -44,9 +44,12 @@ record ProjectFiles(FileTree tree, Path root, Path home, Findings findings) {
         if (entry instanceof FileTree.File file) {
             return Optional.of(file);
         }
-        String why = entry instanceof FileTree.Unreadable unreadable
-                ? unreadable.why()
-                : entry instanceof FileTree.Folder ? "is a folder" : "is not there";
+        String why = switch (entry) {
+            case FileTree.Unreadable unreadable -> unreadable.why();
+            case FileTree.Large _ -> "is larger than 1 MiB";
+            case FileTree.Folder _ -> "is a folder";
+            case FileTree.Missing _, FileTree.File _ -> "does not exist";
+        };
         findings.stop(named, "'" + name(path) + "' " + why, "name a file that can be read");
         return Optional.empty();
     }

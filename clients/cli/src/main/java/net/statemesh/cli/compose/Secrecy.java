@@ -22,6 +22,8 @@ record Secrecy(Set<String> sources, Set<Path> files) {
     private static final Pattern PASSWORD =
             Pattern.compile("://[^/\\s:@]*+:[^\\s@]++@|(?i:(password|pwd)=[^\\s$])|PRIVATE KEY-----");
 
+    private static final Pattern CREDENTIAL = Pattern.compile("://[\\w.-]*+:[\\w.~%!+-]++@|PRIVATE KEY-----");
+
     static Secrecy of(ComposeProject project) {
         Collection<Value> secrets = project.get("secrets").fields().values();
         Stream<Value> envFiles = project.get("services").fields().values().stream()
@@ -48,6 +50,11 @@ record Secrecy(Set<String> sources, Set<Path> files) {
         return hasPassword(value.text())
                 || value.variables().entrySet().stream()
                         .anyMatch(used -> !used.getValue().isEmpty() && coversName(used.getKey()));
+    }
+
+    /** Stricter than {@link #hasPassword}: scripts and pages often contain {@code password=} without any secret. */
+    static boolean hasCredential(String text) {
+        return CREDENTIAL.matcher(text).find();
     }
 
     static boolean hasPassword(String text) {

@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import net.statemesh.api.Quantities;
 import net.statemesh.api.application.ComputeResources;
+import net.statemesh.api.application.ContainerOverrides;
 import net.statemesh.api.application.ContainerSpec;
 import net.statemesh.api.application.EnvVariable;
 import net.statemesh.api.application.ProbeSpec;
@@ -31,9 +32,12 @@ final class ServiceContainer {
     private final Findings findings;
     private final Amounts amounts;
     private final Map<String, byte[]> confidential = new TreeMap<>();
+    private final boolean embedded;
     private int hiddenTexts;
 
-    ServiceContainer(ComposeProject project, Value service, Secrecy secrecy) {
+    /** @param embedded whether StateMesh's own node agents run the container */
+    ServiceContainer(ComposeProject project, Value service, Secrecy secrecy, boolean embedded) {
+        this.embedded = embedded;
         this.project = project;
         this.service = service;
         this.secrecy = secrecy;
@@ -66,6 +70,7 @@ final class ServiceContainer {
                                 ? null
                                 : service.get("working_dir").text(),
                         user())
+                .withStopSignal(stopSignal())
                 .withEnv(variables)
                 .withResources(resources())
                 .withProbes(health, null, null);
@@ -76,18 +81,27 @@ final class ServiceContainer {
         List<EnvVariable> plain = new ArrayList<>();
         project.environment(service).forEach((name, value) -> {
             boolean fromFile = !service.get("environment").fields().containsKey(name);
-            if (!VARIABLE_NAME.matcher(name).matches()) {
-                findings.stop(
-                        value,
-                        "no variable can have this name",
-                        "write NAME=value, with a name of letters, digits, '_', '.' and '-'");
-            } else if (!value.text().isEmpty() && (fromFile || secrecy.coversName(name) || secrecy.covers(value))) {
+            if (!checkVariableName(name, value, findings)) {
+                return;
+            }
+            if (!value.text().isEmpty() && (fromFile || secrecy.coversName(name) || secrecy.covers(value))) {
                 confidential.put(name, value.text().getBytes(StandardCharsets.UTF_8));
             } else {
                 plain.add(EnvVariable.of(name, literal(value.text())));
             }
         });
         return plain;
+    }
+
+    static boolean checkVariableName(String name, Value value, Findings findings) {
+        boolean valid = VARIABLE_NAME.matcher(name).matches();
+        if (!valid) {
+            findings.stop(
+                    value,
+                    "this is not a valid variable name",
+                    "write NAME=value, with a name of letters, digits, '_', '.' and '-'");
+        }
+        return valid;
     }
 
     private List<String> words(Value command) {
@@ -108,18 +122,37 @@ final class ServiceContainer {
     }
 
     private @Nullable String user() {
-        Value user = service.get("user");
-        String numbers = user.text().replaceAll("(?<=^|:)root(?=:|$)", "0");
-        if (numbers.matches("\\d{1,9}(:\\d{1,9})?")) {
-            return numbers;
+        Value written = service.get("user");
+        String user = written.text().replaceAll("(?<=^|:)root(?=:|$)", "0");
+        // "${UID}:${GID}" gives a lone colon when neither is set
+        if (user.isEmpty() || user.equals(":")) {
+            return null;
         }
-        if (!numbers.isEmpty()) {
+        if (!user.matches(ContainerSpec.USER_PATTERN)) {
+            findings.refuse(written, "USER or USER:GROUP, each a name or a number");
+            return null;
+        }
+        if (ContainerOverrides.isNamed(user) && !embedded) {
             findings.stop(
-                    user,
-                    "it is " + user.shown() + ", and nodes take users by their numbers",
-                    "write UID or UID:GID, as 'id' prints them in the image, or USER in the Dockerfile");
+                    written,
+                    "it is " + written.shown() + ", and the kubelets of an existing cluster accept only numeric users",
+                    "write UID or UID:GID, as 'id' prints them in the image");
         }
-        return null;
+        return user;
+    }
+
+    private @Nullable String stopSignal() {
+        Value written = service.get("stop_signal");
+        Optional<String> signal = ContainerOverrides.signalName(written.text());
+        if (signal.isEmpty() && !written.text().isEmpty()) {
+            findings.refuse(written, "a signal such as SIGINT or SIGQUIT");
+        } else if (signal.isPresent() && !embedded && !signal.get().equals("SIGTERM")) {
+            findings.stop(
+                    written,
+                    "the kubelets of an existing cluster send the image's stop signal",
+                    "put STOPSIGNAL into the Dockerfile");
+        }
+        return embedded ? signal.orElse(null) : null;
     }
 
     private @Nullable ComputeResources resources() {

@@ -12,10 +12,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import net.statemesh.api.Hostnames;
 import net.statemesh.api.Quantities;
 import net.statemesh.api.application.ApplicationSpecBuilder;
 import net.statemesh.api.application.EnvVariable;
@@ -29,12 +31,18 @@ final class ServiceMounts {
     private static final long DEFAULT_SCRATCH_BYTES = 1L << 30;
     private static final Pattern TMPFS_SIZE = Pattern.compile("[:,]size=([^,]*)");
 
+    /** An anonymous volume there only keeps the image's files visible below a source mount. */
+    private static final Pattern DEPENDENCIES = Pattern.compile(
+            ".*/(node_modules|vendor|\\.?venv|__pycache__|target|dist|build|obj|bin|deps|_build|\\.(next|nuxt|angular|svelte-kit|bundle|gradle))");
+
     private final ComposeProject project;
     private final Value service;
     private final Findings findings;
     private final Amounts amounts;
     private final Secrecy secrecy;
     private final Function<byte[], EnvVariable.SecretKey> keeper;
+    private final Map<String, Path> layer = new TreeMap<>();
+    private final Map<Value, Path> dataFolders = new LinkedHashMap<>();
     private final List<Mounts.Volume> volumes = new ArrayList<>();
     private final List<Mounts.Scratch> scratch = new ArrayList<>();
     private final Map<String, Mounts.File> files = new LinkedHashMap<>();
@@ -54,6 +62,22 @@ final class ServiceMounts {
     static String target(Value reference, String folder) {
         String target = reference.get("target").or(reference.get("source")).text();
         return target.startsWith("/") ? target : folder + target;
+    }
+
+    /** The name of the volume for a path that has no named volume. */
+    static String volumeName(String path) {
+        String label = Names.label(path).replaceAll("-+", "-");
+        return label.isEmpty() ? "data" : Hostnames.shortened(label, Hostnames.MAX_LABEL_LENGTH);
+    }
+
+    /** After {@link #addTo}: the bind mounts that have to be added to the image, by their paths in the container. */
+    Map<String, Path> layer() {
+        return layer;
+    }
+
+    /** After {@link #addTo}: the bind mounts that became volumes, with their local folders. */
+    Map<Value, Path> dataFolders() {
+        return dataFolders;
     }
 
     void addTo(ApplicationSpecBuilder spec) {
@@ -92,10 +116,7 @@ final class ServiceMounts {
 
     private void volume(Value mount, String target) {
         if (!mount.get("source").isGiven()) {
-            findings.stop(
-                    mount,
-                    "a volume without a name is not kept",
-                    "name it if it is to hold data; leave it out if it only uncovers files of the image");
+            anonymous(mount, target);
             return;
         }
         declared(mount, "volume").ifPresent(volume -> {
@@ -123,6 +144,25 @@ final class ServiceMounts {
         });
     }
 
+    private void anonymous(Value mount, String target) {
+        if (DEPENDENCIES.matcher(target).matches()) {
+            findings.note(
+                    mount,
+                    "this anonymous volume is ignored, so that the container sees the image's files there",
+                    "give it a name if it holds data");
+            return;
+        }
+        findings.note(
+                mount,
+                "this anonymous volume becomes a persistent volume of 10 GiB, which starts without the image's files",
+                "");
+        addVolume(volumeName(target), target);
+    }
+
+    private void addVolume(String name, String target) {
+        volumes.add(new Mounts.Volume(name, target, Quantities.ofBytes(DEFAULT_VOLUME_BYTES), null));
+    }
+
     private void tmpfs(Value written, String target, Value size) {
         findings.note(written, "it is a folder on the node's disk that ends with the replica, not memory", "");
         scratch.add(new Mounts.Scratch(
@@ -130,8 +170,47 @@ final class ServiceMounts {
     }
 
     private void bind(BindMount bind, String target) {
-        Map<String, Path> copied = bind.files();
-        if (!copied.isEmpty() && !copied.containsKey(target)) {
+        switch (bind.use()) {
+            case BindMount.Nothing _ -> {}
+            case BindMount.Empty _ ->
+                scratch.add(new Mounts.Scratch(target, Quantities.ofBytes(DEFAULT_SCRATCH_BYTES)));
+            case BindMount.Data(String name, Path source) -> {
+                addVolume(name, target);
+                dataFolders.put(bind.mount(), source);
+            }
+            case BindMount.Copies copies -> {
+                if (fitIntoSpec(copies)) {
+                    copy(bind, target, copies.files());
+                } else {
+                    addToImage(bind.mount(), target, copies);
+                }
+            }
+        }
+    }
+
+    private boolean fitIntoSpec(BindMount.Copies copies) {
+        if (files.size() + copies.files().size() > Mounts.MAX_OF_A_KIND) {
+            return false;
+        }
+        long added = copies.files().values().stream()
+                .map(project.files().tree()::at)
+                .mapToLong(entry -> entry instanceof FileTree.File file
+                        ? file.content().length
+                        : entry instanceof FileTree.Large large ? large.sizeBytes() : 0)
+                .sum();
+        return added
+                        + files.values().stream()
+                                .mapToLong(file -> file.bytes().length)
+                                .sum()
+                <= Mounts.MAX_FILES_BYTES;
+    }
+
+    private void copy(BindMount bind, String target, Map<String, Path> copied) {
+        if (!bind.isReadOnly()) {
+            findings.note(
+                    bind.mount(), "the container gets a read-only copy, which the next deploy updates", "add :ro");
+        }
+        if (!copied.containsKey(target)) {
             // as under Compose, the folder hides what the image has there
             scratch.add(new Mounts.Scratch(target, Quantities.ofBytes(DEFAULT_SCRATCH_BYTES)));
         }
@@ -139,6 +218,45 @@ final class ServiceMounts {
                 .file(source, bind.mount().place())
                 .ifPresent(file ->
                         file(path, file.content(), file.executable() ? "0755" : "0644", secrecy.coversFile(source))));
+    }
+
+    /** Secrets must stay out of images, and a mount above the target would hide the files. */
+    private void addToImage(Value mount, String target, BindMount.Copies copies) {
+        String tooLarge = "the service's mounts have more than " + Mounts.MAX_OF_A_KIND + " files or "
+                + (Mounts.MAX_FILES_BYTES >> 10) + " KiB";
+        Optional<Path> secret =
+                copies.files().values().stream().filter(this::isSecret).findFirst();
+        boolean hidden = Stream.concat(
+                        volumes.stream().map(Mounts.Volume::path),
+                        scratch.stream().map(Mounts.Scratch::path))
+                .anyMatch(above -> target.startsWith(above + "/"));
+        if (secret.isPresent()) {
+            findings.stop(
+                    mount,
+                    tooLarge + ", and '" + project.files().name(secret.get())
+                            + "' is too sensitive to be added to an image",
+                    "move that file out of the folder, and pass it under 'secrets'");
+        } else if (hidden || Build.of(project, service).isPresent()) {
+            findings.stop(mount, tooLarge, "COPY them into the image with a Dockerfile, and remove the mount");
+        } else if (!mount.get("read_only").isTrue() && target.matches("(?i).*\\.(db|sqlite3?)")) {
+            findings.stop(
+                    mount,
+                    "this is a writable database file, and changes to a copy would be lost",
+                    "mount its folder as a named volume");
+        } else {
+            findings.note(
+                    mount,
+                    tooLarge
+                            + ", so this one is added to the image with buildah. Changes made in the container are not kept",
+                    "");
+            layer.put(target, copies.source());
+        }
+    }
+
+    private boolean isSecret(Path source) {
+        return secrecy.coversFile(source)
+                || (project.files().tree().at(source) instanceof FileTree.File file
+                        && Secrecy.hasCredential(new String(file.content(), StandardCharsets.UTF_8)));
     }
 
     private void given(Value reference, String kind, String folder) {

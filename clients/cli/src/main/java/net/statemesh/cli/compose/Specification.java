@@ -20,7 +20,7 @@ final class Specification {
             services: *:m
             services.*: image build:tm command:tl entrypoint:tl environment:lm env_file:tl user working_dir
             services.*: ports:l expose:l volumes:l tmpfs:tl secrets:l configs:l networks:lm links:l container_name hostname
-            services.*: depends_on:lm profiles:l extends:tm healthcheck:m restart stop_grace_period deploy:m scale
+            services.*: depends_on:lm profiles:l extends:tm healthcheck:m restart stop_signal stop_grace_period deploy:m scale
             services.*: cpus mem_limit mem_reservation annotations:lm x-statemesh:m develop:? attach:?
             services.*.x-statemesh: once:b fixed_address:b pull_secret
             services.*.build: context dockerfile target args:lm cache_from:? cache_to:? tags:? provenance:? sbom:?

@@ -3,7 +3,6 @@ package net.statemesh.cli.compose;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +23,7 @@ import net.statemesh.api.validation.ApplicationValidation;
 import net.statemesh.api.validation.HostOwners;
 import net.statemesh.api.validation.Violation;
 import net.statemesh.cli.manifest.Schema;
+import net.statemesh.images.BuildOptions;
 import org.jspecify.annotations.Nullable;
 
 /** From a compose project to what it is in a zone. */
@@ -42,14 +42,18 @@ public final class Translation {
     private final Names names;
     private final Secrecy secrecy;
     private final SecretKeeper keeper;
+    private final boolean embedded;
+    private final SharedVolumes shared;
 
-    private Translation(ComposeProject project, Selection selection, SecretKeeper keeper) {
+    private Translation(ComposeProject project, Selection selection, boolean embedded, SecretKeeper keeper) {
+        this.embedded = embedded;
+        this.shared = new SharedVolumes(project);
         this.project = project;
         this.findings = project.findings();
         this.amounts = new Amounts(findings);
         this.selection = selection;
         this.networks = new Networks(project);
-        this.names = new Names(project);
+        this.names = new Names(project, embedded);
         this.keeper = keeper;
         this.secrecy = Secrecy.of(project);
     }
@@ -65,10 +69,21 @@ public final class Translation {
             @Nullable String only,
             ZoneSettings zone,
             SecretKeeper keeper) {
+        return of(project, profiles, only, zone, true, keeper);
+    }
+
+    /** As the other form; {@code embedded} is false for a zone on an existing cluster, whose kubelets and DNS support less. */
+    public static Stack of(
+            ComposeProject project,
+            List<String> profiles,
+            @Nullable String only,
+            ZoneSettings zone,
+            boolean embedded,
+            SecretKeeper keeper) {
         // of a file that was misread, the rest would be named for mistakes that it does not have
         List<Workload> workloads = project.findings().stopped()
                 ? List.of()
-                : new Translation(project, new Selection(project, profiles, only), keeper).workloads(zone);
+                : new Translation(project, new Selection(project, profiles, only), embedded, keeper).workloads(zone);
         String name = Hostnames.shortened(Names.label(project.name()), Hostnames.MAX_LABEL_LENGTH);
         if (name.isEmpty()) {
             project.findings()
@@ -97,7 +112,7 @@ public final class Translation {
             workloads.add(workload);
         }
         names.checkUse(specs);
-        checkSharedVolumes();
+        shared.check(selection.inOrder());
         return workloads;
     }
 
@@ -117,16 +132,24 @@ public final class Translation {
                 .filter(need -> needs.getOrDefault(need, service).get("restart").isTrue()));
         noteStaleAddresses(service, needs);
         Value fixed = service.get("x-statemesh", "fixed_address");
-        ApplicationSpec spec = spec(name, service, image, life == Workload.Life.ONCE);
+        ServiceMounts mounts = new ServiceMounts(
+                project,
+                service,
+                secrecy,
+                content ->
+                        new EnvVariable.SecretKey(keeper.keep(Names.label(name), Map.of("value", content)), "value"));
+        ApplicationSpec spec = spec(name, service, image, mounts, life == Workload.Life.ONCE);
+        shared.addDataFolders(name, mounts.dataFolders());
+        if (!mounts.layer().isEmpty()) {
+            build = Optional.of(new Build(
+                    project.files().root(), BuildOptions.USUAL, new Build.Layer(image, Map.copyOf(mounts.layer()))));
+        }
         if (fixed.isTrue() && spec.containers().getFirst().ports().isEmpty()) {
             findings.stop(fixed, "an address needs ports", "list them under 'expose'");
         }
-        if (life == Workload.Life.ONCE
-                && (spec.replicas() != 1 || !spec.volumes().isEmpty())) {
+        if (life == Workload.Life.ONCE && spec.replicas() != 1) {
             findings.stop(
-                    service,
-                    "a service that runs once does so in one container, and without volumes",
-                    "do that work in the command of the service that has the volume");
+                    service, "a service that runs once has exactly one container", "remove 'replicas' or 'scale'");
         }
         return new Workload(
                 Names.label(name),
@@ -138,18 +161,13 @@ public final class Translation {
                 new Workload.Reach(names.of(name), fixed.isTrue(), renewedWith));
     }
 
-    private ApplicationSpec spec(String name, Value service, String image, boolean once) {
+    private ApplicationSpec spec(String name, Value service, String image, ServiceMounts mounts, boolean once) {
         String label = Names.label(name);
         Publishing publishing = new Publishing(service, findings);
-        ApplicationSpecBuilder spec = ApplicationSpec.of(new ServiceContainer(project, service, secrecy)
+        ApplicationSpecBuilder spec = ApplicationSpec.of(new ServiceContainer(project, service, secrecy, embedded)
                 .spec(label, image, keeper)
                 .withPorts(publishing.ports()));
-        new ServiceMounts(
-                        project,
-                        service,
-                        secrecy,
-                        content -> new EnvVariable.SecretKey(keeper.keep(label, Map.of("value", content)), "value"))
-                .addTo(spec);
+        mounts.addTo(spec);
         spec.entrypoints(once ? List.of() : publishing.entrypoints())
                 .replicas(amounts.count(service.get("deploy", "replicas").or(service.get("scale")))
                         .orElse(1))
@@ -223,24 +241,6 @@ public final class Translation {
                         "give '" + name + "' its ports under 'expose', and x-statemesh: {fixed_address: true}");
             }
         });
-    }
-
-    private void checkSharedVolumes() {
-        Map<String, String> users = new HashMap<>();
-        for (String name : selection.inOrder()) {
-            for (Value mount : project.get("services", name, "volumes").items()) {
-                if (mount.get("type").text().equals("volume")
-                        && mount.get("source").isGiven()) {
-                    String user = users.computeIfAbsent(mount.get("source").text(), volume -> name);
-                    if (!user.equals(name)) {
-                        findings.stop(
-                                mount,
-                                "'" + user + "' has this volume, and a volume has one service",
-                                "give each its own, put shared files into their images, or let one serve them to the other");
-                    }
-                }
-            }
-        }
     }
 
     /** By the rules for every application, so that these are told with a line, too. */

@@ -19,8 +19,6 @@ final class Unsupported {
             | stop | names are the zone's to answer | use the names of services, or public ones
             services.* | sysctls | stop | settings of the kernel stay the node's | leave it out
             services.* | group_add | stop | a container has one group | name it in 'user'
-            services.* | stop_signal=SIGTERM,TERM,15 \
-            | stop | containers get the signal that their image names | put STOPSIGNAL into the Dockerfile
             services.* | pre_start post_start pre_stop | stop | hooks are not run | put them into the command
             services.* | platform=linux/amd64,linux/x86_64,linux,amd64 | stop | nodes are linux/amd64 | leave it out
             services.* | gpus runtime=runc isolation=default credential_spec provider models \

@@ -3,7 +3,11 @@ package net.statemesh.cli.apps;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import net.statemesh.api.application.ApplicationSpec;
+import net.statemesh.api.application.EnvVariable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -43,5 +47,25 @@ class DeployFlagsTest {
         DeployFlags flags = new DeployFlags();
         new CommandLine(flags).setExpandAtFiles(false).parseArgs(arguments);
         return flags;
+    }
+
+    @Test
+    void aDockerfileBuildGetsPortAndKeepsItInStepWithTheRoute() {
+        SourceBuild.Result built = new SourceBuild.Result("a:1", 0, null, List.of(), "", true);
+        DeployFlags flags = parse("--port", "3000");
+        ApplicationSpec first = built.complete(SpecChange.apply("a", Optional.empty(), "a:1", flags), flags);
+        assertThat(first.containers().getFirst().env()).containsExactly(EnvVariable.of("PORT", "3000"));
+        assertThat(SpecChange.apply("a", Optional.of(first), "a:1", parse("--port", "4000"))
+                        .containers()
+                        .getFirst()
+                        .env())
+                .containsExactly(EnvVariable.of("PORT", "4000"));
+
+        DeployFlags own = parse("--port", "80", "-e", "PORT=3000");
+        assertThat(built.complete(SpecChange.apply("a", Optional.empty(), "a:1", own), own)
+                        .containers()
+                        .getFirst()
+                        .env())
+                .containsExactly(EnvVariable.of("PORT", "3000"));
     }
 }

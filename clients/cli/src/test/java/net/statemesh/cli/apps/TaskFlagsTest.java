@@ -81,4 +81,17 @@ class TaskFlagsTest {
                 .asString()
                 .contains("timeZone is 'Berlin'");
     }
+
+    @Test
+    void theReleaseCommandFollowsTheProcfileUnlessItCameFromElsewhere() {
+        TaskFlags none = new TaskFlags();
+        ApplicationSpec byProcfile = none.withProcfileRelease(deployed(Optional.empty()), "migrate");
+        assertThat(byProcfile.releaseCommand().command()).startsWith("sh", "-c", "migrate");
+        assertThat(none.withProcfileRelease(byProcfile, "").releaseCommand()).isNull();
+
+        ApplicationSpec byFlag = deployed(Optional.empty(), "--release-command", "own");
+        assertThat(none.withProcfileRelease(byFlag, "")).isEqualTo(byFlag);
+        TaskFlags given = CommandLine.populateCommand(new TaskFlags(), "--release-command", "own");
+        assertThat(given.withProcfileRelease(byFlag, "migrate")).isEqualTo(byFlag);
+    }
 }

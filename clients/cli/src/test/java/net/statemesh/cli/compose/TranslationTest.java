@@ -28,20 +28,19 @@ class TranslationTest {
             cap_add: [CHOWN, NET_ADMIN]               | cap_add: containers have Docker's usual
             network_mode: host                        | network_mode: a service shares no namespace
             extra_hosts: ["a:10.0.0.1"]               | extra_hosts: names are the zone's
-            user: postgres                            | user: it is 'postgres', and nodes take users by their numbers
-            volumes: [/var/run/docker.sock:/d.sock]   | volumes[0]: '/var/run/docker.sock' is of this machine
-            volumes: [~/.ssh:/keys:ro]                | volumes[0]: '/home/me/.ssh' is of this machine
-            volumes: [./data:/var/lib/mysql]          | volumes[0]: what the service writes to 'data' would be lost
-            volumes: [./none:/etc/none:ro]            | volumes[0]: 'none' is not there
-            volumes: [/cache]                         | volumes[0]: a volume without a name
+            user: a b                                 | user: it is 'a b'
+            stop_signal: SIGNAL                       | stop_signal: it is 'SIGNAL'
+            volumes: [/var/run/docker.sock:/d.sock]   | volumes[0]: '/var/run/docker.sock' is a path of the host
+            volumes: [~/.ssh:/keys:ro]                | volumes[0]: '/home/me/.ssh' is a path of the host
+            volumes: [./a.yml:/etc/a.yml:ro]          | volumes[0]: 'a.yml' does not exist
             volumes: [data:/data]                     | volumes[0]: there is no volume 'data'
             secrets: [key]                            | secrets[0]: there is no secret 'key'
             networks: [back]                          | networks[0]: there is no network 'back'
             networks: {default: {ipv4_address: a}}    | networks.default.ipv4_address: a replica gets its address
             depends_on: [db]                          | depends_on[0]: there is no service 'db'
             depends_on: [web]                         | depends_on[0]: services wait for each other
-            env_file: none                            | env_file: 'none' is not there
-            build: .                                  | build: 'Dockerfile' is not there
+            env_file: none                            | env_file: 'none' does not exist
+            build: .                                  | build: 'Dockerfile' does not exist
             restart: "no"                             | restart: a service is started again whenever it ends
             restart: sometimes                        | restart: it is 'sometimes'
             mem_limit: much                           | mem_limit: it is 'much'
@@ -255,7 +254,8 @@ class TranslationTest {
 
     @Test
     void whatIsTooMuchForAnApplicationIsToldWithItsLine() {
-        ProjectFolder many = ProjectFolder.ofWeb("volumes: [./site:/srv:ro]");
+        ProjectFolder many =
+                ProjectFolder.ofWeb("volumes: [./site:/srv:ro]\nbuild: .").file("Dockerfile", "");
         IntStream.range(0, 33).forEach(i -> many.file("site/" + i, "x"));
         assertThat(many.stops()).singleElement().asString().contains("compose.yaml:4", "more than 32 files");
         assertThat(ProjectFolder.ofWeb("volumes: [data:/data]\nscale: 2")
@@ -267,15 +267,15 @@ class TranslationTest {
     }
 
     @Test
-    void aNameThatLeadsNowhereStopsOnlyWhereItIsAskedFor() {
-        String file = "services:\n  my_db: {image: db:1}\n  web: {image: web:1, environment: [%s]}";
-        for (String use : List.of("DB_HOST=my_db", "DB=my_db:5432", "DB=mysql://my_db/shop")) {
+    void aNameThatCannotResolveStopsOnlyWhereItIsAskedFor() {
+        String file = "services:\n  my.db: {image: db:1}\n  web: {image: web:1, environment: [%s]}";
+        for (String use : List.of("DB_HOST=my.db", "DB=my.db:5432", "DB=mysql://my.db/shop")) {
             assertThat(ProjectFolder.of(file.formatted(use)).stops())
                     .singleElement()
                     .asString()
                     .contains("compose.yaml:2", "'web' uses it");
         }
-        assertThat(ProjectFolder.of(file.formatted("DB_NAME=my_db")).stack().declared())
+        assertThat(ProjectFolder.of(file.formatted("DB_NAME=my.db")).stack().declared())
                 .contains("my-db");
         assertThat(ProjectFolder.of("services: {a-b: {image: a}, A_B: {image: a}}")
                         .stops())

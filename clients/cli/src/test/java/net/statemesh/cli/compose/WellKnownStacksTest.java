@@ -236,7 +236,7 @@ class WellKnownStacksTest {
                   api: {build: ., ports: [3000], volumes: [".:/app", /app/node_modules]}
                   mongo: {image: mongo:8, ports: ["27017:27017"]}
                 """).file("Dockerfile", "");
-        assertThat(folder.stops()).hasSize(2);
+        assertThat(folder.stops()).singleElement().asString().contains("cannot be mounted live");
         assertThat(published(
                         folder.override("services: {api: {volumes: !reset []}}").stack()))
                 .containsExactly("api:3000");

@@ -10,6 +10,8 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import java.io.IOException;
@@ -18,6 +20,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import net.statemesh.api.application.Application;
+import net.statemesh.api.run.Run;
+import net.statemesh.cli.compose.Stack;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -115,7 +119,7 @@ class ComposeDeployTest extends EndToEndFixture {
 
     @Test
     void whatCannotBeKeptIsNamedLineByLineAndNothingIsWritten() throws IOException {
-        Run refused = compose(SHOP + "    privileged: true\n    volumes: [./data:/data]\n");
+        Run refused = compose(SHOP + "    privileged: true\n    volumes: [/dev:/dev]\n");
         assertThat(refused.code()).isEqualTo(1);
         assertThat(refused.err())
                 .contains(
@@ -147,6 +151,69 @@ class ComposeDeployTest extends EndToEndFixture {
                 .contains("application/db is there already, from the compose project 'one'");
         assertThat(compose(file.formatted("one", "renamed")).err()).contains("it would begin empty", "name: db-data");
         assertThat(everything()).containsExactly("Application db", "Service db");
+    }
+
+    @Test
+    void theFileDeploysAgainAfterARollbackOrADeployByFlags() throws IOException {
+        String file = "services: {web: {image: 'web:%s'}}";
+        compose(file.formatted(1));
+        compose(file.formatted(2));
+        for (String change : List.of("apps rollback web", "apps deploy web -e A=1")) {
+            assertThat(run((change + " --project " + project).split(" ", -1)).code())
+                    .isZero();
+            assertThat(application("web").getMetadata().getLabels()).containsEntry(Stack.WORKLOAD_LABEL, "web");
+        }
+        assertThat(compose(file.formatted(3)).code()).isZero();
+    }
+
+    @Test
+    void aServiceThatLostItsLabelsInAnEarlierVersionIsAdopted() throws IOException {
+        compose("services: {web: {image: 'web:1'}}");
+        client.resource(application("web"))
+                .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"metadata\":{\"labels\":null}}");
+        assertThat(compose("services: {web: {image: 'web:2'}}").code()).isZero();
+    }
+
+    @Test
+    void thePlanSaysWhatTheDeployDoesToAutoscaling() throws IOException {
+        String file = "services: {web: {image: 'web:1', ports: [8080]}}";
+        compose(file);
+        assertThat(run("apps", "scale", "web", "--max", "4", "--requests", "20", "--project", project)
+                        .code())
+                .isZero();
+        assertThat(compose(file, "--dry-run").err()).contains("web  project " + project + "  would be unchanged");
+        assertThat(run("apps", "deploy", "web", "--replicas", "2", "--project", project)
+                        .err())
+                .contains("- autoscaling");
+        assertThat(application("web").getSpec().autoscaling()).isNull();
+    }
+
+    @Test
+    void anEnvFileGoesIntoASecretOfASingleApplication() {
+        Run deployed = run(
+                "apps",
+                "deploy",
+                "web",
+                "--image",
+                "web:1",
+                "--env-file",
+                home.resolve(".env").toString(),
+                "--project",
+                project);
+        assertThat(deployed.err()).contains("DB_PASSWORD").doesNotContain("hush");
+        String secret = application("web")
+                .getSpec()
+                .containers()
+                .getFirst()
+                .env()
+                .getFirst()
+                .secret()
+                .name();
+        assertThat(client.secrets().withName(secret).get().getData()).containsOnlyKeys("DB_PASSWORD");
+    }
+
+    private Application application(String name) {
+        return client.resources(Application.class).withName(name).get();
     }
 
     @Test
