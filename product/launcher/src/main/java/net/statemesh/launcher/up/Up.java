@@ -95,9 +95,9 @@ public final class Up {
         boolean running = new SupervisorProcess(folder).running().isPresent();
         EdgeSettings edge = ZonePlan.edge(new EdgeFile(folder), options, running);
         title(existing, running);
-        packages();
         Preflight.requireKernel();
         Preflight.requireDisk(folder.root());
+        packages();
         if (!running) {
             requirePorts(existing, edge);
         }

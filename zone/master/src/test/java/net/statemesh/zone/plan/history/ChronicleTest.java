@@ -11,6 +11,7 @@ import java.util.Random;
 import java.util.stream.IntStream;
 import net.statemesh.api.history.HistoryEntry;
 import net.statemesh.api.history.HistorySpec;
+import net.statemesh.simulator.Seeds;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -88,7 +89,7 @@ class ChronicleTest {
     @Test
     @Tag("property")
     void nothingIsCountedTwiceAndNothingIsLostInAnyOrder() {
-        for (long seed = 0; seed < 100; seed++) {
+        for (long seed = 0; seed < Seeds.count(100); seed++) {
             Random random = new Random(seed);
             List<HistoryEntry> states = states(random);
             HistorySpec once = Chronicle.written(EMPTY, states, NOW.plusSeconds(1000));
@@ -107,7 +108,7 @@ class ChronicleTest {
     @Test
     @Tag("property")
     void aHistoryThatIsWrittenOnInOrderLosesNoCountAndStaysSmall() {
-        for (long seed = 0; seed < 100; seed++) {
+        for (long seed = 0; seed < Seeds.count(100); seed++) {
             Random random = new Random(seed);
             HistorySpec history = EMPTY;
             int total = 0;
