@@ -107,7 +107,7 @@ abstract class BadDeployments extends ZoneSubject<Zone> {
         assertThat(result.err())
                 .contains(unknown)
                 .contains("not found")
-                .contains("nothing serves")
+                .contains("no replica is serving")
                 .doesNotContain("x509");
     }
 

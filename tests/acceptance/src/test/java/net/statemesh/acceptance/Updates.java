@@ -2,6 +2,7 @@
 package net.statemesh.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
@@ -154,7 +155,7 @@ abstract class Updates extends ZoneSubject<Zone> {
             Shell.Result result = zone.statemesh("apps", "deploy", "-f", manifest("broken", BREAK));
             assertThat(result.exitCode()).as(result.all()).isEqualTo(2);
             assertThat(result.err())
-                    .contains("error SM-ROLLOUT-002: 'shop' was rolled back: it ends again and again.")
+                    .contains("error SM-ROLLOUT-002: 'shop' was rolled back: its container keeps exiting.")
                     .contains("exited with code 3", "  | line 25", "which serves with 2 replicas")
                     .doesNotContain("  | line 5\n");
             assertNoneFailed("update that is rolled back", requests);

@@ -76,7 +76,7 @@ class MasterTest extends MasterFixture {
                         .build());
         await().untilAsserted(() -> assertThat(
                         condition(project, "shop", ConditionTypes.ROLLED_BACK).message())
-                .contains("release 2 gave way to release 1", "exited with code 1", "cannot open /data"));
+                .contains("release 2 was rolled back to release 1", "exited with code 1", "cannot open /data"));
         awaitPhase("shop", Phase.SERVING);
         await().untilAsserted(() -> assertThat(images()).containsExactly("shop:1", "shop:1"));
         assertThat(podNames()).containsAll(before);

@@ -71,7 +71,7 @@ class MasterTrafficTest extends MasterFixture {
         report(Map.of());
         assertThat(zone.releases(project)).hasSize(1);
         await().untilAsserted(() -> assertThat(messages(Reason.AUTOSCALED))
-                .anyMatch(text -> text.contains("to 3: 28.0 requests a second")));
+                .anyMatch(text -> text.contains("to 3: the load is 28.0 requests per second")));
 
         zone.killMaster();
         zone.change(project, "shop", _ -> scaled("web:2"));

@@ -27,7 +27,7 @@ import picocli.CommandLine.Parameters;
 public final class AddRemote implements Callable<Integer> {
     private final Session session;
 
-    @Option(names = "--name", paramLabel = "NAME", description = "Name of the application; else that of the folder.")
+    @Option(names = "--name", paramLabel = "NAME", description = "Application name (default: the folder's name).")
     private @Nullable String name;
 
     @Option(
@@ -39,7 +39,7 @@ public final class AddRemote implements Callable<Integer> {
     @Option(names = "--remote", paramLabel = "NAME", description = "Name of the remote (default: statemesh).")
     private String remote = "statemesh";
 
-    @Parameters(paramLabel = "-- FLAG", description = "Flags of deploy, for every push.")
+    @Parameters(paramLabel = "-- FLAG", description = "Deploy flags to use for every push.")
     private List<String> flags = new ArrayList<>();
 
     @Mixin

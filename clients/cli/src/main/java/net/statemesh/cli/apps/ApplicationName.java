@@ -14,7 +14,7 @@ final class ApplicationName {
             index = "0",
             arity = "0..1",
             paramLabel = "NAME",
-            description = "Application: name, id, or a start of one that is unique.")
+            description = "Application name or ID, or a unique prefix of either.")
     private @Nullable String name;
 
     /** As StateMesh's public command line has it. */
@@ -26,7 +26,7 @@ final class ApplicationName {
         if (given == null || (name != null && id != null)) {
             throw new StateMeshException(
                     CliErrors.USAGE,
-                    given == null ? "NAME is missing." : "NAME and --id are the same thing: accepted is one of them.",
+                    given == null ? "NAME is missing." : "NAME and --id both identify the application: give only one.",
                     List.of(),
                     List.of("statemesh apps list"));
         }

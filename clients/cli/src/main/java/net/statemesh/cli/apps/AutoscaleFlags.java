@@ -24,41 +24,41 @@ final class AutoscaleFlags {
     @Option(
             names = "--min",
             paramLabel = "N",
-            description = "Fewest replicas (1). With 0 it sleeps while no request comes.")
+            description = "Minimum number of replicas (default: 1). With 0, an idle application scales to zero.")
     private @Nullable Integer min;
 
-    @Option(names = "--max", paramLabel = "N", description = "Most replicas.")
+    @Option(names = "--max", paramLabel = "N", description = "Maximum number of replicas.")
     private @Nullable Integer max;
 
-    @Option(names = "--requests", paramLabel = "N", description = "Requests a second that one replica is to get.")
+    @Option(names = "--requests", paramLabel = "N", description = "Target requests per second for each replica.")
     private @Nullable Integer requests;
 
     @Option(
             names = "--cpu",
             paramLabel = "PERCENT",
             converter = Percent.class,
-            description = "Share of its processor time that a replica is to use.")
+            description = "Target CPU usage, as a percentage of the CPU request.")
     private @Nullable Integer cpu;
 
     @Option(
             names = "--memory",
             paramLabel = "PERCENT",
             converter = Percent.class,
-            description = "Share of its memory that a replica is to use.")
+            description = "Target memory usage, as a percentage of the memory request.")
     private @Nullable Integer memory;
 
     @Option(
             names = "--calm",
             paramLabel = "TIME",
             converter = WaitOptions.Converter.class,
-            description = "How long fewer replicas must have been enough before any ends (5m).")
+            description = "Stabilization window before scaling down (default: 5m).")
     private @Nullable Duration calm;
 
     @Option(
             names = "--idle",
             paramLabel = "TIME",
             converter = WaitOptions.Converter.class,
-            description = "With --min 0: how long without a request until it sleeps (5m).")
+            description = "With --min 0, the time without requests before scaling to zero (default: 5m).")
     private @Nullable Duration idle;
 
     /** Reads {@code 70} and {@code 70%}. */
@@ -67,8 +67,7 @@ final class AutoscaleFlags {
         public Integer convert(String text) {
             if (!text.matches("\\d{1,6}%?")) {
                 throw new TypeConversionException(
-                        "'" + text
-                                + "' is no share: accepted is a percentage of what a replica requests, such as 70%; amounts are for apps deploy");
+                        "'" + text + "' is not a percentage: use a value such as 70%, or set amounts with apps deploy");
             }
             return Integer.valueOf(text.replace("%", ""));
         }

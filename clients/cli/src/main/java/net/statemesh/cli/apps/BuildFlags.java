@@ -21,50 +21,53 @@ final class BuildFlags {
     @Option(
             names = "--as",
             paramLabel = "KIND",
-            description = "What the folder is, where it could be several: ${COMPLETION-CANDIDATES}.")
+            description = "Project type, instead of detecting it: ${COMPLETION-CANDIDATES}.")
     @Nullable
     SourceKind kind;
 
-    @Option(names = "--dockerfile", paramLabel = "FILE", description = "The Dockerfile, relative to the folder.")
+    @Option(
+            names = "--dockerfile",
+            paramLabel = "FILE",
+            description = "Path of the Dockerfile, relative to the folder.")
     @Nullable
     String dockerfile;
 
-    @Option(names = "--target", paramLabel = "STAGE", description = "The stage of the Dockerfile to end with.")
+    @Option(names = "--target", paramLabel = "STAGE", description = "Dockerfile stage to build.")
     @Nullable
     String target;
 
     @Option(
             names = "--build-arg",
             paramLabel = "NAME[=VALUE]",
-            description = "Variable of the build; without a value, that of your environment. Repeatable.")
+            description = "Build variable. Without a value, it is read from your environment. Repeatable.")
     List<String> arguments = new ArrayList<>();
 
     @Option(
             names = "--build-command",
             paramLabel = "COMMAND",
-            description = "Builds the sources, once their dependencies are installed.")
+            description = "Command that builds the project after its dependencies are installed.")
     @Nullable
     String buildCommand;
 
     @Option(
             names = "--start-command",
             paramLabel = "COMMAND",
-            description = "Starts what was built; it listens on $PORT.")
+            description = "Command that starts the application. It must listen on $PORT.")
     @Nullable
     String startCommand;
 
-    @Option(names = "--base-image", paramLabel = "REF", description = "Image in which the sources run.")
+    @Option(names = "--base-image", paramLabel = "REF", description = "Base image that the application runs in.")
     @Nullable
     String baseImage;
 
-    @Option(names = "--build-image", paramLabel = "REF", description = "Image in which the sources are built.")
+    @Option(names = "--build-image", paramLabel = "REF", description = "Image that the project is built in.")
     @Nullable
     String buildImage;
 
     @Option(
             names = "--pages",
             paramLabel = "DIR",
-            description = "The build writes web pages into this folder: serve them.")
+            description = "Serve this folder of the build output as a static site.")
     @Nullable
     String pages;
 

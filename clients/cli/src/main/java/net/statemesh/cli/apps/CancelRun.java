@@ -38,7 +38,7 @@ public final class CancelRun implements Callable<Integer> {
         try (ApiClient api = session.api()) {
             Runs runs = new Runs(api, project.name(session));
             if (runs.find(name).status().phase().isOver()) {
-                session.console().done(name + "  had ended before");
+                session.console().done(name + "  had already finished");
                 return 0;
             }
             ObjectNode patch = JsonNodeFactory.instance.objectNode();
@@ -52,7 +52,8 @@ public final class CancelRun implements Callable<Integer> {
                             .isEmpty()) {
                 throw new StateMeshException(
                         RunErrors.TIMEOUT,
-                        "'" + name + "' is still ending after " + wait.timeout().toSeconds() + " s.",
+                        "'" + name + "' is still terminating after "
+                                + wait.timeout().toSeconds() + " s.",
                         List.of(),
                         List.of("statemesh runs list"));
             }

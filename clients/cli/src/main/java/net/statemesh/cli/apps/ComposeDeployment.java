@@ -99,8 +99,8 @@ final class ComposeDeployment {
         if (!stops.isEmpty()) {
             throw new StateMeshException(
                     CliErrors.MANIFEST,
-                    "Nothing was changed: " + Words.count(stops.size(), "thing") + " in '"
-                            + String.join("', '", files.texts().keySet()) + "' cannot be kept as written.",
+                    "Nothing was changed: " + Words.count(stops.size(), "problem") + " in '"
+                            + String.join("', '", files.texts().keySet()) + "'.",
                     stops.stream().limit(MAX_SHOWN).toList(),
                     List.of(
                             "to leave the file as it is, put the changes into a second one: -f compose.yaml -f zone.yaml"));

@@ -41,9 +41,9 @@ final class CountedInput implements AutoCloseable {
             }
             throw new StateMeshException(
                     CliErrors.LOCAL_FILE,
-                    "What is to be sent cannot be read.",
+                    "The files to copy cannot be read.",
                     List.of(String.valueOf(e)),
-                    List.of("check the path, and that there is room in " + System.getProperty("java.io.tmpdir")),
+                    List.of("check the path, and the free space in " + System.getProperty("java.io.tmpdir")),
                     e);
         }
     }

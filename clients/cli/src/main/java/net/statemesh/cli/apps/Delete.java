@@ -29,17 +29,17 @@ public final class Delete implements Callable<Integer> {
 
     /** Which ones; StateMesh's public command line has the id as an option. */
     private static final class Doomed {
-        @Parameters(arity = "1..*", paramLabel = "NAME", description = "Whole names or ids.")
+        @Parameters(arity = "1..*", paramLabel = "NAME", description = "Full names or IDs.")
         List<String> names = new ArrayList<>();
 
         @Option(names = "--id", paramLabel = "ID", hidden = true)
         List<String> ids = new ArrayList<>();
     }
 
-    @Option(names = "--ignore-missing", description = "What is not there is as good as deleted.")
+    @Option(names = "--ignore-missing", description = "Succeed even if an application does not exist.")
     private boolean ignoreMissing;
 
-    @Option(names = "--volumes", description = "Delete their volumes, too; otherwise these stay with their data.")
+    @Option(names = "--volumes", description = "Also delete their volumes, which are otherwise kept.")
     private boolean withVolumes;
 
     @Mixin

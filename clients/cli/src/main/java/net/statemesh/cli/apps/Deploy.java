@@ -18,6 +18,7 @@ import net.statemesh.cli.output.Format;
 import net.statemesh.cli.output.OutputOption;
 import net.statemesh.cli.source.git.GitAddress;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -25,7 +26,18 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code apps deploy}: creates an application or brings an existing one to what is asked for. */
-@Command(mixinStandardHelpOptions = true)
+@Command(
+        mixinStandardHelpOptions = true,
+        customSynopsis = "statemesh deploy [NAME | DIR] [--image REF | --path DIR | --git URL | -f FILE] [OPTIONS]",
+        description = "Settings that you do not name keep their current values.",
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  statemesh deploy .",
+            "  statemesh deploy shop --image shop:2 --port 8080 --replicas 3",
+            "  statemesh deploy shop --env-file .env --release-command './manage.py migrate'",
+            "  statemesh deploy notes --image notes:1 --port 3000 --volume data:/data:10Gi",
+            "  statemesh deploy -f compose.yaml --dry-run"
+        })
 public final class Deploy implements Callable<Integer> {
     private final Session session;
 
@@ -39,8 +51,8 @@ public final class Deploy implements Callable<Integer> {
             names = {"-f", "--file"},
             paramLabel = "FILE",
             description = {
-                "Compose file, or manifests of Applications and Kubernetes' kinds, or a folder of either; - reads standard input.",
-                "Or FILE:PATH[:MODE][:live], a file for the containers; a change replaces the replicas unless it is live. Repeatable."
+                "Compose file, Kubernetes manifests, or a folder with either. Use - for standard input.",
+                "As FILE:PATH[:MODE][:live], mounts a local file. A change replaces the replicas unless the file is live. Repeatable."
             })
     private List<String> files = new ArrayList<>();
 
@@ -62,14 +74,10 @@ public final class Deploy implements Callable<Integer> {
     @Mixin
     private final WaitOptions wait = new WaitOptions();
 
-    @Option(
-            names = "--new",
-            description = "Fail when the name is taken by an application that is not the same already.")
+    @Option(names = "--new", description = "Fail if a different application with this name exists.")
     private boolean onlyNew;
 
-    @Option(
-            names = "--dry-run",
-            description = "Show what would be built and changed; the zone checks it and changes nothing.")
+    @Option(names = "--dry-run", description = "Validate and print the plan, without building or changing anything.")
     private boolean dryRun;
 
     /** What it is called; StateMesh's public command line has it as an option. */
@@ -78,7 +86,7 @@ public final class Deploy implements Callable<Integer> {
                 arity = "0..1",
                 paramLabel = "NAME",
                 description =
-                        "Name of the application; else that of its folder or repository, with -f from the manifest. Or a folder, such as . or ./shop.")
+                        "Application name, or a folder such as . or ./shop. Defaults to the name of the folder or repository. With -f, selects one service or object.")
         @Nullable
         String name;
 
@@ -94,18 +102,21 @@ public final class Deploy implements Callable<Integer> {
 
     /** Where the application comes from. */
     static final class Source {
-        @Option(names = "--image", paramLabel = "REF", description = "Image of any registry.")
+        @Option(names = "--image", paramLabel = "REF", description = "Container image, from any registry.")
         @Nullable
         String image;
 
-        @Option(names = "--path", paramLabel = "DIR", description = "Folder with sources, web pages or a Dockerfile.")
+        @Option(
+                names = "--path",
+                paramLabel = "DIR",
+                description = "Folder with source code, a static site or a Dockerfile.")
         @Nullable
         Path path;
 
         @Option(
                 names = "--git",
                 paramLabel = "URL[#REF[:DIR]]",
-                description = "The same out of a git repository: a branch, tag or commit, and a folder in it.")
+                description = "Git repository to build, with an optional branch, tag or commit, and a folder in it.")
         @Nullable
         String git;
 
@@ -115,6 +126,13 @@ public final class Deploy implements Callable<Integer> {
 
     public Deploy(Session session) {
         this.session = session;
+    }
+
+    @CommandLine.Spec
+    void groupHelp(CommandLine.Model.CommandSpec spec) {
+        spec.usageMessage()
+                .sectionMap()
+                .put(CommandLine.Model.UsageMessageSpec.SECTION_KEY_OPTION_LIST, DeployHelp::options);
     }
 
     @Override
@@ -133,7 +151,7 @@ public final class Deploy implements Callable<Integer> {
                     "for a file in the containers: --file " + manifests.getLast() + ":/PATH");
         }
         if (sources.isEmpty() && !build.isEmpty()) {
-            throw usage("Flags that say how sources are built need sources.", "--path DIR or --git URL");
+            throw usage("Build flags require source code.", "--path DIR or --git URL");
         }
         if (manifests.isEmpty()) {
             fileFlags.refuseComposeFlags();
@@ -154,7 +172,8 @@ public final class Deploy implements Callable<Integer> {
                         .run(manifests, given.value());
             } else {
                 throw usage(
-                        "-f describes the whole application: other flags do not go with it.", "change the manifest");
+                        "-f describes the whole application, so it cannot be combined with flags that change it.",
+                        "change the manifest");
             }
         }
         return 0;

@@ -20,36 +20,42 @@ final class DeployFlags {
     @Option(
             names = "--port",
             paramLabel = "PORT",
-            description = "Port that the application listens on; gives it a URL.")
+            description = "Port that the application listens on. It gets a public URL.")
     @Nullable
     Integer port;
 
-    @Option(names = "--replicas", paramLabel = "N", description = "How many replicas run.")
+    @Option(names = "--replicas", paramLabel = "N", description = "Number of replicas. Turns autoscaling off.")
     @Nullable
     Integer replicas;
 
-    @Option(names = "--cpu", paramLabel = "CORES", description = "Cores of each replica: 500m, 2.")
+    @Option(
+            names = "--cpu",
+            paramLabel = "CORES",
+            description = "CPU request and limit of each replica, such as 500m or 2.")
     @Nullable
     String cpu;
 
-    @Option(names = "--memory", paramLabel = "BYTES", description = "Memory of each replica: 128Mi, 2Gi.")
+    @Option(
+            names = "--memory",
+            paramLabel = "BYTES",
+            description = "Memory request and limit of each replica, such as 128Mi or 2Gi.")
     @Nullable
     String memory;
 
     @Option(
             names = {"-e", "--env"},
             paramLabel = "NAME=VALUE",
-            description = "Environment variable, as typed but for $(INGRESS_DOMAIN), which becomes the generated host."
+            description = "Environment variable. Only $(INGRESS_DOMAIN) is expanded, to the generated host name."
                     + " Repeatable.")
     Map<String, String> env = new LinkedHashMap<>();
 
-    @Option(names = "--unset-env", paramLabel = "NAME", description = "Take an environment variable away. Repeatable.")
+    @Option(names = "--unset-env", paramLabel = "NAME", description = "Remove an environment variable. Repeatable.")
     List<String> unsetEnv = new ArrayList<>();
 
     @Option(
             names = "--pull-secret",
             paramLabel = "NAME",
-            description = "Secret of the project with the credentials of a private registry. Repeatable.")
+            description = "Secret with the credentials for a private registry. Repeatable.")
     List<String> pullSecrets = new ArrayList<>();
 
     @Mixin

@@ -21,10 +21,7 @@ import picocli.CommandLine.Parameters;
 public final class Exec implements Callable<Integer> {
     private final Session session;
 
-    @Parameters(
-            index = "0",
-            paramLabel = "NAME",
-            description = "Application: name, id, or a start of one that is unique.")
+    @Parameters(index = "0", paramLabel = "NAME", description = "Application name or ID, or a unique prefix of either.")
     private String name = "";
 
     @Parameters(index = "1..*", arity = "1..*", paramLabel = "COMMAND", description = "Command and its arguments.")
@@ -32,7 +29,7 @@ public final class Exec implements Callable<Integer> {
 
     @Option(
             names = {"-i", "--stdin"},
-            description = "Pass standard input on.")
+            description = "Pass standard input to the command.")
     private boolean input;
 
     @Mixin

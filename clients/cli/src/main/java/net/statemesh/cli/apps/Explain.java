@@ -27,7 +27,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** {@code apps explain}: why it is so, why each replica is where it is and not elsewhere, what happened. */
-@Command(mixinStandardHelpOptions = true, description = "NAME may also be a workload of Kubernetes: deployment/web.")
+@Command(
+        mixinStandardHelpOptions = true,
+        description = "NAME can also be a Kubernetes workload, such as deployment/web.")
 public final class Explain implements Callable<Integer> {
     private static final int MAX_EVENTS = 30;
 
@@ -123,7 +125,7 @@ public final class Explain implements Callable<Integer> {
                     + condition.reason() + ")" + message);
         }
         if (status.conditions().isEmpty()) {
-            console.result("  the master has not looked at it yet; check with: statemesh status");
+            console.result("  the master has not processed it yet; check with: statemesh status");
         }
         print(replicas, events, console, now);
     }

@@ -13,18 +13,19 @@ final class FileFlags {
     @Option(
             names = "--profile",
             paramLabel = "NAME",
-            description = "Of a compose file: also the services of this profile. Repeatable.")
+            description = "Also deploy the services of this compose profile. Repeatable.")
     List<String> profiles = new ArrayList<>();
 
     @Option(
             names = "--env-file",
             paramLabel = "FILE",
-            description = "Of a compose file: its variables, in place of .env. Repeatable.")
+            description =
+                    "File of environment variables, stored in a Secret. With a compose file, it replaces .env. Repeatable.")
     List<Path> envFiles = new ArrayList<>();
 
     @Option(
             names = "--remove-orphans",
-            description = "Of a compose file: delete services that have left it; their volumes stay.")
+            description = "Delete services that are no longer in the compose file. Their volumes are kept.")
     boolean removeOrphans;
 
     /** Throws if a flag is given that needs a compose file. */

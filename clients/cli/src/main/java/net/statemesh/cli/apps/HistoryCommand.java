@@ -13,7 +13,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** {@code apps history}: every stop, move, refusal and restart, also of an application that is gone. */
-@Command(mixinStandardHelpOptions = true, description = "NAME may also be a workload of Kubernetes: deployment/web.")
+@Command(
+        mixinStandardHelpOptions = true,
+        description = "NAME can also be a Kubernetes workload, such as deployment/web.")
 public final class HistoryCommand implements Callable<Integer> {
     private static final String KIND = "Application";
 

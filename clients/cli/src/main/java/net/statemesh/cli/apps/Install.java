@@ -24,10 +24,10 @@ public final class Install implements Callable<Integer> {
     @ArgGroup
     private Deploy.Name given = new Deploy.Name();
 
-    @Option(names = "--image", required = true, paramLabel = "REF", description = "Image of any registry.")
+    @Option(names = "--image", required = true, paramLabel = "REF", description = "Container image, from any registry.")
     private String image = "";
 
-    @Option(names = "--tag", paramLabel = "TAG", description = "Tag of the image, where REF has none.")
+    @Option(names = "--tag", paramLabel = "TAG", description = "Image tag, if REF has none.")
     private @Nullable String tag;
 
     @Mixin
@@ -80,7 +80,7 @@ public final class Install implements Callable<Integer> {
         if (image.contains("@") || image.lastIndexOf(':') > image.lastIndexOf('/')) {
             throw new StateMeshException(
                     CliErrors.USAGE,
-                    "--tag is '" + tag + "', but --image '" + image + "' says which one already.",
+                    "--tag is '" + tag + "', but --image '" + image + "' already has a tag or digest.",
                     List.of(),
                     List.of("leave --tag out"));
         }

@@ -31,7 +31,7 @@ public final class ListApplications implements Callable<Integer> {
 
     @Option(
             names = {"-A", "--all-projects"},
-            description = "Of every project that you may see.")
+            description = "List the applications of all projects that you can access.")
     private boolean allProjects;
 
     public ListApplications(Session session) {

@@ -25,7 +25,7 @@ public final class ListRuns implements Callable<Integer> {
     @Option(
             names = {"-a", "--app"},
             paramLabel = "NAME",
-            description = "Only those of this application.")
+            description = "List only the runs of this application.")
     private @Nullable String application;
 
     @Mixin

@@ -38,29 +38,32 @@ public final class LogsCommand implements Callable<Integer> {
 
     @Option(
             names = {"-f", "--follow"},
-            description = "Go on with new lines, also of new replicas.")
+            description = "Stream new lines, including those of new replicas.")
     private boolean follow;
 
-    @Option(names = "--previous", description = "Of the run before the last restart.")
+    @Option(names = "--previous", description = "Show the logs from before the last container restart.")
     private boolean previous;
 
     @Option(
             names = "--since",
             paramLabel = "TIME",
             converter = WaitOptions.Converter.class,
-            description = "Only lines of the last 30s, 5m, 1h.")
+            description = "Show only lines newer than this, such as 30s, 5m or 1h.")
     private @Nullable Duration since;
 
-    @Option(names = "--tail", paramLabel = "N", description = "Only the last N lines of each replica.")
+    @Option(names = "--tail", paramLabel = "N", description = "Show only the last N lines of each replica.")
     private @Nullable Integer tail;
 
-    @Option(names = "--grep", paramLabel = "REGEX", description = "Only lines in which the expression is found.")
+    @Option(names = "--grep", paramLabel = "REGEX", description = "Show only lines that match this regular expression.")
     private String grep = "";
 
-    @Option(names = "--replica", paramLabel = "REPLICA", description = "Only of replicas whose name starts or ends so.")
+    @Option(
+            names = "--replica",
+            paramLabel = "REPLICA",
+            description = "Show only replicas whose name starts or ends with this.")
     private String replica = "";
 
-    @Option(names = "--timestamps", description = "Time in front of each line.")
+    @Option(names = "--timestamps", description = "Prefix each line with its timestamp.")
     private boolean timestamps;
 
     @Mixin

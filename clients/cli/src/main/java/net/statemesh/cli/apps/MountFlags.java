@@ -34,7 +34,7 @@ final class MountFlags {
             names = "--volume",
             paramLabel = "NAME:PATH[:SIZE[:CLASS]]",
             description =
-                    "Storage that outlives replica and node: data:/var/lib/postgresql:10Gi. Without a size, a volume that is there. Repeatable.")
+                    "Persistent volume, such as data:/var/lib/postgresql:10Gi. Without a size, mounts an existing volume. Repeatable.")
     List<String> volumes = new ArrayList<>();
 
     /** {@code deploy} has a {@code --file} for manifests, too, and tells the two apart. */
@@ -44,19 +44,19 @@ final class MountFlags {
             names = "--secret",
             paramLabel = "FILE:PATH[:MODE]|FILE:VARIABLE",
             description =
-                    "Content of a local file as a secret: a file in memory that only root reads unless MODE says otherwise, or a variable. Repeatable.")
+                    "Store a local file in a Secret, and pass it as a variable or an in-memory file. Without MODE, only root can read the file. Repeatable.")
     List<String> secrets = new ArrayList<>();
 
     @Option(
             names = "--scratch",
             paramLabel = "PATH:SIZE",
-            description = "Folder that ends with the replica: /cache:1Gi. Repeatable.")
+            description = "Temporary folder that is deleted with the replica, such as /cache:1Gi. Repeatable.")
     List<String> scratch = new ArrayList<>();
 
     @Option(
             names = "--unmount",
             paramLabel = "PATH",
-            description = "Take away what is there; a volume keeps its data. Repeatable.")
+            description = "Remove the mount at this path. A volume keeps its data. Repeatable.")
     List<String> unmounted = new ArrayList<>();
 
     /** Pipes can be read only once. */

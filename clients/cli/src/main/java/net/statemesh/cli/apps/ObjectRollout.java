@@ -78,7 +78,7 @@ final class ObjectRollout {
             throw failure(RolloutErrors.FAILED, "has failed", troubles);
         }
         if (!ofNewPods.isEmpty() && !ofNewPods.getFirst().reason().isEmpty()) {
-            throw failure(RolloutErrors.forReason(ofNewPods.getFirst().reason()), "does not come up", ofNewPods);
+            throw failure(RolloutErrors.forReason(ofNewPods.getFirst().reason()), "failed to start", ofNewPods);
         }
         if (last) {
             throw failure(RolloutErrors.TIMEOUT, "is not there after " + timeout.toSeconds() + " s", troubles);
@@ -129,7 +129,7 @@ final class ObjectRollout {
                 code,
                 manifest + " (" + manifest.origin() + ") " + what + ".",
                 evidence,
-                List.of("kubectl describe" + where + " " + manifest, "deploy again with what was wrong put right"));
+                List.of("kubectl describe" + where + " " + manifest, "fix the cause and deploy again"));
     }
 
     private List<String> log(PodTrouble trouble) {

@@ -47,16 +47,17 @@ record OneOffRun(Runs runs, RunView run, boolean isNew) {
                         run.name(), timeout, now -> now.status().phase().isOver())
                 .orElseThrow(() -> new StateMeshException(
                         RunErrors.TIMEOUT,
-                        "'" + run.of() + "' has not completed after " + timeout.toSeconds() + " s, and goes on.",
+                        "'" + run.of() + "' has not completed after " + timeout.toSeconds()
+                                + " s, and is still running.",
                         runs.find(run.name()).why().lines().toList(),
-                        List.of(logs, "deploy again, to go on waiting")));
+                        List.of(logs, "deploy again to keep waiting")));
         if (over.status().phase() == RunPhase.FAILED) {
             throw new StateMeshException(
                     RunErrors.forReason(Objects.requireNonNullElse(over.status().reason(), "")),
                     "'" + run.of() + "' did not complete: " + over.why() + ".",
                     Stream.concat(
                                     Rollout.quoted(run.name(), over.status().logLines()).stream(),
-                                    Stream.of("services that wait for it stay as they were"))
+                                    Stream.of("the services that depend on it were not updated"))
                             .toList(),
                     List.of(logs, "deploy again, to run it again"));
         }

@@ -28,42 +28,42 @@ final class PlacementFlags {
     @Option(
             names = "--priority",
             paramLabel = "PRIORITY",
-            description = "Who goes first when there is not room for all: Low, Normal or High.")
+            description = "Scheduling priority when capacity is short: Low, Normal or High.")
     @Nullable
     Priority priority;
 
     @Option(
             names = "--spread",
             paramLabel = "DOMAIN[:RULE]",
-            description = "Replicas evenly over every node, operator, zone or region; preferred unless RULE is"
-                    + " required. Repeatable; none ends it.")
+            description =
+                    "Spread replicas evenly by node, operator, zone or region. This is a preference unless RULE is"
+                            + " required. Repeatable; 'none' removes the rule.")
     List<String> spread = new ArrayList<>();
 
     @Option(
             names = "--near",
             paramLabel = "APP[:DOMAIN][:RULE]",
-            description = "Replicas where APP has one: in the same DOMAIN (node), required unless RULE is preferred."
-                    + " Repeatable; none ends it.")
+            description =
+                    "Place replicas in the same DOMAIN (default: node) as APP. This is required unless RULE is preferred."
+                            + " Repeatable; 'none' removes the rule.")
     List<String> near = new ArrayList<>();
 
     @Option(
             names = "--apart",
             paramLabel = "APP[:DOMAIN][:RULE]",
-            description = "Replicas where APP has none; its own name keeps them apart. Repeatable; none ends it.")
+            description =
+                    "Place replicas away from APP. The application's own name keeps its replicas apart. Repeatable; 'none' removes the rule.")
     List<String> apart = new ArrayList<>();
 
-    @Option(
-            names = "--gang",
-            negatable = true,
-            description = "All replicas get a node at once, or none does; --no-gang ends it.")
+    @Option(names = "--gang", negatable = true, description = "Schedule all replicas together, or none of them.")
     @Nullable
     Boolean gang;
 
     @Option(
             names = "--require",
             paramLabel = "NAME=VALUE",
-            description = "What a node must have: " + RequirementWords.NAMES
-                    + ". Repeatable; no VALUE ends it. Example: --require disk=nvme,ssd")
+            description = "Node requirement: " + RequirementWords.NAMES
+                    + ". Repeatable; an empty VALUE removes it. Example: --require disk=nvme,ssd")
     List<String> require = new ArrayList<>();
 
     boolean isEmpty() {

@@ -74,16 +74,16 @@ record ReplicaReasons(
         int more = decision.total() - decision.nodes().size();
         if (more > 0) {
             lines.add("    " + more + (more == 1 ? " node" : " nodes") + " more, "
-                    + (decision.total() - decision.looked()) + " of them not looked at"
+                    + (decision.total() - decision.looked()) + " of them not evaluated"
                     + (decision.reasons().isEmpty() ? "" : "; by filter:"));
             decision.reasons().forEach(tally -> lines.add("      " + describe(tally)));
         }
         decision.advice().forEach(advice -> lines.add("    to make it fit: " + advice));
         PlacementDecision.Preemption preemption = decision.preemption();
         if (preemption != null) {
-            lines.add("    room is made on " + preemption.node()
+            lines.add("    capacity is being freed on " + preemption.node()
                     + (preemption.victims().isEmpty()
-                            ? " by replicas that are ending"
+                            ? " by terminating replicas"
                             : " by ending " + String.join(", ", preemption.victims())));
         }
     }

@@ -68,9 +68,9 @@ record ReplicaUsage(
             }
             throw new StateMeshException(
                     ClientErrors.NO_METRICS,
-                    "What replicas use is not known: the API server has no resource metrics (metrics.k8s.io).",
+                    "Resource usage is not available: the API server has no resource metrics (metrics.k8s.io).",
                     e.code().equals(ClientErrors.NOT_FOUND) ? List.of() : List.of(e.sentence()),
-                    List.of("on a Kubernetes of yours: install its metrics-server"),
+                    List.of("on an existing cluster, install metrics-server"),
                     e);
         }
     }

@@ -27,7 +27,7 @@ public final class Rollback implements Callable<Integer> {
     @Option(
             names = "--to",
             paramLabel = "RELEASE",
-            description = "Number of the release; else the last that served before this one.")
+            description = "Release number (default: the previous release that served).")
     private @Nullable Long to;
 
     @Mixin

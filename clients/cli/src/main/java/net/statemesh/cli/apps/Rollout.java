@@ -44,7 +44,7 @@ final class Rollout {
     /** The application as it is when it got to {@code wanted}; throws when it does not. */
     ApplicationView await(String name, long generation, Phase wanted, Duration timeout) {
         AtomicReference<RolloutVerdict.Underway> last =
-                new AtomicReference<>(new RolloutVerdict.Underway("the zone has not answered yet"));
+                new AtomicReference<>(new RolloutVerdict.Underway("the zone has not responded yet"));
         AtomicReference<ApplicationStatus> seen = new AtomicReference<>(ApplicationStatus.NONE);
         return states(name)
                 .await(timeout, state -> {
@@ -86,7 +86,7 @@ final class Rollout {
         if (!gone) {
             throw new StateMeshException(
                     RolloutErrors.TIMEOUT,
-                    "'" + name + "' is still ending after " + timeout.toSeconds() + " s.",
+                    "'" + name + "' is still terminating after " + timeout.toSeconds() + " s.",
                     List.of(),
                     List.of("statemesh apps explain " + name));
         }
@@ -109,24 +109,22 @@ final class Rollout {
         evidence.add(
                 status.readyReplicas() > 0
                         ? "the old version keeps serving with " + Words.count(status.readyReplicas(), "replica")
-                        : "nothing serves; the application stays, so that you can look at it");
+                        : "no replica is serving; the application is kept so that you can inspect it");
         List<String> next = new ArrayList<>(List.of(
-                "statemesh apps explain " + name,
-                "deploy again with what was wrong put right",
-                "statemesh apps delete " + name));
+                "statemesh apps explain " + name, "fix the cause and deploy again", "statemesh apps delete " + name));
         if (RolloutVerdict.MAY_BE_STARTING.contains(failed.reason())) {
             next.addFirst("a longer --timeout, if it is still starting");
         }
         return new StateMeshException(
                 RolloutErrors.forReason(failed.reason()),
-                "'" + name + "' does not come up: " + sentence(failed.reason()) + ".",
+                "'" + name + "' failed to start: " + sentence(failed.reason()) + ".",
                 evidence,
                 next);
     }
 
     private static StateMeshException rolledBack(String name, ReleaseFailure failure, ApplicationStatus status) {
         List<String> evidence = new ArrayList<>();
-        evidence.add("release " + failure.release() + " gave way to release " + failure.rolledBackTo()
+        evidence.add("release " + failure.release() + " was rolled back to release " + failure.rolledBackTo()
                 + ", which serves with " + Words.count(status.readyReplicas(), "replica"));
         failure.message().lines().limit(MAX_CAUSE_LINES).forEach(evidence::add);
         evidence.addAll(quoted(Objects.requireNonNullElse(failure.replica(), name), failure.logLines()));
@@ -136,7 +134,7 @@ final class Rollout {
                 evidence,
                 List.of(
                         "statemesh apps releases " + name,
-                        "deploy again with what was wrong put right",
+                        "fix the cause and deploy again",
                         "statemesh apps explain " + name));
     }
 
@@ -162,13 +160,13 @@ final class Rollout {
     private static String sentence(String reason) {
         return switch (reason) {
             case Reason.IMAGE_PULL_FAILED -> "its image cannot be pulled";
-            case Reason.CRASH_LOOPING -> "it ends again and again";
-            case Reason.PORT_NOT_LISTENING -> "it runs, but nobody listens on the port it declares";
-            case Reason.UNSCHEDULABLE -> "no node has room for it";
+            case Reason.CRASH_LOOPING -> "its container keeps exiting";
+            case Reason.PORT_NOT_LISTENING -> "it is running, but not listening on its declared port";
+            case Reason.UNSCHEDULABLE -> "no node has enough capacity for it";
             case Reason.QUOTA_EXCEEDED -> "the project's quota does not allow it";
-            case Reason.SECRET_MISSING -> "a secret that it names is not there";
+            case Reason.SECRET_MISSING -> "a Secret that it references does not exist";
             case Reason.HOST_TAKEN -> "another application has its address";
-            case Reason.PRIORITY_NOT_ALLOWED -> "its project may not have so high a priority";
+            case Reason.PRIORITY_NOT_ALLOWED -> "its project is not allowed to use this priority";
             case Reason.INVALID -> "the zone does not accept it";
             case Reason.OUT_OF_MEMORY -> "it needs more memory than its limit";
             case Reason.CONTAINER_NOT_STARTED -> "its container cannot be started";

@@ -70,7 +70,7 @@ sealed interface RolloutVerdict {
      */
     static RolloutVerdict of(ApplicationStatus status, long generation, Phase wanted) {
         if (status.observedGeneration() < generation) {
-            return new Underway("the master has not looked at the change yet");
+            return new Underway("the master has not processed the change yet");
         }
         Optional<ReleaseFailure> rolledBack = Optional.ofNullable(status.release())
                 .map(CurrentRelease::failure)

@@ -24,7 +24,7 @@ public final class Scale extends ChangeVerb {
             index = "1",
             arity = "0..1",
             paramLabel = "REPLICAS",
-            description = "0 to " + ApplicationSpec.MAX_REPLICAS + "; ends autoscaling.")
+            description = "0 to " + ApplicationSpec.MAX_REPLICAS + ". Turns autoscaling off.")
     private @Nullable Integer number;
 
     /** As StateMesh's public command line has it. */

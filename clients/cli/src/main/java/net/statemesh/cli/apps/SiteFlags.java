@@ -8,8 +8,7 @@ import picocli.CommandLine.Option;
 final class SiteFlags {
     @Option(
             names = "--single-page",
-            description =
-                    "Give index.html for paths that are no file, as applications with a router in the browser need it.")
+            description = "Serve index.html for unknown paths, as single-page applications need.")
     boolean singlePage;
 
     SiteOptions options() {

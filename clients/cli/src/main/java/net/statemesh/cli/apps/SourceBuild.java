@@ -121,8 +121,7 @@ record SourceBuild(Sources sources, BuildFlags flags, SiteOptions site, Environm
                     CliErrors.LOCAL_FILE,
                     "The files of '" + sources + "' cannot be made ready for the build.",
                     List.of(String.valueOf(e)),
-                    List.of("check their permissions, and that there is room in "
-                            + System.getProperty("java.io.tmpdir")),
+                    List.of("check their permissions, and the free space in " + System.getProperty("java.io.tmpdir")),
                     e);
         }
     }
@@ -191,7 +190,7 @@ record SourceBuild(Sources sources, BuildFlags flags, SiteOptions site, Environm
                 || (sources instanceof Sources.Commit && !file.toRealPath().startsWith(work.toRealPath()))) {
             throw new StateMeshException(
                     ImageErrors.FOLDER,
-                    "The Dockerfile '" + name + "' is no file of '" + sources + "'.",
+                    "The Dockerfile '" + name + "' is not a file in '" + sources + "'.",
                     List.of(),
                     List.of("--dockerfile FILE, relative to that folder"));
         }

@@ -40,14 +40,13 @@ public final class StartRun implements Callable<Integer> {
 
     @Parameters(
             paramLabel = "WORD",
-            description = "The image, unless --app is given; then what replaces entrypoint and arguments.")
+            description = "The image, unless --app is given, followed by the command and its arguments.")
     private List<String> words = new ArrayList<>();
 
     @Option(
             names = {"-a", "--app"},
             paramLabel = "NAME",
-            description =
-                    "With the image, variables, files, secrets and walls of this application; not with its volumes.")
+            description = "Use the image, variables, volumes, files, secrets and network policy of this application.")
     private @Nullable String application;
 
     @Option(
@@ -56,10 +55,10 @@ public final class StartRun implements Callable<Integer> {
             description = "Environment variable. Repeatable.")
     private Map<String, String> env = new LinkedHashMap<>();
 
-    @Option(names = "--cpu", paramLabel = "CORES", description = "500m, 2.")
+    @Option(names = "--cpu", paramLabel = "CORES", description = "CPU request and limit, such as 500m or 2.")
     private @Nullable String cpu;
 
-    @Option(names = "--memory", paramLabel = "BYTES", description = "128Mi, 2Gi.")
+    @Option(names = "--memory", paramLabel = "BYTES", description = "Memory request and limit, such as 128Mi or 2Gi.")
     private @Nullable String memory;
 
     @Option(
@@ -72,7 +71,7 @@ public final class StartRun implements Callable<Integer> {
             names = "--timeout",
             paramLabel = "TIME",
             converter = WaitOptions.Converter.class,
-            description = "How long it may run: 30s, 5m, 12h (default: 1h).")
+            description = "Maximum run time, such as 30s, 5m or 12h (default: 1h).")
     private Duration timeout = Duration.ofSeconds(Task.DEFAULT_TIMEOUT_SECONDS);
 
     @Option(names = "--no-wait", description = "Print the run's name and return.")
@@ -103,7 +102,7 @@ public final class StartRun implements Callable<Integer> {
                 session.console().result(run.name());
                 return 0;
             }
-            session.console().progress(run.name() + "  goes on without this command; statemesh runs cancel ends it");
+            session.console().progress(run.name() + "  continues if you disconnect; statemesh runs cancel stops it");
             return new Runs(api, applications.project()).follow(run, session.console());
         }
     }

@@ -12,14 +12,14 @@ final class Target {
     @Option(
             names = "--replica",
             paramLabel = "REPLICA",
-            description = "Replica whose name starts or ends so; else the first that runs.")
+            description = "Replica whose name starts or ends with this (default: the first running one).")
     @Nullable
     String replica;
 
     @Option(
             names = {"-c", "--container"},
             paramLabel = "CONTAINER",
-            description = "Container; else the first.")
+            description = "Container name (default: the first container).")
     @Nullable
     String container;
 

@@ -25,25 +25,24 @@ final class TaskFlags {
     @Option(
             names = "--release-command",
             paramLabel = "LINE",
-            description =
-                    "Runs once before the replicas of each new release start, as for migrations; '' takes it away.")
+            description = "Command to run before each release starts, such as a migration. '' removes it.")
     @Nullable
     String releaseCommand;
 
     @Option(
             names = "--schedule",
             paramLabel = "'NAME: CRON LINE'",
-            description = "Runs a command at certain times: 'report: 30 3 * * 1-5 ./report --all'. Repeatable.")
+            description = "Run a command on a cron schedule: 'report: 30 3 * * 1-5 ./report --all'. Repeatable.")
     List<String> schedules = new ArrayList<>();
 
     @Option(
             names = "--time-zone",
             paramLabel = "ZONE",
-            description = "Of these schedules, like Europe/Berlin (else UTC).")
+            description = "Time zone for --schedule, such as Europe/Berlin (default: UTC).")
     @Nullable
     String timeZone;
 
-    @Option(names = "--unschedule", paramLabel = "NAME", description = "Take a schedule away. Repeatable.")
+    @Option(names = "--unschedule", paramLabel = "NAME", description = "Remove a schedule. Repeatable.")
     List<String> unscheduled = new ArrayList<>();
 
     boolean isEmpty() {

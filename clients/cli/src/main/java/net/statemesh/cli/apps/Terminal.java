@@ -45,7 +45,7 @@ public final class Terminal implements Callable<Integer> {
         if (!environment.inIsTerminal() || !environment.outIsTerminal()) {
             throw new StateMeshException(
                     CliErrors.NEEDS_ANSWER,
-                    "A terminal needs a terminal: standard input or output is not one.",
+                    "Standard input and output must both be a terminal.",
                     List.of(),
                     List.of("statemesh apps exec " + name.value() + " -i -- " + shell));
         }

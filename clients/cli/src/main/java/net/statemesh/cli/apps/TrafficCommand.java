@@ -73,7 +73,7 @@ public final class TrafficCommand implements Callable<Integer> {
                             refused,
                             output.format(),
                             session.console(),
-                            "No router refused anybody for '" + application + "' in the last hour.");
+                            "No router refused a request for '" + application + "' in the last hour.");
         }
         return 0;
     }

@@ -74,16 +74,16 @@ final class Unpacking implements AutoCloseable {
             case EOFException _ ->
                 new StateMeshException(
                         ClientErrors.SERVER,
-                        "The copy broke off before its end; files are missing in '" + folder + "'.",
+                        "The copy was interrupted; files are missing in '" + folder + "'.",
                         List.of(),
                         List.of("try again"),
                         cause);
             case null, default ->
                 new StateMeshException(
                         CliErrors.LOCAL_FILE,
-                        "What came cannot be unpacked in '" + folder + "'.",
+                        "The received files cannot be unpacked in '" + folder + "'.",
                         List.of(String.valueOf(cause)),
-                        List.of("check that you may write there, and that there is room"),
+                        List.of("check your write permission and the free space there"),
                         cause);
         };
     }

@@ -56,7 +56,7 @@ public record Build(
         Map<String, String> arguments = new HashMap<>();
         build.get("args").fields().forEach((name, value) -> {
             if (!name.matches("[A-Za-z_][A-Za-z0-9_.-]*")) {
-                files.findings().stop(value, "no build argument can have this name", "write NAME=value");
+                files.findings().stop(value, "this is not a valid build argument name", "write NAME=value");
             } else if (value.isGiven()) {
                 arguments.put(name, value.text());
             }

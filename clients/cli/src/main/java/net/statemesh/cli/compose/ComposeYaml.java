@@ -115,7 +115,7 @@ final class ComposeYaml {
             if (number.isPresent()) {
                 String decimal = number.get().stripTrailingZeros().toPlainString();
                 if (!decimal.equals(text) && place.path().contains(".environment.")) {
-                    findings.note(place, "YAML reads it as a number, and spells that anew", "put it in quotes");
+                    findings.note(place, "YAML reads this as a number and reformats it", "put it in quotes");
                 }
                 return Value.scalar(Value.Kind.NUMBER, place, decimal, Map.of());
             }

@@ -52,7 +52,7 @@ final class Interpolation {
                 if (!parts.matches()) {
                     findings.stop(
                             place,
-                            "'${' begins no variable",
+                            "'${' does not begin a valid variable",
                             "write ${NAME} or ${NAME:-default}; $$ is a dollar for the container");
                     return "";
                 }
@@ -91,7 +91,7 @@ final class Interpolation {
         if (value.isEmpty()) {
             findings.note(
                     place,
-                    "the variable " + name + " is not set, and gives an empty text",
+                    "the variable " + name + " is not set, and expands to an empty string",
                     "set it in .env, or write $$" + name + " if it is the container's");
             return "";
         }

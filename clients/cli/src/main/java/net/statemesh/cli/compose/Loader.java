@@ -118,7 +118,7 @@ final class Loader {
         }
         String step = reference.place().toString();
         if (chain.contains(step) || chain.size() > MAX_NESTING) {
-            findings.stop(reference, "services extend each other in a circle", "leave one 'extends' out");
+            findings.stop(reference, "services extend each other in a cycle", "leave one 'extends' out");
             return service;
         }
         Value file = reference.get("file");

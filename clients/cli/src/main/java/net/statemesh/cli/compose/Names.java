@@ -61,7 +61,7 @@ final class Names {
             project.findings()
                     .note(
                             service.get("hostname"),
-                            "it leads to the service, but a replica has a host name of its own",
+                            "this name resolves to the service, but each replica has its own host name",
                             "");
         }
         Set<String> names = new LinkedHashSet<>();
@@ -76,10 +76,7 @@ final class Names {
                 // two services with the same label are reported by the constructor
                 if (!owner.equals(name) && !host.equals(label(name))) {
                     project.findings()
-                            .stop(
-                                    alias,
-                                    "'" + host + "' leads to '" + owner + "' already",
-                                    "a name has one service: choose another");
+                            .stop(alias, "'" + host + "' already resolves to '" + owner + "'", "choose another name");
                 }
                 names.add(host);
             } else if (!host.isEmpty()) {

@@ -135,7 +135,7 @@ final class Selection {
         } else if (!active.contains(name) && !need.get("required").isFalse()) {
             findings.stop(
                     need,
-                    "'" + name + "' is in no profile that is chosen",
+                    "'" + name + "' is not in an active profile",
                     "--profile "
                             + project.get("services", name, "profiles").texts().getFirst());
         } else if (active.contains(name)

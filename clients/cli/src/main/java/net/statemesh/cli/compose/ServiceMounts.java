@@ -122,7 +122,7 @@ final class ServiceMounts {
         declared(mount, "volume").ifPresent(volume -> {
             String name = mount.get("source").text();
             if (mount.get("read_only").isTrue()) {
-                findings.note(mount, "read-only is not kept: the volume can be written", "");
+                findings.note(mount, "read-only is ignored: the volume is writable", "");
             }
             if (isExternal(volume)) {
                 volumes.add(new Mounts.Volume(Names.label(outerName(volume, name)), target, null, null));
@@ -132,7 +132,7 @@ final class ServiceMounts {
             if (!own.get("size").isGiven()) {
                 findings.note(
                         volume,
-                        "it has 10 GiB, and begins without the image's files",
+                        "the volume has 10 GiB, and starts without the image's files",
                         "for another size: x-statemesh: {size: 50g}");
             }
             Quantity size = Quantities.ofBytes(amounts.bytes(own.get("size")).orElse(DEFAULT_VOLUME_BYTES));
@@ -164,7 +164,7 @@ final class ServiceMounts {
     }
 
     private void tmpfs(Value written, String target, Value size) {
-        findings.note(written, "it is a folder on the node's disk that ends with the replica, not memory", "");
+        findings.note(written, "this is a temporary folder on the node's disk, not in memory", "");
         scratch.add(new Mounts.Scratch(
                 target, Quantities.ofBytes(amounts.bytes(size).orElse(DEFAULT_SCRATCH_BYTES))));
     }
@@ -284,7 +284,8 @@ final class ServiceMounts {
                 && reference.get("gid").textOr("0").equals("0")) {
             return mode;
         }
-        findings.note(reference, "its owner is not kept: it is root's, and all in the container can read it", "");
+        findings.note(
+                reference, "the owner is ignored: root owns the file, and every user in the container can read it", "");
         return "0" + Integer.toOctalString(Integer.parseInt(mode, 8) | 0b100_100_100);
     }
 

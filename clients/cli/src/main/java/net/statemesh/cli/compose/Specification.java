@@ -90,10 +90,10 @@ final class Specification {
                 known.addAll(Unsupported.keysOf(pattern));
                 findings.stop(
                         field,
-                        "compose files have no such key here",
+                        "this key is not valid here",
                         Nearest.didYouMean(name, known).stream()
                                 .findFirst()
-                                .orElse("check its indentation; keys of your own begin with x-"));
+                                .orElse("check its indentation; extension keys begin with x-"));
             }
         });
     }
@@ -104,7 +104,7 @@ final class Specification {
                     case 'l' -> "a list";
                     case 'm' -> "a mapping";
                     case 'b' -> "true or false";
-                    default -> "a text (in quotes, if it has ': ' in it)";
+                    default -> "a string (quoted, if it contains ': ')";
                 })
                 .collect(Collectors.joining(" or "));
     }

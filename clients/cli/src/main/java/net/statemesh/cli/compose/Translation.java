@@ -218,12 +218,12 @@ public final class Translation {
         if (never && !serves) {
             findings.stop(
                     restart,
-                    "a service is started again whenever it ends, unless it is known to run once",
+                    "a service is restarted whenever it exits, unless it is known to run once",
                     "say which it is: x-statemesh: {once: true} or {once: false}");
         } else if (never || restart.text().startsWith("on-failure")) {
             findings.note(
                     restart,
-                    "it is started again whenever it ends",
+                    "the service is restarted whenever it exits",
                     serves ? "" : "to run it once: x-statemesh: {once: true}");
         }
         return never || restart.text().isEmpty() ? Workload.Life.LASTING : Workload.Life.RESTARTING;
@@ -237,7 +237,8 @@ public final class Translation {
                             .isTrue()) {
                 findings.note(
                         need,
-                        "this proxy looks '" + name + "' up once, and loses it when its replica is replaced",
+                        "this proxy resolves '" + name
+                                + "' only once, and keeps the old address when its replica is replaced",
                         "give '" + name + "' its ports under 'expose', and x-statemesh: {fixed_address: true}");
             }
         });

@@ -34,7 +34,7 @@ public record Progress(State state, String words) {
                 >= object.at("/metadata/generation").asLong();
         return switch (kind) {
             case "Deployment", "StatefulSet", "DaemonSet", "ReplicaSet" ->
-                seen ? replicas(kind, object) : new Progress(State.UNDERWAY, "no controller has looked at it yet");
+                seen ? replicas(kind, object) : new Progress(State.UNDERWAY, "no controller has processed it yet");
             case "Job" -> job(object);
             case "Pod" -> pod(object);
             case "CustomResourceDefinition" -> when(holds(object, "Established").isPresent(), "established");

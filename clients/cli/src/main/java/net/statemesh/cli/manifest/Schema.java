@@ -157,7 +157,7 @@ public final class Schema {
     }
 
     private static void string(String path, JsonNode value, JsonNode schema, List<Violation> found) {
-        if (!require(value.isTextual(), path, value, "a text; put it in quotes", found)) {
+        if (!require(value.isTextual(), path, value, "a string; put it in quotes", found)) {
             return;
         }
         String text = value.asText();
@@ -176,7 +176,7 @@ public final class Schema {
                     text.isEmpty() || Pattern.compile(pattern).matcher(text).find(),
                     path,
                     value,
-                    "a text like " + pattern,
+                    "a string that matches " + pattern,
                     found);
         }
     }

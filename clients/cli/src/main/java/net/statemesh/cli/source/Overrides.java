@@ -37,7 +37,7 @@ public record Overrides(
         if (start != null && pages != null) {
             throw new StateMeshException(
                     CliErrors.USAGE,
-                    "--pages and --start-command are mutually exclusive: web pages come with their server.",
+                    "--pages and --start-command are mutually exclusive: a static site has a built-in server.",
                     List.of(),
                     List.of("leave one of them out"));
         }

@@ -35,8 +35,9 @@ record Pom(Element project) {
             String line = e instanceof SAXParseException where ? " at line " + where.getLineNumber() : "";
             throw SourceErrors.malformed(
                     FILE,
-                    "is no XML" + line + ": " + String.valueOf(e.getMessage()).replaceFirst("\\.$", ""),
-                    "put it right and deploy again");
+                    "is not valid XML" + line + ": "
+                            + String.valueOf(e.getMessage()).replaceFirst("\\.$", ""),
+                    "fix the file and deploy again");
         }
     }
 

@@ -211,7 +211,7 @@ public final class Recognition {
                 ImageErrors.FOLDER,
                 "'" + folder + "' has "
                         + (any
-                                ? "nothing that says how it is built."
+                                ? "no recognized project files."
                                 : "no project of --as " + asked.getFirst().kind() + "."),
                 evidence,
                 Stream.concat(

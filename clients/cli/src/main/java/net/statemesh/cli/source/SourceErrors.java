@@ -27,7 +27,7 @@ public final class SourceErrors {
     static StateMeshException noStart(String file, String lookedFor, String add) {
         return new StateMeshException(
                 NO_START,
-                "'" + file + "' is there, but nothing says how the application starts.",
+                "'" + file + "' was found, but no start command could be determined.",
                 List.of("looked for " + lookedFor),
                 List.of(add, "add a Procfile with the line `web: COMMAND`", "--start-command COMMAND"));
     }

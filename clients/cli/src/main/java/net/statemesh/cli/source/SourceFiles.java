@@ -81,20 +81,20 @@ public record SourceFiles(SortedSet<String> paths, Function<String, Optional<byt
     }
 
     JsonNode json(String path) {
-        String problem = "is no JSON object";
+        String problem = "is not a JSON object";
         try {
             JsonNode read = JSON.readTree(text(path));
             if (read.isObject()) {
                 return read;
             }
         } catch (JacksonException e) {
-            problem = "is no JSON"
+            problem = "is not valid JSON"
                     + (e.getLocation() == null
                             ? ""
                             : " at line " + e.getLocation().getLineNr()) + ": "
                     + e.getOriginalMessage().lines().findFirst().orElse("");
         }
-        throw SourceErrors.malformed(path, problem, "put it right and deploy again");
+        throw SourceErrors.malformed(path, problem, "fix the file and deploy again");
     }
 
     /** Editors on Windows begin with a mark of the encoding, and PowerShell's {@code >} writes UTF-16. */

@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-/** From the files of a project to the plan of its build. Pure: it reads through {@code SourceFiles} alone, and runs nothing. */
+/**
+ * Detects the type of a project and plans its build. Start at {@link net.statemesh.cli.source.Recognition}. The package is pure: it reads
+ * only through {@code SourceFiles}, and runs nothing.
+ */
 @NullMarked
 package net.statemesh.cli.source;
 

@@ -27,7 +27,7 @@ class ReplicaReasonsTest {
                         "    node-1  not here: cordoned by alice [Cordon]",
                         "    node-2  not here: lack 500m CPU (200m free) [Cpu]",
                         "    to make it fit: needs 300m CPU more on node-2",
-                        "    room is made on node-2 by ending team/batch-1");
+                        "    capacity is being freed on node-2 by ending team/batch-1");
     }
 
     @Test
@@ -42,7 +42,7 @@ class ReplicaReasonsTest {
                         "  web-1 is on node-1",
                         "    node-1  here: 0.80 (Spread 1.00, LeastLoaded 0.50)",
                         "    node-7  would fit: 0.70 (Spread 0.50, LeastLoaded 0.50)",
-                        "    4998 nodes more, 4860 of them not looked at; by filter:",
+                        "    4998 nodes more, 4860 of them not evaluated; by filter:",
                         "      NodeReady refused 40: not ready");
     }
 
@@ -61,7 +61,7 @@ class ReplicaReasonsTest {
                 .containsExactly(
                         "  web-1 has no node yet",
                         "    node-1  not here: lack 500m CPU",
-                        "    21 nodes more, 0 of them not looked at; by filter:",
+                        "    21 nodes more, 0 of them not evaluated; by filter:",
                         "      Cpu refused 21: lack 500m CPU, 20 of them for this alone (largest free 200m on node-3)",
                         "      Cordon refused 2: cordoned");
     }

@@ -22,7 +22,7 @@ class RolloutVerdictTest {
     @Test
     void statusOfAnOlderGenerationSaysNothing() {
         assertThat(RolloutVerdict.of(status(Phase.SERVING, 3), 4, Phase.SERVING))
-                .isEqualTo(new RolloutVerdict.Underway("the master has not looked at the change yet"));
+                .isEqualTo(new RolloutVerdict.Underway("the master has not processed the change yet"));
     }
 
     @Test

@@ -80,7 +80,7 @@ class TarCopyTest {
 
         assertThatThrownBy(() -> unpack(Arrays.copyOf(whole, bytes), out))
                 .isInstanceOf(StateMeshException.class)
-                .hasMessageContaining("broke off");
+                .hasMessageContaining("was interrupted");
         assertThat(out.toFile().listFiles()).allSatisfy(file -> assertThat(file).hasSize(2048));
     }
 

@@ -169,7 +169,7 @@ class ComposeProjectTest {
         assertThat(ProjectFolder.of("services: {a: {extends: b}, b: {extends: a}}")
                         .stops())
                 .isNotEmpty()
-                .allMatch(stop -> stop.contains("in a circle"));
+                .allMatch(stop -> stop.contains("in a cycle"));
     }
 
     @Test
@@ -178,9 +178,9 @@ class ComposeProjectTest {
                                 "enviroment: {A: b}\nports: 80\nenvironment:\n  - A: b\nimage: again\nx-mine: [1]")
                         .stops())
                 .containsExactly(
-                        "compose.yaml:4: services.web.enviroment: compose files have no such key here → did you mean 'environment'?",
+                        "compose.yaml:4: services.web.enviroment: this key is not valid here → did you mean 'environment'?",
                         "compose.yaml:5: services.web.ports: it is '80' → accepted is a list",
-                        "compose.yaml:7: services.web.environment[0]: it is a mapping → accepted is a text (in quotes, if it has ': ' in it)",
+                        "compose.yaml:7: services.web.environment[0]: it is a mapping → accepted is a string (quoted, if it contains ': ')",
                         "compose.yaml:8: services.web.image: it is given twice → keep one");
     }
 

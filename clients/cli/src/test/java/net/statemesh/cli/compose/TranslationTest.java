@@ -24,10 +24,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 class TranslationTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            privileged: true                          | privileged: containers get no power
-            cap_add: [CHOWN, NET_ADMIN]               | cap_add: containers have Docker's usual
-            network_mode: host                        | network_mode: a service shares no namespace
-            extra_hosts: ["a:10.0.0.1"]               | extra_hosts: names are the zone's
+            privileged: true                          | privileged: containers cannot have
+            cap_add: [CHOWN, NET_ADMIN]               | cap_add: containers have Docker's default
+            network_mode: host                        | network_mode: a service cannot share a
+            extra_hosts: ["a:10.0.0.1"]               | extra_hosts: name resolution cannot
             user: a b                                 | user: it is 'a b'
             stop_signal: SIGNAL                       | stop_signal: it is 'SIGNAL'
             volumes: [/var/run/docker.sock:/d.sock]   | volumes[0]: '/var/run/docker.sock' is a path of the host
@@ -41,7 +41,7 @@ class TranslationTest {
             depends_on: [web]                         | depends_on[0]: services wait for each other
             env_file: none                            | env_file: 'none' does not exist
             build: .                                  | build: 'Dockerfile' does not exist
-            restart: "no"                             | restart: a service is started again whenever it ends
+            restart: "no"                             | restart: a service is restarted whenever it exits
             restart: sometimes                        | restart: it is 'sometimes'
             mem_limit: much                           | mem_limit: it is 'much'
             stop_grace_period: 10                     | stop_grace_period: it is '10'

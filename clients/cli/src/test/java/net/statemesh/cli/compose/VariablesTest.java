@@ -52,7 +52,8 @@ class VariablesTest {
                                 .startsWith(
                                         "compose.yaml:4: services.web.user: the variable WHO needs a value (say who)"),
                         second -> assertThat(second)
-                                .startsWith("compose.yaml:5: services.web.hostname: '${' begins no variable"),
+                                .startsWith(
+                                        "compose.yaml:5: services.web.hostname: '${' does not begin a valid variable"),
                         third -> assertThat(third).startsWith("compose.yaml:6: "));
         assertThat(ProjectFolder.ofWeb("command: echo $HOME").notes())
                 .singleElement()

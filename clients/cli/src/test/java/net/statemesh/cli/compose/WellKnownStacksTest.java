@@ -110,11 +110,11 @@ class WellKnownStacksTest {
                   api: {image: api:1, expose: [3000]}
                 """).file("site.conf", "server { location / { proxy_pass http://api:3000$uri; } }");
         assertThat(spec(folder.stack(), "proxy").files().getFirst().content()).contains("http://api:3000$uri");
-        assertThat(folder.notes()).anyMatch(note -> note.contains("looks 'api' up once"));
+        assertThat(folder.notes()).anyMatch(note -> note.contains("resolves 'api' only once"));
         assertThat(first(folder.stack(), "api").at("/spec/clusterIP").asText()).isEqualTo("None");
 
         folder.override("services: {api: {x-statemesh: {fixed_address: true}}}");
-        assertThat(folder.notes()).noneMatch(note -> note.contains("up once"));
+        assertThat(folder.notes()).noneMatch(note -> note.contains("only once"));
         assertThat(first(folder.stack(), "api").at("/spec/ports/0/port").asInt())
                 .isEqualTo(3000);
         assertThat(first(folder.stack(), "api").path("spec").has("clusterIP")).isFalse();

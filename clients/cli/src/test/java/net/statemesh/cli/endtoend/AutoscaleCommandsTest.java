@@ -4,6 +4,7 @@ package net.statemesh.cli.endtoend;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import net.statemesh.api.run.Run;
 import org.junit.jupiter.api.Test;
 
 class AutoscaleCommandsTest extends EndToEndFixture {
@@ -39,7 +40,7 @@ class AutoscaleCommandsTest extends EndToEndFixture {
         assertThat(run("apps", "scale", "rigid", "--requests", "5").err()).contains("--max is missing");
         assertThat(run("apps", "scale", "rigid", "2", "--max", "3").err()).contains("not both");
         assertThat(run("apps", "scale", "rigid", "--max", "3", "--cpu", "500m").err())
-                .contains("'500m' is no share");
+                .contains("'500m' is not a percentage");
         assertThat(run("apps", "scale", "rigid", "--min", "5", "--max", "3", "--requests", "0")
                         .err())
                 .contains("2 mistakes", "requestsPerSecond", "at least minReplicas");

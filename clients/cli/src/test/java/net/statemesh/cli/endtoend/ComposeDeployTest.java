@@ -123,7 +123,7 @@ class ComposeDeployTest extends EndToEndFixture {
         assertThat(refused.code()).isEqualTo(1);
         assertThat(refused.err())
                 .contains(
-                        "2 things",
+                        "2 problems",
                         "compose.yaml:12: services.db.privileged",
                         "compose.yaml:13: services.db.volumes[0]");
         assertThat(everything()).isEmpty();

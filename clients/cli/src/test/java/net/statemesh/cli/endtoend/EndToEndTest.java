@@ -14,6 +14,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import net.statemesh.api.run.Run;
 import org.junit.jupiter.api.Test;
 
 /** Command lines against a real API server and master. */
@@ -74,7 +75,7 @@ class EndToEndTest extends EndToEndFixture {
         Run run = run("apps", "deploy", "crasher", "--image", "crash:1", "--port", "8080");
         assertThat(run.code()).isEqualTo(2);
         assertThat(run.err())
-                .contains("error SM-ROLLOUT-002: 'crasher' does not come up: it ends again and again.")
+                .contains("error SM-ROLLOUT-002: 'crasher' failed to start: its container keeps exiting.")
                 .contains("exited with code 3", "panic: no database", "statemesh apps delete crasher");
     }
 
@@ -91,7 +92,7 @@ class EndToEndTest extends EndToEndFixture {
         assertThat(run.code()).isEqualTo(2);
         assertThat(run.err())
                 .contains(
-                        "error SM-ROLLOUT-004: 'giant' does not come up: no node has room for it.",
+                        "error SM-ROLLOUT-004: 'giant' failed to start: no node has enough capacity for it.",
                         "0 of 3 nodes fit",
                         "CPU");
     }
@@ -167,7 +168,7 @@ class EndToEndTest extends EndToEndFixture {
         assertThat(taken.err()).startsWith("error SM-CLIENT-005: The name 'ok' is taken in project 'default'.");
         assertThat(run("install", "other").err()).contains("Missing required option: '--image=REF'");
         assertThat(run("install", "other", "--image", "ok:1", "--tag", "2").err())
-                .contains("--tag is '2', but --image 'ok:1' says which one already.");
+                .contains("--tag is '2', but --image 'ok:1' already has a tag or digest.");
     }
 
     @Test

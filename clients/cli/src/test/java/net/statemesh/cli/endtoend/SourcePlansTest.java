@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import net.statemesh.api.run.Run;
 import net.statemesh.cli.source.git.Repository;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -78,7 +79,7 @@ class SourcePlansTest extends SourcesFixture {
                 repository.folder().resolve("Dockerfile"), Files.writeString(home.resolve("secret"), "hush"));
         repository.commit("a", "");
         Run run = run("deploy", "--git", repository.folder().toString(), "--dry-run");
-        assertThat(run.err()).contains("The Dockerfile 'Dockerfile' is no file of");
+        assertThat(run.err()).contains("The Dockerfile 'Dockerfile' is not a file in");
         assertThat(run.out()).isEmpty();
     }
 
@@ -113,7 +114,7 @@ class SourcePlansTest extends SourcesFixture {
                 "PROJECT --as go|no project of --as go",
                 "PROJECT --pages ../up|--pages is '../up'",
                 "PROJECT --build-arg UNSET|no variable of that name",
-                "PROJECT/none|is not there"
+                "PROJECT/none|is missing"
             })
     void refusesWhatDoesNotFit(String words, String sentence) throws IOException {
         String project = project("shop", "package.json", PACKAGE).toString();

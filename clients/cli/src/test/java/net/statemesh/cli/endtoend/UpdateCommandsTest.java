@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
+import net.statemesh.api.run.Run;
 import org.junit.jupiter.api.Test;
 
 /** Releases, rollbacks and drained nodes by the command lines that their owners type. */
@@ -17,8 +18,10 @@ class UpdateCommandsTest extends EndToEndFixture {
         Run run = run("apps", "deploy", "keeper", "--image", "crash:1");
         assertThat(run.code()).isEqualTo(2);
         assertThat(run.err())
-                .contains("error SM-ROLLOUT-002: 'keeper' was rolled back: it ends again and again.")
-                .contains("release 2 gave way to release 1, which serves with 1 replica", "  | panic: no database");
+                .contains("error SM-ROLLOUT-002: 'keeper' was rolled back: its container keeps exiting.")
+                .contains(
+                        "release 2 was rolled back to release 1, which serves with 1 replica",
+                        "  | panic: no database");
         assertThat(run("apps", "releases", "keeper").out())
                 .containsPattern("2 +RolledBack: CrashLooping +crash:1 +admin .*ok:1 → crash:1")
                 .containsPattern("1 +Serving +ok:1 +admin");

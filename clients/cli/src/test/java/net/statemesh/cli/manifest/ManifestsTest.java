@@ -78,7 +78,7 @@ class ManifestsTest {
                 .containsExactly("line 6: spec.replicas is 'two': accepted is a whole number from 0 to 1000");
         assertThat(mistakes(GOOD.replace("\"yes\"", "yes is 1").replace("yes is 1", "1")))
                 .containsExactly(
-                        "line 11: spec.containers[0].env[0].value is '1': accepted is a text; put it in quotes");
+                        "line 11: spec.containers[0].env[0].value is '1': accepted is a string; put it in quotes");
         assertThat(mistakes(GOOD.replace("port: 8080", "port: 80800")))
                 .containsExactly(
                         "line 12: spec.containers[0].ports[0].port is '80800': accepted is a whole number from 1 to"

@@ -35,7 +35,8 @@ class LanguagesTest {
         Path other = Files.writeString(folder.resolve("other"), "11");
         String pom = "<!DOCTYPE project [<!ENTITY v SYSTEM '" + other.toUri()
                 + "'>]><project><properties><java.version>&v;</java.version></properties></project>";
-        assertThatThrownBy(() -> Project.of("pom.xml", pom).plan()).hasMessageStartingWith("'pom.xml' is no XML");
+        assertThatThrownBy(() -> Project.of("pom.xml", pom).plan())
+                .hasMessageStartingWith("'pom.xml' is not valid XML");
     }
 
     /** vaadin/quarkus#46: gradlew came without the right to be run. */

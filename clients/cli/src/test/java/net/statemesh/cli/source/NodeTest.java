@@ -135,6 +135,6 @@ class NodeTest {
     @Test
     void saysWhereThePackageIsBroken() {
         assertThatThrownBy(() -> Project.node("{\n'a': 1,\n}").plan())
-                .hasMessageStartingWith("'package.json' is no JSON at line 3");
+                .hasMessageStartingWith("'package.json' is not valid JSON at line 3");
     }
 }

@@ -14,7 +14,7 @@ import java.util.List;
 public record Access(
         @Size(max = MAX_PEERS)
         @JsonPropertyDescription(
-                "Applications: shop of the same project, team/shop of another one, team/* all of that; none: nobody.")
+                "Allowed applications: shop in the same project, team/shop in another, or team/* for a whole project. An empty list allows none.")
         List<@Pattern(PEER) String> from) {
     public static final int MAX_PEERS = 64;
     static final String PEER = "^([a-z0-9]([-a-z0-9]*[a-z0-9])?/)?([a-z0-9]([-a-z0-9]*[a-z0-9])?|[*])$";

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record ApplicationSpec(
-        @Required @Size(min = 1, max = MAX_CONTAINERS) @JsonPropertyDescription("Containers of one replica.")
+        @Required @Size(min = 1, max = MAX_CONTAINERS) @JsonPropertyDescription("The containers of each replica.")
         List<ContainerSpec> containers,
 
         @Size(max = MAX_CONTAINERS)
@@ -41,97 +41,100 @@ public record ApplicationSpec(
         @Max(MAX_REPLICAS)
         @Default("1")
         @SpecReplicas
-        @JsonPropertyDescription("How many replicas run; 0 to 1000.")
+        @JsonPropertyDescription("Number of replicas, from 0 to 1000.")
         Integer replicas,
 
         @Default("Rolling")
-        @JsonPropertyDescription("Rolling: one after another without losing ready replicas. Simultaneous: all at once.")
+        @JsonPropertyDescription(
+                "Rolling replaces replicas one at a time and keeps enough of them ready. Simultaneous replaces all at once.")
         UpdateStrategy updateStrategy,
 
         @Size(max = MAX_ENTRYPOINTS)
-        @JsonPropertyDescription("How the application is reached from outside; none: not at all.")
+        @JsonPropertyDescription("Public routes to the application. Without any, it is reachable only inside the zone.")
         List<Entrypoint> entrypoints,
 
-        @JsonPropertyDescription("Copied to every pod.") Map<String, String> annotations,
+        @JsonPropertyDescription("Annotations for every replica's pod.")
+        Map<String, String> annotations,
 
         @Min(0)
         @Max(MAX_GRACE_SECONDS)
         @Default("30")
-        @JsonPropertyDescription("Seconds between the request to end and the kill.")
+        @JsonPropertyDescription("Seconds between the stop signal and SIGKILL.")
         Integer terminationGracePeriodSeconds,
 
-        @JsonPropertyDescription("What a node must have to run this.") @Nullable
+        @JsonPropertyDescription("Requirements that a node must meet to run a replica.") @Nullable
         Requirements requirements,
 
-        @JsonPropertyDescription("Where replicas go beside each other and beside other applications.") @Nullable
+        @JsonPropertyDescription("Spread, affinity and anti-affinity rules for the replicas.") @Nullable
         Placement placement,
 
         @Default("Normal")
-        @JsonPropertyDescription("Who goes first when there is not room for all; High may take the room of lower ones.")
+        @JsonPropertyDescription("Scheduling priority. High may preempt replicas with a lower priority.")
         Priority priority,
 
-        @JsonPropertyDescription("true ends all replicas and keeps the application.")
+        @JsonPropertyDescription("If true, all replicas are stopped and the application is kept.")
         Boolean stopped,
 
-        @Size(max = 63) @JsonPropertyDescription("Any text; a change restarts every replica.") @Nullable
+        @Size(max = 63) @JsonPropertyDescription("An arbitrary string. Changing it restarts every replica.") @Nullable
         String restartNonce,
 
         @Min(0)
         @Max(MAX_DRAIN_SECONDS)
         @Default("10")
         @JsonPropertyDescription(
-                "Seconds that requests in flight have to end after a leaving replica gets no new ones, before its containers are asked to end.")
+                "Seconds that a replica has to finish its requests after it is removed from routing, before it receives the stop signal.")
         Integer drainSeconds,
 
         @Min(MIN_PROGRESS_DEADLINE_SECONDS)
         @Max(MAX_PROGRESS_DEADLINE_SECONDS)
         @Default("180")
-        @JsonPropertyDescription(
-                "Seconds that a release may go on without another replica becoming ready before it counts as failed.")
+        @JsonPropertyDescription("Seconds after which a rollout fails if no further replica has become ready.")
         Integer progressDeadlineSeconds,
 
         @Default("true")
         @JsonPropertyDescription(
-                "true: a release whose replicas do not become ready gives way to the last one that served.")
+                "If true, a release whose replicas do not become ready is rolled back to the last one that served.")
         Boolean automaticRollback,
 
-        @JsonPropertyDescription("Who may connect; without it the project's applications.") @Nullable
+        @JsonPropertyDescription("The applications that may connect. Defaults to all applications of the project.")
+        @Nullable
         Access access,
 
-        @JsonPropertyDescription("What the application may connect to; without it everything that lets it in.")
+        @JsonPropertyDescription(
+                "The destinations that the application may connect to. By default, egress is not restricted.")
         @Nullable
         Egress egress,
 
         @Size(max = Mounts.MAX_OF_A_KIND)
-        @JsonPropertyDescription("Storage that outlives replica, node and application; for one replica.")
+        @JsonPropertyDescription("Persistent volumes. An application with a volume has at most one replica.")
         List<Mounts.Volume> volumes,
 
-        @Size(max = Mounts.MAX_OF_A_KIND) @JsonPropertyDescription("Files of configuration.")
+        @Size(max = Mounts.MAX_OF_A_KIND) @JsonPropertyDescription("Configuration files to mount.")
         List<Mounts.File> files,
 
-        @Size(max = Mounts.MAX_OF_A_KIND) @JsonPropertyDescription("Keys of Secrets as files.")
+        @Size(max = Mounts.MAX_OF_A_KIND) @JsonPropertyDescription("Secret keys to mount as files.")
         List<Mounts.Secret> secrets,
 
-        @Size(max = Mounts.MAX_OF_A_KIND) @JsonPropertyDescription("Folders that end with the replica.")
+        @Size(max = Mounts.MAX_OF_A_KIND)
+        @JsonPropertyDescription("Temporary directories that are deleted with the replica.")
         List<Mounts.Scratch> scratch,
 
         @JsonPropertyDescription(
-                "Lets the load decide how many replicas run; replicas is then only how many it begins with.")
+                "Scales the application with its load. The replicas field is then only the initial count.")
         @Nullable
         Autoscaling autoscaling,
 
-        @JsonPropertyDescription(
-                "Runs once for each release with new replicas, which start only when it has succeeded.")
+        @JsonPropertyDescription("A command that runs once for each release. The new replicas start after it succeeds.")
         @Nullable
         Task releaseCommand,
 
-        @Size(max = Schedule.MAX_OF_AN_APPLICATION) @JsonPropertyDescription("Commands that run at certain times.")
+        @Size(max = Schedule.MAX_OF_AN_APPLICATION) @JsonPropertyDescription("Commands that run on a cron schedule.")
         List<Schedule> schedules,
 
         @Min(1)
         @Max(99)
         @JsonPropertyDescription(
-                "While this is set, a new release runs beside the one that serves, and gets so many of a hundred requests.")
+                "While this is set, a new release runs as a canary and receives this percentage of the requests.")
         @Nullable
         Integer canaryPercent) {
     public static final int MAX_REPLICAS = 1000;

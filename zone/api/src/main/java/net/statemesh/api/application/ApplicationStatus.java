@@ -28,7 +28,7 @@ public record ApplicationStatus(
         @Nullable String id,
         Long observedGeneration,
 
-        @JsonPropertyDescription("Hash of the wanted revision.") @Nullable
+        @JsonPropertyDescription("Hash of the desired revision.") @Nullable
         String revision,
 
         @Nullable CurrentRelease release,
@@ -36,7 +36,7 @@ public record ApplicationStatus(
         @StatusReplicas Integer replicas,
         Integer readyReplicas,
 
-        @JsonPropertyDescription("Replicas of the wanted revision.")
+        @JsonPropertyDescription("Number of replicas at the desired revision.")
         Integer updatedReplicas,
 
         @LabelSelector @Nullable String selector,
@@ -45,13 +45,13 @@ public record ApplicationStatus(
         List<ReplicaStatus> replicaStatuses,
         List<Condition> conditions,
 
-        @JsonPropertyDescription("What the autoscaler has decided last.") @Nullable
+        @JsonPropertyDescription("The autoscaler's latest decision.") @Nullable
         Autoscaled autoscaled,
 
-        @JsonPropertyDescription("The zone's port for each UDP entrypoint, by the entrypoint's own.")
+        @JsonPropertyDescription("The public port of each UDP entrypoint, keyed by its container port.")
         Map<String, Integer> udpPorts,
 
-        @JsonPropertyDescription("The share of the wanted revision, while another one serves the rest.") @Nullable
+        @JsonPropertyDescription("The percentage of requests that the canary revision receives.") @Nullable
         Integer canaryPercent) {
     /** Keeps the object small when an application has many replicas. */
     public static final int MAX_REPLICA_STATUSES = 100;

@@ -18,40 +18,40 @@ public record Autoscaling(
         @Max(ApplicationSpec.MAX_REPLICAS)
         @Default("1")
         @JsonPropertyDescription(
-                "The fewest replicas. 0: none while no request comes; the next one waits for a replica.")
+                "Minimum number of replicas. With 0, an idle application scales to zero, and the next request waits for a replica.")
         Integer minReplicas,
 
-        @Required @Min(1) @Max(ApplicationSpec.MAX_REPLICAS) @JsonPropertyDescription("The most replicas.")
+        @Required @Min(1) @Max(ApplicationSpec.MAX_REPLICAS) @JsonPropertyDescription("Maximum number of replicas.")
         Integer maxReplicas,
 
         @Min(1)
         @Max(MAX_REQUESTS_PER_SECOND)
-        @JsonPropertyDescription("Requests per second that one replica is to get from the routers.")
+        @JsonPropertyDescription("Target requests per second for each replica, as counted by the routers.")
         @Nullable
         Integer requestsPerSecond,
 
         @Min(1)
         @Max(MAX_PERCENT)
-        @JsonPropertyDescription("Processor time that a replica is to use, in percent of what it requests.")
+        @JsonPropertyDescription("Target CPU usage, as a percentage of the CPU request.")
         @Nullable
         Integer cpuPercent,
 
         @Min(1)
         @Max(MAX_PERCENT)
-        @JsonPropertyDescription("Memory that a replica is to use, in percent of what it requests.")
+        @JsonPropertyDescription("Target memory usage, as a percentage of the memory request.")
         @Nullable
         Integer memoryPercent,
 
         @Min(MIN_WINDOW_SECONDS)
         @Max(MAX_CALM_SECONDS)
         @Default("300")
-        @JsonPropertyDescription("Seconds for which fewer replicas must have been enough before any is ended.")
+        @JsonPropertyDescription("Stabilization window in seconds before scaling down.")
         Integer calmSeconds,
 
         @Min(MIN_WINDOW_SECONDS)
         @Max(MAX_IDLE_SECONDS)
         @Default("300")
-        @JsonPropertyDescription("With minReplicas 0: seconds without a request after which the last replica ends.")
+        @JsonPropertyDescription("With minReplicas 0, the seconds without a request before scaling to zero.")
         Integer idleSeconds) {
     public static final int MAX_REQUESTS_PER_SECOND = 1_000_000;
     public static final int MAX_PERCENT = 10_000;

@@ -11,10 +11,12 @@ import org.jspecify.annotations.Nullable;
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record ComputeResources(
-        @JsonPropertyDescription("Reserved on the node.") @Nullable
+        @JsonPropertyDescription("Resources reserved on the node.") @Nullable
         Amounts requests,
 
-        @JsonPropertyDescription("Upper bound; above it CPU is throttled, memory ends the container.") @Nullable
+        @JsonPropertyDescription(
+                "Resource limits. Above them, CPU is throttled and the container is killed for lack of memory.")
+        @Nullable
         Amounts limits) {
 
     /** {@code cpu} in cores ({@code 500m}, {@code 2}), {@code memory} in bytes ({@code 128Mi}). */

@@ -38,7 +38,10 @@ public record ContainerSpec(
 
         @Nullable ProbeSpec startupProbe,
 
-        @Size(max = 1024) @Pattern("^/") @JsonPropertyDescription("Replaces the working folder of the image.") @Nullable
+        @Size(max = 1024)
+        @Pattern("^/")
+        @JsonPropertyDescription("Replaces the working directory of the image.")
+        @Nullable
         String workingDir,
 
         @Pattern(USER_PATTERN)

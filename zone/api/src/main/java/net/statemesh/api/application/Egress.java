@@ -12,11 +12,11 @@ import java.util.List;
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record Egress(
-        @Size(max = Access.MAX_PEERS) @JsonPropertyDescription("Applications, written as in access.from.")
+        @Size(max = Access.MAX_PEERS) @JsonPropertyDescription("Allowed applications, in the format of access.from.")
         List<@Pattern(Access.PEER) String> to,
 
         @Size(max = Access.MAX_PEERS)
-        @JsonPropertyDescription("Ranges of IPv4 addresses outside the zone; 0.0.0.0/0 is the Internet.")
+        @JsonPropertyDescription("Allowed IPv4 CIDR ranges outside the zone. 0.0.0.0/0 allows the Internet.")
         List<@Pattern("^[0-9]{1,3}([.][0-9]{1,3}){3}/[0-9]{1,2}$") String> addresses) {
     public Egress {
         to = Absent.list(to);

@@ -20,7 +20,8 @@ public record EnvVariable(
         @Required @Size(min = 1, max = 253) @Pattern("^[-._a-zA-Z][-._a-zA-Z0-9]*$")
         String name,
 
-        @JsonPropertyDescription("Text; $(INGRESS_DOMAIN) becomes the generated host of the application.") @Nullable
+        @JsonPropertyDescription("The value. $(INGRESS_DOMAIN) expands to the application's generated host name.")
+        @Nullable
         String value,
 
         @JsonPropertyDescription("Takes the value from a Secret of the project instead.") @Nullable

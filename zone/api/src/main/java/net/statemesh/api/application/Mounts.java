@@ -31,17 +31,17 @@ public final class Mounts {
             @Size(min = 1, max = 63)
             @Pattern("^[a-z0-9]([-a-z0-9]*[a-z0-9])?$")
             @JsonPropertyDescription(
-                    "With a size, the volume APPLICATION-NAME, which is made where it is missing; without, the volume NAME that is there.")
+                    "With a size, the volume APPLICATION-NAME is created if necessary. Without a size, the existing volume NAME is mounted.")
             String name,
 
             @Required @Size(max = 1024) String path,
 
-            @JsonPropertyDescription("At least so large, for example 10Gi; it grows in use, and never shrinks.")
+            @JsonPropertyDescription("Minimum size, such as 10Gi. A volume can grow while in use, and never shrinks.")
             @Nullable
             Quantity size,
 
             @Size(max = 253)
-            @JsonPropertyDescription("StorageClass of a new volume; without it the zone's default.")
+            @JsonPropertyDescription("StorageClass of a new volume. Defaults to the zone's default class.")
             @Nullable
             String storageClass) {
         /** The name of its PersistentVolumeClaim. */
@@ -56,17 +56,17 @@ public final class Mounts {
     public record File(
             @Required @Size(max = 1024) String path,
 
-            @JsonPropertyDescription("The file as text.") @Nullable
+            @JsonPropertyDescription("The content of the file, as text.") @Nullable
             String content,
 
-            @JsonPropertyDescription("Or its bytes, where they are not UTF-8.") @Nullable
+            @JsonPropertyDescription("The content in Base64, for a file that is not UTF-8 text.") @Nullable
             String base64,
 
-            @Pattern(MODE) @JsonPropertyDescription("Octal, in quotes; 0644 without it.") @Nullable
+            @Pattern(MODE) @JsonPropertyDescription("File mode as a quoted octal number. Defaults to 0644.") @Nullable
             String mode,
 
             @JsonPropertyDescription(
-                    "true: a change appears in running replicas, all files of the folder at once, and the folder holds nothing else. Otherwise a change replaces the replicas.")
+                    "If true, changes appear atomically in running replicas, and the directory contains only live files. Otherwise, a change replaces the replicas.")
             Boolean live) {
         public File {
             live = Absent.or(live, false);
@@ -92,7 +92,7 @@ public final class Mounts {
             @Required EnvVariable.SecretKey secret,
 
             @Pattern(MODE)
-            @JsonPropertyDescription("Octal, in quotes; 0400 without it, which only root can read.")
+            @JsonPropertyDescription("File mode as a quoted octal number. Defaults to 0400, which only root can read.")
             @Nullable
             String mode) {}
 
@@ -101,6 +101,6 @@ public final class Mounts {
     public record Scratch(
             @Required @Size(max = 1024) String path,
 
-            @Required @JsonPropertyDescription("A replica that puts more there is replaced.")
+            @Required @JsonPropertyDescription("Size limit. A replica that exceeds it is replaced.")
             Quantity size) {}
 }

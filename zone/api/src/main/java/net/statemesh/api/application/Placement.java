@@ -21,14 +21,15 @@ public record Placement(
         @Size(max = MAX_RULES) @JsonPropertyDescription("Spread the replicas evenly.")
         List<Spread> spread,
 
-        @Size(max = MAX_RULES) @JsonPropertyDescription("Where replicas of these applications are.")
+        @Size(max = MAX_RULES) @JsonPropertyDescription("Places replicas near those of these applications.")
         List<Neighbour> near,
 
         @Size(max = MAX_RULES)
-        @JsonPropertyDescription("Where replicas of these applications are not; its own name keeps its replicas apart.")
+        @JsonPropertyDescription(
+                "Places replicas away from those of these applications. The application's own name keeps its replicas apart.")
         List<Neighbour> apart,
 
-        @JsonPropertyDescription("All replicas get a node at once, or none does.") @Nullable
+        @JsonPropertyDescription("Schedules all replicas together, or none of them.") @Nullable
         Gang gang) {
     public static final int MAX_RULES = 8;
     public static final int MAX_SKEW = 100;

@@ -16,13 +16,13 @@ import org.jspecify.annotations.Nullable;
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record ProbeSpec(
-        @JsonPropertyDescription("Healthy when a GET answers 200 to 399.") @Nullable
+        @JsonPropertyDescription("Succeeds if a GET request returns a status from 200 to 399.") @Nullable
         HttpProbe http,
 
-        @JsonPropertyDescription("Healthy when the port accepts a connection.") @Nullable
+        @JsonPropertyDescription("Succeeds if the port accepts a TCP connection.") @Nullable
         TcpProbe tcp,
 
-        @JsonPropertyDescription("Healthy when the command exits with 0.") @Nullable
+        @JsonPropertyDescription("Succeeds if the command exits with code 0.") @Nullable
         ExecProbe exec,
 
         @Min(0) @Max(MAX_SECONDS) @Default("0") Integer initialDelaySeconds,

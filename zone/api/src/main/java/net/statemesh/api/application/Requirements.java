@@ -16,7 +16,9 @@ import org.jspecify.annotations.Nullable;
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record Requirements(
-        @JsonPropertyDescription("Any of these classes.") List<NodeClass> nodeClasses,
+        @JsonPropertyDescription("The node must have one of these classes.")
+        List<NodeClass> nodeClasses,
+
         @Size(min = 1, max = 63) @Nullable String region,
         @Size(min = 1, max = 63) @Nullable String zone,
 
@@ -26,12 +28,12 @@ public record Requirements(
         @Min(0) @Max(64) @JsonPropertyDescription("At least so many GPUs.")
         Integer gpus,
 
-        @JsonPropertyDescription("true: the node can run virtual machines by hardware.")
+        @JsonPropertyDescription("If true, the node must support hardware virtualization.")
         Boolean virtualisation,
 
         @Nullable NodeAddress address,
 
-        @JsonPropertyDescription("Any of these disk classes.")
+        @JsonPropertyDescription("The node must have one of these disk classes.")
         List<DiskClass> disks) {
     public static final Requirements NONE =
             new Requirements(List.of(), null, null, List.of(), 0, false, null, List.of());

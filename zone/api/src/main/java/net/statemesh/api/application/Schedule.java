@@ -18,10 +18,11 @@ public record Schedule(
 
         @Required
         @Size(max = 256)
-        @JsonPropertyDescription("Minute, hour, day of the month, month and day of the week; or @daily and the like.")
+        @JsonPropertyDescription(
+                "A cron expression (minute, hour, day of month, month, day of week), or a shortcut such as @daily.")
         String cron,
 
-        @Size(max = 64) @Default("UTC") @JsonPropertyDescription("A name like Europe/Berlin.")
+        @Size(max = 64) @Default("UTC") @JsonPropertyDescription("An IANA time zone, such as Europe/Berlin.")
         String timeZone,
 
         @Required Task run) {

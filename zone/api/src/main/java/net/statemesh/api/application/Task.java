@@ -15,10 +15,12 @@ import java.util.List;
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record Task(
-        @Required @Size(min = 1) @JsonPropertyDescription("Replaces entrypoint and arguments.")
+        @Required
+        @Size(min = 1)
+        @JsonPropertyDescription("The command, which replaces the image's entrypoint and arguments.")
         List<String> command,
 
-        @Min(1) @Max(MAX_TIMEOUT_SECONDS) @Default("3600") @JsonPropertyDescription("Seconds that it may run.")
+        @Min(1) @Max(MAX_TIMEOUT_SECONDS) @Default("3600") @JsonPropertyDescription("Maximum run time in seconds.")
         Integer timeoutSeconds) {
     public static final int DEFAULT_TIMEOUT_SECONDS = 3_600;
     public static final int MAX_TIMEOUT_SECONDS = 30 * 86_400;

@@ -25,22 +25,22 @@ import org.jspecify.annotations.Nullable;
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record RunSpec(
         @Size(min = 1, max = Hostnames.MAX_APPLICATION_NAME_LENGTH)
-        @JsonPropertyDescription("Application whose first container runs.")
+        @JsonPropertyDescription("The application whose first container and mounts the run uses.")
         @Nullable
         String application,
 
-        @JsonPropertyDescription("Number of its release; without it the one that serves.") @Nullable
+        @JsonPropertyDescription("The release number. Defaults to the serving release.") @Nullable
         Long release,
 
         @Size(min = 1, max = 1024)
-        @JsonPropertyDescription("Image; with an application, in place of its own.")
+        @JsonPropertyDescription("The image to run. With an application, it replaces that application's image.")
         @Nullable
         String image,
 
-        @JsonPropertyDescription("Replaces entrypoint and arguments.")
+        @JsonPropertyDescription("The command, which replaces the image's entrypoint and arguments.")
         List<String> command,
 
-        @Size(max = ContainerSpec.MAX_ENV) @JsonPropertyDescription("More variables, or other values.")
+        @Size(max = ContainerSpec.MAX_ENV) @JsonPropertyDescription("Environment variables to add or override.")
         List<EnvVariable> env,
 
         @Nullable ComputeResources resources,
@@ -50,17 +50,18 @@ public record RunSpec(
         @Min(1)
         @Max(Task.MAX_TIMEOUT_SECONDS)
         @Default("3600")
-        @JsonPropertyDescription("Seconds that it may run, and that it may wait for its start.")
+        @JsonPropertyDescription("Maximum run time in seconds. The same limit applies to waiting for the start.")
         Integer timeoutSeconds,
 
-        @JsonPropertyDescription("true ends it.") Boolean cancelled,
+        @JsonPropertyDescription("If true, the run is cancelled.")
+        Boolean cancelled,
 
         @Size(max = 63) @JsonPropertyDescription("Set by the master: release, or schedule/NAME.") @Nullable
         String cause,
 
         @Min(0)
         @Max(LAST_EPOCH_SECOND)
-        @JsonPropertyDescription("Set by the master: when its schedule was due.")
+        @JsonPropertyDescription("Set by the master: the scheduled time, in seconds since the Unix epoch.")
         @Nullable
         Long dueEpochSecond) {
     public static final String RELEASE = "release";

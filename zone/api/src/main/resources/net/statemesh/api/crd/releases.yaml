@@ -55,11 +55,13 @@ spec:
               template:
                 properties:
                   access:
-                    description: "Who may connect; without it the project's applications."
+                    description: "The applications that may connect. Defaults to all\
+                      \ applications of the project."
                     properties:
                       from:
-                        description: "Applications: shop of the same project, team/shop\
-                          \ of another one, team/* all of that; none: nobody."
+                        description: "Allowed applications: shop in the same project,\
+                          \ team/shop in another, or team/* for a whole project. An\
+                          \ empty list allows none."
                         items:
                           pattern: "^([a-z0-9]([-a-z0-9]*[a-z0-9])?/)?([a-z0-9]([-a-z0-9]*[a-z0-9])?|[*])$"
                           type: "string"
@@ -69,58 +71,59 @@ spec:
                   annotations:
                     additionalProperties:
                       type: "string"
-                    description: "Copied to every pod."
+                    description: "Annotations for every replica's pod."
                     type: "object"
                   automaticRollback:
                     default: true
-                    description: "true: a release whose replicas do not become ready\
-                      \ gives way to the last one that served."
+                    description: "If true, a release whose replicas do not become\
+                      \ ready is rolled back to the last one that served."
                     type: "boolean"
                   autoscaling:
-                    description: "Lets the load decide how many replicas run; replicas\
-                      \ is then only how many it begins with."
+                    description: "Scales the application with its load. The replicas\
+                      \ field is then only the initial count."
                     properties:
                       calmSeconds:
                         default: 300
-                        description: "Seconds for which fewer replicas must have been\
-                          \ enough before any is ended."
+                        description: "Stabilization window in seconds before scaling\
+                          \ down."
                         maximum: 3600.0
                         minimum: 10.0
                         type: "integer"
                       cpuPercent:
-                        description: "Processor time that a replica is to use, in\
-                          \ percent of what it requests."
+                        description: "Target CPU usage, as a percentage of the CPU\
+                          \ request."
                         maximum: 10000.0
                         minimum: 1.0
                         type: "integer"
                       idleSeconds:
                         default: 300
-                        description: "With minReplicas 0: seconds without a request\
-                          \ after which the last replica ends."
+                        description: "With minReplicas 0, the seconds without a request\
+                          \ before scaling to zero."
                         maximum: 86400.0
                         minimum: 10.0
                         type: "integer"
                       maxReplicas:
-                        description: "The most replicas."
+                        description: "Maximum number of replicas."
                         maximum: 1000.0
                         minimum: 1.0
                         type: "integer"
                       memoryPercent:
-                        description: "Memory that a replica is to use, in percent\
-                          \ of what it requests."
+                        description: "Target memory usage, as a percentage of the\
+                          \ memory request."
                         maximum: 10000.0
                         minimum: 1.0
                         type: "integer"
                       minReplicas:
                         default: 1
-                        description: "The fewest replicas. 0: none while no request\
-                          \ comes; the next one waits for a replica."
+                        description: "Minimum number of replicas. With 0, an idle\
+                          \ application scales to zero, and the next request waits\
+                          \ for a replica."
                         maximum: 1000.0
                         minimum: 0.0
                         type: "integer"
                       requestsPerSecond:
-                        description: "Requests per second that one replica is to get\
-                          \ from the routers."
+                        description: "Target requests per second for each replica,\
+                          \ as counted by the routers."
                         maximum: 1000000.0
                         minimum: 1.0
                         type: "integer"
@@ -128,13 +131,13 @@ spec:
                     - "maxReplicas"
                     type: "object"
                   canaryPercent:
-                    description: "While this is set, a new release runs beside the\
-                      \ one that serves, and gets so many of a hundred requests."
+                    description: "While this is set, a new release runs as a canary\
+                      \ and receives this percentage of the requests."
                     maximum: 99.0
                     minimum: 1.0
                     type: "integer"
                   containers:
-                    description: "Containers of one replica."
+                    description: "The containers of each replica."
                     items:
                       properties:
                         args:
@@ -168,8 +171,8 @@ spec:
                                 - "name"
                                 type: "object"
                               value:
-                                description: "Text; $(INGRESS_DOMAIN) becomes the\
-                                  \ generated host of the application."
+                                description: "The value. $(INGRESS_DOMAIN) expands\
+                                  \ to the application's generated host name."
                                 type: "string"
                             required:
                             - "name"
@@ -184,7 +187,8 @@ spec:
                         livenessProbe:
                           properties:
                             exec:
-                              description: "Healthy when the command exits with 0."
+                              description: "Succeeds if the command exits with code\
+                                \ 0."
                               properties:
                                 command:
                                   items:
@@ -201,7 +205,8 @@ spec:
                               minimum: 1.0
                               type: "integer"
                             http:
-                              description: "Healthy when a GET answers 200 to 399."
+                              description: "Succeeds if a GET request returns a status\
+                                \ from 200 to 399."
                               properties:
                                 path:
                                   default: "/"
@@ -237,7 +242,7 @@ spec:
                               minimum: 1.0
                               type: "integer"
                             tcp:
-                              description: "Healthy when the port accepts a connection."
+                              description: "Succeeds if the port accepts a TCP connection."
                               properties:
                                 port:
                                   maximum: 65535.0
@@ -283,7 +288,8 @@ spec:
                         readinessProbe:
                           properties:
                             exec:
-                              description: "Healthy when the command exits with 0."
+                              description: "Succeeds if the command exits with code\
+                                \ 0."
                               properties:
                                 command:
                                   items:
@@ -300,7 +306,8 @@ spec:
                               minimum: 1.0
                               type: "integer"
                             http:
-                              description: "Healthy when a GET answers 200 to 399."
+                              description: "Succeeds if a GET request returns a status\
+                                \ from 200 to 399."
                               properties:
                                 path:
                                   default: "/"
@@ -336,7 +343,7 @@ spec:
                               minimum: 1.0
                               type: "integer"
                             tcp:
-                              description: "Healthy when the port accepts a connection."
+                              description: "Succeeds if the port accepts a TCP connection."
                               properties:
                                 port:
                                   maximum: 65535.0
@@ -354,8 +361,8 @@ spec:
                         resources:
                           properties:
                             limits:
-                              description: "Upper bound; above it CPU is throttled,\
-                                \ memory ends the container."
+                              description: "Resource limits. Above them, CPU is throttled\
+                                \ and the container is killed for lack of memory."
                               properties:
                                 cpu:
                                   anyOf:
@@ -373,7 +380,7 @@ spec:
                                   x-kubernetes-int-or-string: true
                               type: "object"
                             requests:
-                              description: "Reserved on the node."
+                              description: "Resources reserved on the node."
                               properties:
                                 cpu:
                                   anyOf:
@@ -394,7 +401,8 @@ spec:
                         startupProbe:
                           properties:
                             exec:
-                              description: "Healthy when the command exits with 0."
+                              description: "Succeeds if the command exits with code\
+                                \ 0."
                               properties:
                                 command:
                                   items:
@@ -411,7 +419,8 @@ spec:
                               minimum: 1.0
                               type: "integer"
                             http:
-                              description: "Healthy when a GET answers 200 to 399."
+                              description: "Succeeds if a GET request returns a status\
+                                \ from 200 to 399."
                               properties:
                                 path:
                                   default: "/"
@@ -447,7 +456,7 @@ spec:
                               minimum: 1.0
                               type: "integer"
                             tcp:
-                              description: "Healthy when the port accepts a connection."
+                              description: "Succeeds if the port accepts a TCP connection."
                               properties:
                                 port:
                                   maximum: 65535.0
@@ -476,7 +485,7 @@ spec:
                           pattern: "^([0-9]{1,9}|[A-Za-z_][-A-Za-z0-9_.]{0,31})(:([0-9]{1,9}|[A-Za-z_][-A-Za-z0-9_.]{0,31}))?$"
                           type: "string"
                         workingDir:
-                          description: "Replaces the working folder of the image."
+                          description: "Replaces the working directory of the image."
                           maxLength: 1024
                           pattern: "^/"
                           type: "string"
@@ -489,26 +498,26 @@ spec:
                     type: "array"
                   drainSeconds:
                     default: 10
-                    description: "Seconds that requests in flight have to end after\
-                      \ a leaving replica gets no new ones, before its containers\
-                      \ are asked to end."
+                    description: "Seconds that a replica has to finish its requests\
+                      \ after it is removed from routing, before it receives the stop\
+                      \ signal."
                     maximum: 3600.0
                     minimum: 0.0
                     type: "integer"
                   egress:
-                    description: "What the application may connect to; without it\
-                      \ everything that lets it in."
+                    description: "The destinations that the application may connect\
+                      \ to. By default, egress is not restricted."
                     properties:
                       addresses:
-                        description: "Ranges of IPv4 addresses outside the zone; 0.0.0.0/0\
-                          \ is the Internet."
+                        description: "Allowed IPv4 CIDR ranges outside the zone. 0.0.0.0/0\
+                          \ allows the Internet."
                         items:
                           pattern: "^[0-9]{1,3}([.][0-9]{1,3}){3}/[0-9]{1,2}$"
                           type: "string"
                         maxItems: 64
                         type: "array"
                       to:
-                        description: "Applications, written as in access.from."
+                        description: "Allowed applications, in the format of access.from."
                         items:
                           pattern: "^([a-z0-9]([-a-z0-9]*[a-z0-9])?/)?([a-z0-9]([-a-z0-9]*[a-z0-9])?|[*])$"
                           type: "string"
@@ -516,8 +525,8 @@ spec:
                         type: "array"
                     type: "object"
                   entrypoints:
-                    description: "How the application is reached from outside; none:\
-                      \ not at all."
+                    description: "Public routes to the application. Without any, it\
+                      \ is reachable only inside the zone."
                     items:
                       properties:
                         host:
@@ -769,22 +778,24 @@ spec:
                     maxItems: 64
                     type: "array"
                   files:
-                    description: "Files of configuration."
+                    description: "Configuration files to mount."
                     items:
                       properties:
                         base64:
-                          description: "Or its bytes, where they are not UTF-8."
+                          description: "The content in Base64, for a file that is\
+                            \ not UTF-8 text."
                           type: "string"
                         content:
-                          description: "The file as text."
+                          description: "The content of the file, as text."
                           type: "string"
                         live:
-                          description: "true: a change appears in running replicas,\
-                            \ all files of the folder at once, and the folder holds\
-                            \ nothing else. Otherwise a change replaces the replicas."
+                          description: "If true, changes appear atomically in running\
+                            \ replicas, and the directory contains only live files.\
+                            \ Otherwise, a change replaces the replicas."
                           type: "boolean"
                         mode:
-                          description: "Octal, in quotes; 0644 without it."
+                          description: "File mode as a quoted octal number. Defaults\
+                            \ to 0644."
                           pattern: "^0?[0-7]{3}$"
                           type: "string"
                         path:
@@ -838,8 +849,8 @@ spec:
                                 - "name"
                                 type: "object"
                               value:
-                                description: "Text; $(INGRESS_DOMAIN) becomes the\
-                                  \ generated host of the application."
+                                description: "The value. $(INGRESS_DOMAIN) expands\
+                                  \ to the application's generated host name."
                                 type: "string"
                             required:
                             - "name"
@@ -854,7 +865,8 @@ spec:
                         livenessProbe:
                           properties:
                             exec:
-                              description: "Healthy when the command exits with 0."
+                              description: "Succeeds if the command exits with code\
+                                \ 0."
                               properties:
                                 command:
                                   items:
@@ -871,7 +883,8 @@ spec:
                               minimum: 1.0
                               type: "integer"
                             http:
-                              description: "Healthy when a GET answers 200 to 399."
+                              description: "Succeeds if a GET request returns a status\
+                                \ from 200 to 399."
                               properties:
                                 path:
                                   default: "/"
@@ -907,7 +920,7 @@ spec:
                               minimum: 1.0
                               type: "integer"
                             tcp:
-                              description: "Healthy when the port accepts a connection."
+                              description: "Succeeds if the port accepts a TCP connection."
                               properties:
                                 port:
                                   maximum: 65535.0
@@ -953,7 +966,8 @@ spec:
                         readinessProbe:
                           properties:
                             exec:
-                              description: "Healthy when the command exits with 0."
+                              description: "Succeeds if the command exits with code\
+                                \ 0."
                               properties:
                                 command:
                                   items:
@@ -970,7 +984,8 @@ spec:
                               minimum: 1.0
                               type: "integer"
                             http:
-                              description: "Healthy when a GET answers 200 to 399."
+                              description: "Succeeds if a GET request returns a status\
+                                \ from 200 to 399."
                               properties:
                                 path:
                                   default: "/"
@@ -1006,7 +1021,7 @@ spec:
                               minimum: 1.0
                               type: "integer"
                             tcp:
-                              description: "Healthy when the port accepts a connection."
+                              description: "Succeeds if the port accepts a TCP connection."
                               properties:
                                 port:
                                   maximum: 65535.0
@@ -1024,8 +1039,8 @@ spec:
                         resources:
                           properties:
                             limits:
-                              description: "Upper bound; above it CPU is throttled,\
-                                \ memory ends the container."
+                              description: "Resource limits. Above them, CPU is throttled\
+                                \ and the container is killed for lack of memory."
                               properties:
                                 cpu:
                                   anyOf:
@@ -1043,7 +1058,7 @@ spec:
                                   x-kubernetes-int-or-string: true
                               type: "object"
                             requests:
-                              description: "Reserved on the node."
+                              description: "Resources reserved on the node."
                               properties:
                                 cpu:
                                   anyOf:
@@ -1064,7 +1079,8 @@ spec:
                         startupProbe:
                           properties:
                             exec:
-                              description: "Healthy when the command exits with 0."
+                              description: "Succeeds if the command exits with code\
+                                \ 0."
                               properties:
                                 command:
                                   items:
@@ -1081,7 +1097,8 @@ spec:
                               minimum: 1.0
                               type: "integer"
                             http:
-                              description: "Healthy when a GET answers 200 to 399."
+                              description: "Succeeds if a GET request returns a status\
+                                \ from 200 to 399."
                               properties:
                                 path:
                                   default: "/"
@@ -1117,7 +1134,7 @@ spec:
                               minimum: 1.0
                               type: "integer"
                             tcp:
-                              description: "Healthy when the port accepts a connection."
+                              description: "Succeeds if the port accepts a TCP connection."
                               properties:
                                 port:
                                   maximum: 65535.0
@@ -1146,7 +1163,7 @@ spec:
                           pattern: "^([0-9]{1,9}|[A-Za-z_][-A-Za-z0-9_.]{0,31})(:([0-9]{1,9}|[A-Za-z_][-A-Za-z0-9_.]{0,31}))?$"
                           type: "string"
                         workingDir:
-                          description: "Replaces the working folder of the image."
+                          description: "Replaces the working directory of the image."
                           maxLength: 1024
                           pattern: "^/"
                           type: "string"
@@ -1157,12 +1174,12 @@ spec:
                     maxItems: 32
                     type: "array"
                   placement:
-                    description: "Where replicas go beside each other and beside other\
-                      \ applications."
+                    description: "Spread, affinity and anti-affinity rules for the\
+                      \ replicas."
                     properties:
                       apart:
-                        description: "Where replicas of these applications are not;\
-                          \ its own name keeps its replicas apart."
+                        description: "Places replicas away from those of these applications.\
+                          \ The application's own name keeps its replicas apart."
                         items:
                           properties:
                             application:
@@ -1190,7 +1207,8 @@ spec:
                         maxItems: 8
                         type: "array"
                       gang:
-                        description: "All replicas get a node at once, or none does."
+                        description: "Schedules all replicas together, or none of\
+                          \ them."
                         properties:
                           timeoutSeconds:
                             default: 60
@@ -1201,7 +1219,7 @@ spec:
                             type: "integer"
                         type: "object"
                       near:
-                        description: "Where replicas of these applications are."
+                        description: "Places replicas near those of these applications."
                         items:
                           properties:
                             application:
@@ -1258,8 +1276,8 @@ spec:
                     type: "object"
                   priority:
                     default: "Normal"
-                    description: "Who goes first when there is not room for all; High\
-                      \ may take the room of lower ones."
+                    description: "Scheduling priority. High may preempt replicas with\
+                      \ a lower priority."
                     enum:
                     - "High"
                     - "Low"
@@ -1267,24 +1285,25 @@ spec:
                     type: "string"
                   progressDeadlineSeconds:
                     default: 180
-                    description: "Seconds that a release may go on without another\
-                      \ replica becoming ready before it counts as failed."
+                    description: "Seconds after which a rollout fails if no further\
+                      \ replica has become ready."
                     maximum: 86400.0
                     minimum: 5.0
                     type: "integer"
                   releaseCommand:
-                    description: "Runs once for each release with new replicas, which\
-                      \ start only when it has succeeded."
+                    description: "A command that runs once for each release. The new\
+                      \ replicas start after it succeeds."
                     properties:
                       command:
-                        description: "Replaces entrypoint and arguments."
+                        description: "The command, which replaces the image's entrypoint\
+                          \ and arguments."
                         items:
                           type: "string"
                         minItems: 1
                         type: "array"
                       timeoutSeconds:
                         default: 3600
-                        description: "Seconds that it may run."
+                        description: "Maximum run time in seconds."
                         maximum: 2592000.0
                         minimum: 1.0
                         type: "integer"
@@ -1293,12 +1312,12 @@ spec:
                     type: "object"
                   replicas:
                     default: 1
-                    description: "How many replicas run; 0 to 1000."
+                    description: "Number of replicas, from 0 to 1000."
                     maximum: 1000.0
                     minimum: 0.0
                     type: "integer"
                   requirements:
-                    description: "What a node must have to run this."
+                    description: "Requirements that a node must meet to run a replica."
                     properties:
                       address:
                         enum:
@@ -1314,7 +1333,7 @@ spec:
                         maxItems: 64
                         type: "array"
                       disks:
-                        description: "Any of these disk classes."
+                        description: "The node must have one of these disk classes."
                         items:
                           enum:
                           - "hdd"
@@ -1328,7 +1347,7 @@ spec:
                         minimum: 0.0
                         type: "integer"
                       nodeClasses:
-                        description: "Any of these classes."
+                        description: "The node must have one of these classes."
                         items:
                           enum:
                           - "bare-metal"
@@ -1342,7 +1361,7 @@ spec:
                         minLength: 1
                         type: "string"
                       virtualisation:
-                        description: "true: the node can run virtual machines by hardware."
+                        description: "If true, the node must support hardware virtualization."
                         type: "boolean"
                       zone:
                         maxLength: 63
@@ -1350,16 +1369,17 @@ spec:
                         type: "string"
                     type: "object"
                   restartNonce:
-                    description: "Any text; a change restarts every replica."
+                    description: "An arbitrary string. Changing it restarts every\
+                      \ replica."
                     maxLength: 63
                     type: "string"
                   schedules:
-                    description: "Commands that run at certain times."
+                    description: "Commands that run on a cron schedule."
                     items:
                       properties:
                         cron:
-                          description: "Minute, hour, day of the month, month and\
-                            \ day of the week; or @daily and the like."
+                          description: "A cron expression (minute, hour, day of month,\
+                            \ month, day of week), or a shortcut such as @daily."
                           maxLength: 256
                           type: "string"
                         name:
@@ -1370,14 +1390,15 @@ spec:
                         run:
                           properties:
                             command:
-                              description: "Replaces entrypoint and arguments."
+                              description: "The command, which replaces the image's\
+                                \ entrypoint and arguments."
                               items:
                                 type: "string"
                               minItems: 1
                               type: "array"
                             timeoutSeconds:
                               default: 3600
-                              description: "Seconds that it may run."
+                              description: "Maximum run time in seconds."
                               maximum: 2592000.0
                               minimum: 1.0
                               type: "integer"
@@ -1386,7 +1407,7 @@ spec:
                           type: "object"
                         timeZone:
                           default: "UTC"
-                          description: "A name like Europe/Berlin."
+                          description: "An IANA time zone, such as Europe/Berlin."
                           maxLength: 64
                           type: "string"
                       required:
@@ -1397,7 +1418,8 @@ spec:
                     maxItems: 32
                     type: "array"
                   scratch:
-                    description: "Folders that end with the replica."
+                    description: "Temporary directories that are deleted with the\
+                      \ replica."
                     items:
                       properties:
                         path:
@@ -1407,7 +1429,7 @@ spec:
                           anyOf:
                           - type: "integer"
                           - type: "string"
-                          description: "A replica that puts more there is replaced."
+                          description: "Size limit. A replica that exceeds it is replaced."
                           pattern: "^\\+?([0-9]+(\\.[0-9]*)?|\\.[0-9]+)([KMGTPE]i|[numkMGTPE]|[eE][+-]?[0-9]+)?$"
                           x-kubernetes-int-or-string: true
                       required:
@@ -1417,12 +1439,12 @@ spec:
                     maxItems: 32
                     type: "array"
                   secrets:
-                    description: "Keys of Secrets as files."
+                    description: "Secret keys to mount as files."
                     items:
                       properties:
                         mode:
-                          description: "Octal, in quotes; 0400 without it, which only\
-                            \ root can read."
+                          description: "File mode as a quoted octal number. Defaults\
+                            \ to 0400, which only root can read."
                           pattern: "^0?[0-7]{3}$"
                           type: "string"
                         path:
@@ -1445,31 +1467,32 @@ spec:
                     maxItems: 32
                     type: "array"
                   stopped:
-                    description: "true ends all replicas and keeps the application."
+                    description: "If true, all replicas are stopped and the application\
+                      \ is kept."
                     type: "boolean"
                   terminationGracePeriodSeconds:
                     default: 30
-                    description: "Seconds between the request to end and the kill."
+                    description: "Seconds between the stop signal and SIGKILL."
                     maximum: 3600.0
                     minimum: 0.0
                     type: "integer"
                   updateStrategy:
                     default: "Rolling"
-                    description: "Rolling: one after another without losing ready\
-                      \ replicas. Simultaneous: all at once."
+                    description: "Rolling replaces replicas one at a time and keeps\
+                      \ enough of them ready. Simultaneous replaces all at once."
                     enum:
                     - "Rolling"
                     - "Simultaneous"
                     type: "string"
                   volumes:
-                    description: "Storage that outlives replica, node and application;\
-                      \ for one replica."
+                    description: "Persistent volumes. An application with a volume\
+                      \ has at most one replica."
                     items:
                       properties:
                         name:
-                          description: "With a size, the volume APPLICATION-NAME,\
-                            \ which is made where it is missing; without, the volume\
-                            \ NAME that is there."
+                          description: "With a size, the volume APPLICATION-NAME is\
+                            \ created if necessary. Without a size, the existing volume\
+                            \ NAME is mounted."
                           maxLength: 63
                           minLength: 1
                           pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?$"
@@ -1481,13 +1504,13 @@ spec:
                           anyOf:
                           - type: "integer"
                           - type: "string"
-                          description: "At least so large, for example 10Gi; it grows\
-                            \ in use, and never shrinks."
+                          description: "Minimum size, such as 10Gi. A volume can grow\
+                            \ while in use, and never shrinks."
                           pattern: "^\\+?([0-9]+(\\.[0-9]*)?|\\.[0-9]+)([KMGTPE]i|[numkMGTPE]|[eE][+-]?[0-9]+)?$"
                           x-kubernetes-int-or-string: true
                         storageClass:
-                          description: "StorageClass of a new volume; without it the\
-                            \ zone's default."
+                          description: "StorageClass of a new volume. Defaults to\
+                            \ the zone's default class."
                           maxLength: 253
                           type: "string"
                       required:

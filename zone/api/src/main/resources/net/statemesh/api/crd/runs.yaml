@@ -35,29 +35,32 @@ spec:
           spec:
             properties:
               application:
-                description: "Application whose first container runs."
+                description: "The application whose first container and mounts the\
+                  \ run uses."
                 maxLength: 57
                 minLength: 1
                 type: "string"
               cancelled:
-                description: "true ends it."
+                description: "If true, the run is cancelled."
                 type: "boolean"
               cause:
                 description: "Set by the master: release, or schedule/NAME."
                 maxLength: 63
                 type: "string"
               command:
-                description: "Replaces entrypoint and arguments."
+                description: "The command, which replaces the image's entrypoint and\
+                  \ arguments."
                 items:
                   type: "string"
                 type: "array"
               dueEpochSecond:
-                description: "Set by the master: when its schedule was due."
+                description: "Set by the master: the scheduled time, in seconds since\
+                  \ the Unix epoch."
                 maximum: 2.53402300799E11
                 minimum: 0.0
                 type: "integer"
               env:
-                description: "More variables, or other values."
+                description: "Environment variables to add or override."
                 items:
                   properties:
                     name:
@@ -77,8 +80,8 @@ spec:
                       - "name"
                       type: "object"
                     value:
-                      description: "Text; $(INGRESS_DOMAIN) becomes the generated\
-                        \ host of the application."
+                      description: "The value. $(INGRESS_DOMAIN) expands to the application's\
+                        \ generated host name."
                       type: "string"
                   required:
                   - "name"
@@ -86,7 +89,8 @@ spec:
                 maxItems: 1000
                 type: "array"
               image:
-                description: "Image; with an application, in place of its own."
+                description: "The image to run. With an application, it replaces that\
+                  \ application's image."
                 maxLength: 1024
                 minLength: 1
                 type: "string"
@@ -96,13 +100,13 @@ spec:
                 maxItems: 16
                 type: "array"
               release:
-                description: "Number of its release; without it the one that serves."
+                description: "The release number. Defaults to the serving release."
                 type: "integer"
               resources:
                 properties:
                   limits:
-                    description: "Upper bound; above it CPU is throttled, memory ends\
-                      \ the container."
+                    description: "Resource limits. Above them, CPU is throttled and\
+                      \ the container is killed for lack of memory."
                     properties:
                       cpu:
                         anyOf:
@@ -120,7 +124,7 @@ spec:
                         x-kubernetes-int-or-string: true
                     type: "object"
                   requests:
-                    description: "Reserved on the node."
+                    description: "Resources reserved on the node."
                     properties:
                       cpu:
                         anyOf:
@@ -140,8 +144,8 @@ spec:
                 type: "object"
               timeoutSeconds:
                 default: 3600
-                description: "Seconds that it may run, and that it may wait for its\
-                  \ start."
+                description: "Maximum run time in seconds. The same limit applies\
+                  \ to waiting for the start."
                 maximum: 2592000.0
                 minimum: 1.0
                 type: "integer"

@@ -102,7 +102,7 @@ public final class ReleaseActions {
                 application,
                 EventRecorder.WARNING,
                 Reason.ROLLED_BACK,
-                "release " + number(from) + " gave way to release " + number(to) + ": " + failure.reason() + ": "
+                "release " + number(from) + " was rolled back to release " + number(to) + ": " + failure.reason() + ": "
                         + failure.message());
     }
 

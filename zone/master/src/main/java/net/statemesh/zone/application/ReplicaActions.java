@@ -63,7 +63,7 @@ public final class ReplicaActions {
                 application,
                 EventRecorder.NORMAL,
                 Reason.APPLICATION_DELETED,
-                "the application was deleted; its replicas end");
+                "the application was deleted; its replicas are terminating");
     }
 
     private String create(Application application, Action.Create create, PodView pods) {

@@ -33,12 +33,12 @@ final class Blindness {
     private static Optional<String> missing(Scaler.Look look) {
         if (look.spec().countsRequests() && !look.requests().complete()) {
             return Optional.of(
-                    "not every router reports its requests, so no replica is ended; the routers' logs say why, and statemesh zone install gives them the right to");
+                    "not every router reports its requests, so the application does not scale down; check the routers' logs, and run statemesh zone install to restore their permissions");
         }
         return look.replicas() > 0
                         && look.use().values().stream().anyMatch(reading -> reading.unknown() == look.replicas())
                 ? Optional.of(
-                        "no ready replica is measured, so none is ended; on a Kubernetes cluster that needs a metrics server, as kubectl top pods does")
+                        "no ready replica has metrics, so the application does not scale down; an existing cluster needs a metrics server for this")
                 : Optional.empty();
     }
 }

@@ -47,7 +47,7 @@ public final class SourceFolder {
         if (!Files.isDirectory(path)) {
             throw new StateMeshException(
                     ImageErrors.FOLDER,
-                    "'" + path + "' is " + (Files.exists(path) ? "not a folder." : "not there."),
+                    "'" + path + "' is " + (Files.exists(path) ? "not a folder." : "missing."),
                     List.of(),
                     List.of("give a folder that exists"));
         }

@@ -48,7 +48,7 @@ class GitSourcesTest {
             })
     void aMalformedAddressIsRefusedWithoutBeingQuoted(String text) {
         assertThatThrownBy(() -> GitAddress.parse(text))
-                .hasMessageStartingWith("--git is no address")
+                .hasMessageStartingWith("--git is not a valid address")
                 .hasMessageNotContaining("hush");
     }
 

@@ -162,7 +162,7 @@ public final class ApplicationPlanner {
                     replica.name(),
                     replica.uid(),
                     reason,
-                    "replica " + replica.name() + where(replica) + " gets no new requests and ends in "
+                    "replica " + replica.name() + where(replica) + " gets no new requests and stops in "
                             + spec.drainSeconds() + " s: " + why(replica, reason)));
         } else {
             end(replica, reason);
@@ -219,8 +219,8 @@ public final class ApplicationPlanner {
         }
         return why
                 + (seen.application().getSpec().volumes().isEmpty()
-                        ? ", and others serve in its place"
-                        : ", and another one gets its volumes");
+                        ? ", and its replacements are serving"
+                        : ", and its volumes move to a new replica");
     }
 
     private void create(Application application, int wanted, String revision, ReplicaNumbers numbers) {

@@ -79,8 +79,7 @@ public final class Claims implements HostOwners {
                 : Optional.of(new Violation(
                         "metadata.namespace",
                         project(asking),
-                        "a project with a place left; the quota of this one is " + quota.applications()
-                                + " applications",
+                        "a project with free quota; the quota of this one is " + quota.applications() + " applications",
                         Reason.QUOTA_EXCEEDED));
     }
 

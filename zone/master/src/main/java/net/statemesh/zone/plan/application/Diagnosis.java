@@ -115,7 +115,7 @@ public final class Diagnosis {
     private static Trouble crash(Pod pod, ContainerStatus status, ContainerStateTerminated last) {
         boolean outOfMemory = OOM_KILLED.equals(last.getReason());
         String message = "container '" + status.getName() + "' "
-                + (outOfMemory ? "ran out of its memory limit and was ended" : "exited with code " + exitCode(last))
+                + (outOfMemory ? "exceeded its memory limit and was killed" : "exited with code " + exitCode(last))
                 + lastLines(last.getMessage())
                 + "; see its output with: apps logs " + Objects.requireNonNullElse(owner(pod), "NAME") + " --previous";
         return new Trouble(
@@ -131,7 +131,7 @@ public final class Diagnosis {
 
     /** Containers fall back to the end of their log as termination message, so this is what they said last. */
     private static String lastLines(@Nullable String message) {
-        return message == null || message.isBlank() ? "" : ". It said last: " + words(message, "");
+        return message == null || message.isBlank() ? "" : ". Its last output: " + words(message, "");
     }
 
     private static int exitCode(ContainerStateTerminated terminated) {

@@ -48,7 +48,7 @@ final class Readiness {
         if (port != null && (!http || refused)) {
             return new Trouble(
                     Reason.PORT_NOT_LISTENING,
-                    "container '" + status.getName() + "' runs, but nothing answers on its port " + port + evidence,
+                    "container '" + status.getName() + "' is running, but not listening on port " + port + evidence,
                     lasting);
         }
         return new Trouble(

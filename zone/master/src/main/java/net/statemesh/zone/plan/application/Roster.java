@@ -98,11 +98,11 @@ public final class Roster {
             case Reason.NODE_GONE -> "its node left the zone";
             case Reason.NODE_DEAD -> "its node is dead";
             case Reason.NODE_LOST -> "its node has not reported for too long";
-            case Reason.NEW_REVISION -> "a new revision takes its place";
-            case Reason.SCALED_DOWN -> "fewer replicas are wanted";
+            case Reason.NEW_REVISION -> "a new revision replaces it";
+            case Reason.SCALED_DOWN -> "the application was scaled down";
             case Reason.APPLICATION_STOPPED -> "the application was stopped";
-            case Reason.REPLICA_FAILED -> "it ended for good and is replaced";
-            case Reason.DRAINED -> "its requests had their time to end";
+            case Reason.REPLICA_FAILED -> "it terminated and is being replaced";
+            case Reason.DRAINED -> "its drain period is over";
             case Reason.NODE_DRAINED ->
                 "its node is drained by "
                         + drainedBy.apply(String.valueOf(replica.node())).orElse("somebody");

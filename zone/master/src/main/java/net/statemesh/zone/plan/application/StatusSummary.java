@@ -235,7 +235,7 @@ final class StatusSummary {
                 ConditionTypes.ROLLED_BACK,
                 true,
                 failure.reason(),
-                "release " + failure.release() + " gave way to release " + failure.rolledBackTo() + ": "
+                "release " + failure.release() + " was rolled back to release " + failure.rolledBackTo() + ": "
                         + failure.message());
     }
 

@@ -90,12 +90,12 @@ public final class Scaler {
             averages.clear();
             needs.clear();
             return look.requests().any()
-                    ? Optional.of(new Decision(1, Reason.WOKEN, "a request has come"))
+                    ? Optional.of(new Decision(1, Reason.WOKEN, "a request arrived"))
                     : Optional.empty();
         }
         int idleSeconds = look.spec().idleSeconds();
         if (look.spec().sleeps() && now - askedMillis >= idleSeconds * MILLIS_PER_SECOND) {
-            return Optional.of(new Decision(0, Reason.ASLEEP, "no request has come for " + idleSeconds + " s"));
+            return Optional.of(new Decision(0, Reason.ASLEEP, "no request has arrived for " + idleSeconds + " s"));
         }
         return byLoad(look, passedMillis);
     }
@@ -137,7 +137,9 @@ public final class Scaler {
         int enough = spec.bounded(Math.max(needs.getFirst().replicas(), whole(latest)));
         return enough < replicas
                 ? Optional.of(new Decision(
-                        enough, Reason.AUTOSCALED, "so many have been enough for " + spec.calmSeconds() + " s; " + why))
+                        enough,
+                        Reason.AUTOSCALED,
+                        "this count has been sufficient for " + spec.calmSeconds() + " s; " + why))
                 : Optional.empty();
     }
 

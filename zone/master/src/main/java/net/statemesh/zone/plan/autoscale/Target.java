@@ -24,11 +24,15 @@ public enum Target {
     String describe(double total, int wanted, int replicas) {
         return switch (this) {
             case REQUESTS ->
-                String.format(Locale.ROOT, "%.1f requests a second come, and a replica is to get %d", total, wanted);
+                String.format(
+                        Locale.ROOT,
+                        "the load is %.1f requests per second, and the target is %d per replica",
+                        total,
+                        wanted);
             case CPU, MEMORY ->
                 String.format(
                         Locale.ROOT,
-                        "replicas use %.0f %% of the %s that they request, and are to use %d %%",
+                        "replicas use %.0f %% of the %s that they request, and the target is %d %%",
                         total / replicas,
                         this == CPU ? "processor time" : "memory",
                         wanted);

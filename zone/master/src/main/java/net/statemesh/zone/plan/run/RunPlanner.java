@@ -68,7 +68,7 @@ public final class RunPlanner {
         }
         if (before.pod() != null) {
             return new RunPlan(
-                    Step.NOTHING, failed(Reason.RUN_LOST, "its pod was taken away before the command had ended"));
+                    Step.NOTHING, failed(Reason.RUN_LOST, "its pod was deleted before the command finished"));
         }
         if (wanted instanceof RunPod.Impossible(String why)) {
             return new RunPlan(Step.NOTHING, pending(Reason.INVALID, why));
@@ -84,7 +84,7 @@ public final class RunPlanner {
 
     private RunStatus judge(Pod seen, NodeLife node) {
         String where = "node '" + seen.getSpec().getNodeName() + "'";
-        String unknown = "; nobody knows how far the command came";
+        String unknown = "; the command may have done part of its work";
         if (StatusConditions.isFinished(seen)) {
             return ended(seen);
         }
@@ -93,7 +93,7 @@ public final class RunPlanner {
             case DEAD, LOST ->
                 hasLasted(Reason.NODE_DEAD, NODE_PATIENCE)
                         ? failed(Reason.NODE_DEAD, where + " is dead" + unknown)
-                        : status(before.phase(), Reason.NODE_DEAD, where + " does not answer", null);
+                        : status(before.phase(), Reason.NODE_DEAD, where + " is not responding", null);
             case READY, NOT_READY, SILENT ->
                 state(seen)
                                 .filter(state -> state.getRunning() != null || state.getTerminated() != null)
@@ -131,14 +131,14 @@ public final class RunPlanner {
             return status(RunPhase.FAILED, Reason.RUN_CANCELLED, "it was cancelled", end);
         }
         if (Reason.DEADLINE_EXCEEDED.equals(seen.getStatus().getReason())) {
-            return status(RunPhase.FAILED, Reason.DEADLINE_EXCEEDED, "it was ended after " + timeout(), end);
+            return status(RunPhase.FAILED, Reason.DEADLINE_EXCEEDED, "it was stopped after " + timeout(), end);
         }
         if (end == null || seen.getStatus().getReason() != null) {
             String why = Objects.requireNonNullElse(seen.getStatus().getMessage(), "it gave no reason");
-            return status(RunPhase.FAILED, Reason.RUN_LOST, "its node ended it: " + why, end);
+            return status(RunPhase.FAILED, Reason.RUN_LOST, "its node stopped it: " + why, end);
         }
         return switch (Objects.requireNonNullElse(end.getReason(), "")) {
-            case "OOMKilled" -> status(RunPhase.FAILED, Reason.OUT_OF_MEMORY, "it ran out of its memory limit", end);
+            case "OOMKilled" -> status(RunPhase.FAILED, Reason.OUT_OF_MEMORY, "it exceeded its memory limit", end);
             case "StartError" -> failed(Reason.CONTAINER_NOT_STARTED, "it cannot be started: " + end.getMessage());
             default -> status(RunPhase.FAILED, Reason.RUN_FAILED, "it exited with code " + end.getExitCode(), end);
         };

@@ -98,7 +98,7 @@ class ReleasePlanTest {
                 .satisfies(condition -> {
                     assertThat(condition.reason()).isEqualTo(Reason.CRASH_LOOPING);
                     assertThat(condition.actor()).isEqualTo("master");
-                    assertThat(condition.message()).contains("release 2 gave way to release 1", "code 3");
+                    assertThat(condition.message()).contains("release 2 was rolled back to release 1", "code 3");
                 });
         assertThat(current().failure()).isNotNull().satisfies(failure -> {
             assertThat(failure.release()).isEqualTo(2);

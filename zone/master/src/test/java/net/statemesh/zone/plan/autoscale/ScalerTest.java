@@ -25,7 +25,7 @@ class ScalerTest {
         PlayedLoad load = new PlayedLoad(BY_REQUESTS, 1, 1, 1).run(20, 1).run(5, 500);
 
         assertThat(load.replicas).isEqualTo(10);
-        assertThat(load.changes.getLast().why()).contains("requests a second come", "maxReplicas allows no more");
+        assertThat(load.changes.getLast().why()).contains("requests per second", "maxReplicas allows no more");
     }
 
     /** A request a minute was too little to be seen in kedacore/http-add-on#1352. */
@@ -105,7 +105,7 @@ class ScalerTest {
         assertThat(load.changes).singleElement().satisfies(change -> {
             assertThat(change.to()).isEqualTo(4);
             assertThat(change.why())
-                    .isEqualTo("replicas use 95 % of the processor time that they request, and are to use 50 %");
+                    .isEqualTo("replicas use 95 % of the processor time that they request, and the target is 50 %");
         });
     }
 
