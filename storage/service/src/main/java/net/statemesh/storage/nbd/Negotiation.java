@@ -59,11 +59,17 @@ final class Negotiation extends ByteToMessageDecoder {
 
     @Override
     protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
-        if (in.readableBytes() < HEADER_BYTES) {
+        if (clientFlags < 0 && in.readableBytes() >= Integer.BYTES) {
+            int flags = in.readInt();
+            if ((flags & ~(FIXED_NEWSTYLE | NO_ZEROES)) != 0) {
+                // the protocol requires the server to disconnect; nothing that follows may be interpreted
+                in.skipBytes(in.readableBytes());
+                throw new CorruptedFrameException("unknown client flags");
+            }
+            clientFlags = flags & NO_ZEROES;
             return;
         }
-        if (clientFlags < 0) {
-            clientFlags = in.readInt() & NO_ZEROES;
+        if (in.readableBytes() < HEADER_BYTES) {
             return;
         }
         long length = in.getUnsignedInt(in.readerIndex() + HEADER_BYTES - Integer.BYTES);

@@ -5,10 +5,12 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageDecoder;
 import io.netty.handler.codec.CorruptedFrameException;
+import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import net.statemesh.block.catalog.VolumeState;
 import net.statemesh.block.store.Geometry;
 import net.statemesh.storage.head.AttachedVolume;
 import org.slf4j.Logger;
@@ -24,6 +26,7 @@ final class Transmission extends ByteToMessageDecoder {
     private static final int REQUEST_MAGIC = 0x25609513;
     private static final int REPLY_MAGIC = 0x67446698;
     private static final int HEADER_BYTES = 28;
+    private static final int FLAGS_AT = 4;
     private static final int TYPE_AT = 6;
     private static final int LENGTH_AT = 24;
 
@@ -34,6 +37,8 @@ final class Transmission extends ByteToMessageDecoder {
     private static final int TRIM = 4;
     private static final int WRITE_ZEROES = 6;
 
+    private static final int FORCE_UNIT_ACCESS = 1;
+    private static final int NO_HOLE = 2;
     private static final int EIO = 5;
     private static final int EINVAL = 22;
     private static final int ENOSPC = 28;
@@ -43,7 +48,7 @@ final class Transmission extends ByteToMessageDecoder {
 
     private static final byte[] NOTHING = {};
 
-    private record Header(int type, long cookie, long offset, long length) {
+    private record Header(int flags, int type, long cookie, long offset, long length) {
         long weight() {
             return Math.max(type <= WRITE ? length : 0, MAX_UNDER_WAY_BYTES / 128);
         }
@@ -51,6 +56,7 @@ final class Transmission extends ByteToMessageDecoder {
 
     private final AttachedVolume volume;
     private final long exportBytes;
+    private final boolean isSparse;
     private final Queue<Runnable> waiting = new ArrayDeque<>();
     private long underWayBytes;
     private boolean isDisconnecting;
@@ -59,6 +65,7 @@ final class Transmission extends ByteToMessageDecoder {
     Transmission(AttachedVolume volume, long exportBytes) {
         this.volume = volume;
         this.exportBytes = exportBytes;
+        isSparse = exportBytes == VolumeState.MAX_BYTES;
         setCumulator(COMPOSITE_CUMULATOR);
     }
 
@@ -74,7 +81,11 @@ final class Transmission extends ByteToMessageDecoder {
         }
         if (in.readableBytes() >= HEADER_BYTES + payloadBytes) {
             Header header = new Header(
-                    in.skipBytes(TYPE_AT).readUnsignedShort(), in.readLong(), in.readLong(), in.readUnsignedInt());
+                    in.skipBytes(FLAGS_AT).readUnsignedShort(),
+                    in.readUnsignedShort(),
+                    in.readLong(),
+                    in.readLong(),
+                    in.readUnsignedInt());
             byte[] payload = new byte[(int) payloadBytes];
             in.readBytes(payload);
             waiting.add(() -> begin(context, header, payload));
@@ -116,7 +127,10 @@ final class Transmission extends ByteToMessageDecoder {
             case READ -> volume.read(header.offset, (int) header.length);
             case WRITE -> volume.write(header.offset, payload);
             case TRIM -> volume.trim(header.offset, header.length);
-            default -> volume.zero(header.offset, header.length);
+            default ->
+                mustAllocate(header)
+                        ? writeZeroes(context, header.offset, header.length)
+                        : volume.zero(header.offset, header.length);
         };
         result.whenComplete((value, failure) -> {
             if (failure != null) {
@@ -126,16 +140,39 @@ final class Transmission extends ByteToMessageDecoder {
         });
     }
 
+    /**
+     * NO_HOLE protects later writes from ENOSPC. The export for mounts stays sparse: placement has reserved the volume's full size, and mkfs.xfs
+     * would otherwise write its whole log to every replica of a new volume.
+     */
+    private boolean mustAllocate(Header header) {
+        return (header.flags & NO_HOLE) != 0 && !isSparse;
+    }
+
+    /** Writes one extent at a time, and stops for a client that is gone: it may have written newer data over its next connection. */
+    private CompletableFuture<?> writeZeroes(ChannelHandlerContext context, long offset, long length) {
+        if (!context.channel().isActive()) {
+            return CompletableFuture.failedFuture(new IOException("the client has disconnected"));
+        }
+        int extentBytes = Geometry.STANDARD.extentBytes();
+        int part = (int) Math.min(length, extentBytes - offset % extentBytes);
+        CompletableFuture<?> first = volume.write(offset, new byte[part]);
+        return part == length ? first : first.thenCompose(_ -> writeZeroes(context, offset + part, length - part));
+    }
+
     private int refusal(Header header) {
+        int knownFlags = header.type == WRITE_ZEROES ? FORCE_UNIT_ACCESS | NO_HOLE : FORCE_UNIT_ACCESS;
         boolean isKnown = header.type <= TRIM || header.type == WRITE_ZEROES;
         boolean isAligned = (header.offset | header.length) % Geometry.STANDARD.blockBytes() == 0;
-        if (!isKnown || !isAligned || header.offset < 0) {
+        if (!isKnown || !isAligned || header.offset < 0 || (header.flags & ~knownFlags) != 0) {
             return EINVAL;
         }
         if (header.type == READ) {
             return header.length > MAX_PAYLOAD_BYTES || header.offset > exportBytes - header.length ? EINVAL : 0;
         }
-        return header.offset > volume.sizeBytes() - header.length ? ENOSPC : 0;
+        if (header.offset <= volume.sizeBytes() - header.length) {
+            return 0;
+        }
+        return header.type == WRITE || header.type == WRITE_ZEROES ? ENOSPC : EINVAL;
     }
 
     private void reply(ChannelHandlerContext context, Header header, int error, byte[] data) {
