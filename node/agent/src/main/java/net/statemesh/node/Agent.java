@@ -61,6 +61,7 @@ import net.statemesh.node.usage.CgroupLayout;
 import net.statemesh.node.usage.PodCgroups;
 import net.statemesh.node.usage.TrafficFigures;
 import net.statemesh.node.usage.UsageMeter;
+import net.statemesh.node.volume.MountRecovery;
 import net.statemesh.node.volume.Volumes;
 import net.statemesh.node.wall.IsolationGuard;
 import net.statemesh.node.wall.NodePorts;
@@ -155,6 +156,7 @@ public final class Agent implements AutoCloseable {
         parts.keep(new RuntimeWatch(runtime, new RuntimeEvents(channel), pods::seen));
         parts.keep(new Housekeeping(pods, paths, services.volumes(), runtime, clock));
         parts.keep(new VolumeUpdates(pods, services));
+        parts.keep(MountRecovery.start(pods::all, services.volumes(), runtime, events));
 
         UsageMeter meter = new UsageMeter(layout, cgroups, config.nodeName(), clock, walls::traffic);
         Metrics metrics = parts.keep(

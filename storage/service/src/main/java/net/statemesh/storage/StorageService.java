@@ -42,6 +42,7 @@ import net.statemesh.storage.wire.Credentials;
 import net.statemesh.storage.wire.Endpoint;
 import net.statemesh.storage.wire.Line;
 import net.statemesh.storage.wire.Transport;
+import org.jspecify.annotations.Nullable;
 
 /** Puts the parts together, and keeps them in touch with the catalog. */
 public final class StorageService implements AutoCloseable, MeterBinder {
@@ -62,6 +63,10 @@ public final class StorageService implements AutoCloseable, MeterBinder {
     private final CsiDriver driver;
     private volatile String complaint = "";
     private volatile boolean hasCaughtUp;
+
+    /** From the latest report; null if the catalog did not respond to it. */
+    private volatile @Nullable List<VolumeState> replicasHere;
+
     private volatile long answeredAtMillis = Libc.bootMillis();
 
     /** Of a zone on one machine, whose voters never change. */
@@ -128,6 +133,14 @@ public final class StorageService implements AutoCloseable, MeterBinder {
         return hasCaughtUp;
     }
 
+    /** Lists, one sentence each, what is not in sync on this node now. While it is empty on all nodes, one storage service may restart. */
+    public List<String> syncProblems() {
+        List<VolumeState> here = replicasHere;
+        return here == null
+                ? List.of(config.node() + " does not reach the volume catalog")
+                : SyncProblems.of(config.node(), here, heads.statuses(), driver.staged());
+    }
+
     private Line.Receiver toCopy(Line line, String peer, String volume) {
         BiConsumer<Call, Consumer<Answer>> copy = copies.open(peer, volume);
         return (id, body) ->
@@ -156,11 +169,13 @@ public final class StorageService implements AutoCloseable, MeterBinder {
                 copies.failing(),
                 heads.statuses(),
                 driver.filesBytes(),
-                voter.hasEmptyLog());
+                voter.hasEmptyLog(),
+                driver.failedMounts());
         View view;
         try {
             view = catalog.await(new Question.Report(report));
         } catch (IOException e) {
+            replicasHere = null;
             if (Libc.bootMillis() - answeredAtMillis < QUIET_MILLIS) {
                 return;
             }
@@ -172,6 +187,7 @@ public final class StorageService implements AutoCloseable, MeterBinder {
                 .filter(volume -> volume.copies().placed().contains(config.node()))
                 .toList();
         copies.keep(here);
+        replicasHere = here;
         if (here.stream()
                 .map(VolumeState::copies)
                 .allMatch(all ->

@@ -22,7 +22,7 @@ import net.statemesh.storage.catalog.View;
 import net.statemesh.volumes.backup.Backups;
 import org.jspecify.annotations.Nullable;
 
-/** From what catalog and nodes say of a volume to what its owner reads. Pure. */
+/** Derives the status of a Volume from the catalog and the reports of the nodes. Pure. */
 record VolumeHealth(VolumeState state, View zone, CopyPlacement placement) {
     private static final int FULL_PERCENT = 95;
 
@@ -65,13 +65,27 @@ record VolumeHealth(VolumeState state, View zone, CopyPlacement placement) {
         if (state.copies().inStep().isEmpty()) {
             return Phase.PENDING;
         }
+        if (failedMount().isPresent()) {
+            return Phase.UNAVAILABLE;
+        }
         if (whole < 2 && head().filter(HeadStatus::serving).isEmpty()) {
             return Phase.UNAVAILABLE;
         }
         return whole < state.copies().wanted() ? Phase.DEGRADED : state.filling() ? Phase.FILLING : Phase.HEALTHY;
     }
 
+    /** Only the node that has the volume now counts: a node that lost it to another one has a failed mount, too. */
+    private Optional<String> failedMount() {
+        return Optional.ofNullable(zone.reports().get(usedOn()))
+                .map(report -> report.failedMounts().get(state.id()));
+    }
+
     private String trouble() {
+        if (failedMount().isPresent()) {
+            return "its mount on " + usedOn() + " has failed because "
+                    + failedMount().get()
+                    + ". StateMesh's node agent restarts the containers on a new mount; under a kubelet, delete the pod";
+        }
         List<String> facts = new ArrayList<>();
         copies().stream()
                 .filter(copy -> !copy.whole())
@@ -85,15 +99,15 @@ record VolumeHealth(VolumeState state, View zone, CopyPlacement placement) {
                                 && zone.hosts().size()
                                                 - placement.refusals(state).size()
                                         < 2
-                        ? "it needs room on two nodes: " + known + ". Ask for less, or add a node"
+                        ? "it needs free space on two nodes: " + known + ". Request a smaller size, or add a node"
                         : "";
             case UNAVAILABLE ->
                 "reads and writes wait for two copies: " + known
-                        + ". Bring those nodes back, or make room on their disks";
+                        + ". Bring those nodes back, or free space on their disks";
             case DEGRADED ->
-                "it serves with a copy less: " + known + ". A copy that returns catches up; after "
+                "it serves with fewer copies than requested: " + known + ". A copy that returns catches up; after "
                         + Duration.ofMillis(CopyPlacement.PATIENCE_MILLIS).toMinutes()
-                        + " minutes another node with room gets one";
+                        + " minutes it is rebuilt on another node with free space";
             case HEALTHY, FILLING, DELETED -> "";
         };
     }

@@ -65,6 +65,9 @@ public final class Reason {
     /** Many replicas of dead nodes are replaced, and others go first. */
     public static final String REPLACEMENT_WAITS = "ReplacementWaits";
 
+    /** The mount of one of its volumes has failed, so the agent restarts the containers that use it. */
+    public static final String VOLUME_MOUNT_FAILED = "VolumeMountFailed";
+
     public static final String REPLICA_FAILED = "ReplicaFailed";
     public static final String SCHEDULED = "Scheduled";
     /** Its room was taken for a replica of higher priority. */

@@ -4,6 +4,7 @@ package net.statemesh.node.volume;
 import io.fabric8.kubernetes.api.model.CSIPersistentVolumeSource;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.PersistentVolumeSpec;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.SecretReference;
 import io.fabric8.kubernetes.api.model.Volume;
@@ -11,14 +12,19 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -37,13 +43,15 @@ import org.jspecify.annotations.Nullable;
  * Has CSI drivers mount the volumes that pods claim. A volume's folder holds what is needed to undo that: {@code source} (driver and handle),
  * {@code staged}, and {@code pods/UID/CLAIM} for each pod.
  */
-final class ClaimMounts {
+final class ClaimMounts implements MountRecovery.Mounts {
     private static final Duration PATIENCE = Duration.ofMinutes(3);
     private static final int LOCKS = 256;
 
     private final PodPaths paths;
     private final Claims api;
     private final List<Object> locks = Stream.generate(Object::new).limit(LOCKS).toList();
+
+    private volatile List<FailedMount> replaceable = List.of();
 
     ClaimMounts(PodPaths paths, Claims api) {
         this.paths = paths;
@@ -56,7 +64,7 @@ final class ClaimMounts {
         try {
             for (Path folder : entries(paths.claimed())) {
                 Path target = ofPod(folder, uid).resolve(claim);
-                if (Files.isDirectory(target) && Mount.isOn(target.toRealPath())) {
+                if (isPublished(target) && isUsable(folder, target, uid)) {
                     return grouped(pod, claim, target);
                 }
             }
@@ -68,13 +76,75 @@ final class ClaimMounts {
                         pod,
                         claim,
                         publish(
-                                volume.getSpec().getCsi(),
+                                volume.getSpec(),
                                 folder,
                                 PrivateFiles.directory(ofPod(folder, uid)).resolve(claim)));
             }
         } catch (IOException | KubernetesClientException e) {
             throw failure("volume '" + claim + "' cannot be mounted yet: ", e);
         }
+    }
+
+    /** The target itself is not resolved: that fails on a file system that has shut down. */
+    private static boolean isPublished(Path target) throws IOException {
+        Path parent = Objects.requireNonNull(target.getParent());
+        return Files.isDirectory(parent) && Mount.isOn(parent.toRealPath().resolve(target.getFileName()));
+    }
+
+    /** A failed mount is replaced only after {@link MountRecovery} has stopped its users, which would otherwise keep it unnoticed. */
+    private boolean isUsable(Path folder, Path target, String podUid) throws IOException {
+        Optional<String> failure;
+        try (MountProbe probe = new MountProbe(PodPaths.PLUGINS)) {
+            failure = failureOf(folder, target, probe);
+        }
+        if (failure.isPresent()
+                && replaceable.stream()
+                        .noneMatch(mount -> mount.podUid().equals(podUid) && target.endsWith(mount.claim()))) {
+            throw new IOException("its mount has failed because " + failure.get() + ", and is being replaced");
+        }
+        return failure.isEmpty();
+    }
+
+    private static Optional<String> failureOf(Path folder, Path target, MountProbe probe) throws IOException {
+        List<String> source = Files.readAllLines(folder.resolve("source"));
+        return probe.failure(source.getFirst(), source.getLast(), target)
+                .or(() -> Files.isDirectory(target) ? Optional.empty() : Optional.of("its file system has shut down"));
+    }
+
+    @Override
+    public List<FailedMount> failed(Collection<Pod> pods) {
+        Set<String> uids = pods.stream().map(pod -> pod.getMetadata().getUid()).collect(Collectors.toSet());
+        List<FailedMount> failed = new ArrayList<>();
+        try (MountProbe probe = new MountProbe(PodPaths.PLUGINS)) {
+            List<Path> folders = entries(paths.claimed());
+            Set<Path> mounted = folders.isEmpty()
+                    ? Set.of()
+                    : Mount.all().stream().map(Mount::point).collect(Collectors.toSet());
+            for (Path folder : folders) {
+                try {
+                    for (Path ofPod : entries(folder.toRealPath().resolve("pods"))) {
+                        String uid = ofPod.getFileName().toString();
+                        for (Path target : uids.contains(uid) ? entries(ofPod) : List.<Path>of()) {
+                            if (mounted.contains(target)) {
+                                failureOf(folder, target, probe)
+                                        .ifPresent(cause -> failed.add(new FailedMount(
+                                                uid, target.getFileName().toString(), cause)));
+                            }
+                        }
+                    }
+                } catch (NoSuchFileException _) {
+                    // the volume was unmounted meanwhile
+                }
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return failed;
+    }
+
+    @Override
+    public void allowReplacing(List<FailedMount> unused) {
+        replaceable = List.copyOf(unused);
     }
 
     /** Between nodes the driver sees to it. */
@@ -102,7 +172,7 @@ final class ClaimMounts {
 
     private PersistentVolume volumeOf(String namespace, String name) throws IOException {
         PersistentVolumeClaim claim = api.claim(namespace, name)
-                .orElseThrow(() -> new IOException("there is none of this name: statemesh volumes list"));
+                .orElseThrow(() -> new IOException("no claim has this name: statemesh volumes list"));
         if (claim.getStatus() == null || !"Bound".equals(claim.getStatus().getPhase())) {
             String why = claim.getMetadata().getAnnotations().getOrDefault(VolumeNames.WAITS_FOR, "");
             String storageClass = claim.getSpec().getStorageClassName();
@@ -110,20 +180,25 @@ final class ClaimMounts {
                     !why.isEmpty()
                             ? why
                             : storageClass == null
-                                    ? "it is being made"
-                                    : "its class '" + storageClass + "' has not made it: kubectl get storageclasses");
+                                    ? "it is being provisioned"
+                                    : "its class '" + storageClass
+                                            + "' has not provisioned it: kubectl get storageclasses");
         }
         return api.volume(claim.getSpec().getVolumeName())
                 .filter(volume -> volume.getSpec().getCsi() != null)
                 .orElseThrow(() -> new IOException("its PersistentVolume is gone, or is not one of a CSI driver"));
     }
 
-    private Path publish(CSIPersistentVolumeSource source, Path folder, Path target) throws IOException {
+    private Path publish(PersistentVolumeSpec spec, Path folder, Path target) throws IOException {
+        CSIPersistentVolumeSource source = spec.getCsi();
         PrivateFiles.replace(
                 folder.resolve("source"),
                 (source.getDriver() + "\n" + source.getVolumeHandle()).getBytes(StandardCharsets.UTF_8));
         Csi.Capability.Builder capability = Csi.Capability.newBuilder();
-        capability.getMountBuilder().setFsType(Objects.requireNonNullElse(source.getFsType(), ""));
+        capability
+                .getMountBuilder()
+                .setFsType(Objects.requireNonNullElse(source.getFsType(), ""))
+                .addAllMountFlags(spec.getMountOptions());
         capability.getAccessModeBuilder().setMode(Csi.Capability.AccessMode.Mode.SINGLE_NODE_WRITER);
         String staged = folder.resolve("staged").toString();
         Map<String, String> secrets = secrets(source.getNodeStageSecretRef());
@@ -171,7 +246,7 @@ final class ClaimMounts {
                 }
             }
         } catch (IOException e) {
-            throw failure("a volume cannot be given back yet: ", e);
+            throw failure("a volume cannot be unmounted yet: ", e);
         }
     }
 
@@ -202,7 +277,7 @@ final class ClaimMounts {
         } catch (StatusRuntimeException e) {
             throw new IOException(
                     e.getStatus().getCode() == Status.Code.UNAVAILABLE
-                            ? "the driver " + source.getFirst() + " does not answer on this node"
+                            ? "the driver " + source.getFirst() + " does not respond on this node"
                             : e.getStatus().getDescription(),
                     e);
         }

@@ -63,6 +63,10 @@ public final class Volumes {
         claims = new ClaimMounts(paths, known);
     }
 
+    MountRecovery.Mounts claimMounts() {
+        return claims;
+    }
+
     /** Whether containers write it, and not the agent. */
     public static boolean isWritable(Volume volume) {
         return volume.getEmptyDir() != null

@@ -14,6 +14,7 @@ import net.statemesh.block.head.HeadStatus;
  * @param heads by volume
  * @param filesBytes by volume, how much of its file system is used, where that is mounted here
  * @param emptyLog whether it is a voter that has nothing of the catalog
+ * @param failedMounts by volume, why its mount on this node has failed
  */
 public record NodeReport(
         String address,
@@ -23,12 +24,27 @@ public record NodeReport(
         Set<String> failing,
         Map<String, HeadStatus> heads,
         Map<String, Long> filesBytes,
-        boolean emptyLog) {
+        boolean emptyLog,
+        Map<String, String> failedMounts) {
     public NodeReport {
         Objects.requireNonNull(address);
         copies = Map.copyOf(copies);
         failing = Set.copyOf(failing);
         heads = Map.copyOf(heads);
         filesBytes = Map.copyOf(filesBytes);
+        failedMounts = failedMounts == null ? Map.of() : Map.copyOf(failedMounts); // earlier versions send none
+    }
+
+    /** The report of a node on which no mount has failed. */
+    public NodeReport(
+            String address,
+            long freeBytes,
+            long syncMicros,
+            Map<String, Long> copies,
+            Set<String> failing,
+            Map<String, HeadStatus> heads,
+            Map<String, Long> filesBytes,
+            boolean emptyLog) {
+        this(address, freeBytes, syncMicros, copies, failing, heads, filesBytes, emptyLog, Map.of());
     }
 }

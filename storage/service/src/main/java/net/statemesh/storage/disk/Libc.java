@@ -5,6 +5,7 @@ import static java.lang.foreign.ValueLayout.ADDRESS;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
 
+import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.Linker;
@@ -13,7 +14,7 @@ import java.lang.invoke.MethodHandle;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 
-/** What Java has no word for. */
+/** System calls that the JDK does not expose. */
 @SuppressWarnings("restricted") // the signatures are those of the manual
 public final class Libc {
     private static final int CLOCK_BOOTTIME = 7;
@@ -27,7 +28,42 @@ public final class Libc {
             function("fallocate", FunctionDescriptor.ofVoid(JAVA_INT, JAVA_INT, JAVA_LONG, JAVA_LONG));
     private static final MethodHandle CLOSE = function("close", FunctionDescriptor.ofVoid(JAVA_INT));
 
+    private static final MethodHandle STATVFS = function("statvfs", FunctionDescriptor.of(JAVA_INT, ADDRESS, ADDRESS));
+
+    /** The size of {@code struct statvfs} on 64-bit Linux, in longs. */
+    private static final int STATVFS_LONGS = 14;
+
+    /** Bytes or inodes. An ordinary user may take the {@code available} part of those that are {@code free}. */
+    public record Amounts(long total, long free, long available) {}
+
+    /** The capacity of a file system. */
+    public record FileSystemUse(Amounts bytes, Amounts inodes) {}
+
     private Libc() {}
+
+    /** Measures the file system that holds {@code path}; see statvfs(3). */
+    public static FileSystemUse fileSystemUse(Path path) throws IOException {
+        try (Arena arena = Arena.ofConfined()) {
+            MemorySegment result = arena.allocate(JAVA_LONG, STATVFS_LONGS);
+            if (statvfs(arena.allocateFrom(path.toString()), result) != 0) {
+                throw new IOException("statvfs failed for " + path);
+            }
+            // f_bsize, f_frsize, f_blocks, f_bfree, f_bavail, f_files, f_ffree, f_favail
+            long[] fields = result.toArray(JAVA_LONG);
+            long unit = fields[1];
+            return new FileSystemUse(
+                    new Amounts(unit * fields[2], unit * fields[3], unit * fields[4]),
+                    new Amounts(fields[5], fields[6], fields[7]));
+        }
+    }
+
+    private static int statvfs(MemorySegment path, MemorySegment result) {
+        try {
+            return (int) STATVFS.invokeExact(path, result);
+        } catch (Throwable e) {
+            throw new AssertionError("a call into libc throws nothing", e);
+        }
+    }
 
     /** Unlike {@link System#nanoTime}, it goes on while the machine sleeps, as leases need it. */
     public static long bootMillis() {

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Set;
 import net.statemesh.csi.v1.Csi;
 import net.statemesh.csi.v1.IdentityGrpc;
 import net.statemesh.csi.v1.Plugins;
@@ -44,7 +45,7 @@ public final class CsiDriver implements AutoCloseable {
 
     public CsiDriver(String node, Path plugins, Path runFolder, Heads heads, EventLoop loop, NodeMachine machine)
             throws IOException {
-        volumes = new NodeService(node, runFolder, heads, machine);
+        volumes = new NodeService(node, runFolder, folder -> new ReplicatedDevice(folder, heads, machine), machine);
         Path socket = Files.createDirectories(plugins).resolve(NAME + ".sock");
         server = NettyServerBuilder.forAddress(new DomainSocketAddress(socket.toFile()))
                 .channelType(EpollServerDomainSocketChannel.class)
@@ -61,6 +62,16 @@ public final class CsiDriver implements AutoCloseable {
     /** By volume. */
     public Map<String, Long> filesBytes() {
         return volumes.filesBytes();
+    }
+
+    /** By volume, why its mount on this node has failed. */
+    public Map<String, String> failedMounts() {
+        return volumes.failedMounts();
+    }
+
+    /** The volumes that are mounted on this node. */
+    public Set<String> staged() {
+        return volumes.staged();
     }
 
     static <T> void say(StreamObserver<T> answer, T value) {

@@ -33,11 +33,23 @@ public final class NodeMachine {
             exec "$@"
             """;
 
+    /** Runs one command line to its end. */
+    @FunctionalInterface
+    interface Runner {
+        SystemProgram.Result run(List<String> words) throws IOException, InterruptedException;
+    }
+
+    private final Runner runner;
     private final List<String> entering;
     private final List<String> outliving;
     private final boolean hasOwnKernel;
 
     private NodeMachine(List<String> entering, List<String> outliving, boolean hasOwnKernel) {
+        this(words -> SystemProgram.of(new ProcessBuilder(words)).run(), entering, outliving, hasOwnKernel);
+    }
+
+    NodeMachine(Runner runner, List<String> entering, List<String> outliving, boolean hasOwnKernel) {
+        this.runner = runner;
         this.entering = entering;
         this.outliving = outliving;
         this.hasOwnKernel = hasOwnKernel;
@@ -86,6 +98,12 @@ public final class NodeMachine {
         return !Files.notExists(point) && succeeds("findmnt", "--mountpoint", point);
     }
 
+    /** The per-mount options of the topmost mount at {@code point}, such as {@code ro} and {@code noatime}. */
+    List<String> mountOptions(Path point) throws IOException, InterruptedException {
+        String mounts = run("findmnt", "--noheadings", "--output", "VFS-OPTIONS", "--mountpoint", point);
+        return List.of(mounts.substring(mounts.lastIndexOf('\n') + 1).strip().split(",", -1));
+    }
+
     /** Never lazily: what still writes there must not go on while another node gets the volume. */
     void unmount(Path point) throws IOException, InterruptedException {
         if (isMounted(point)) {
@@ -98,7 +116,7 @@ public final class NodeMachine {
         List<String> words = new ArrayList<>(entering);
         words.addAll(before);
         Stream.of(command).map(String::valueOf).forEach(words::add);
-        return SystemProgram.of(new ProcessBuilder(words)).run();
+        return runner.run(words);
     }
 
     private static String output(Object program, SystemProgram.Result result) throws IOException {

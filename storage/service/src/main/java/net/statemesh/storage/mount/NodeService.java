@@ -2,46 +2,51 @@
 package net.statemesh.storage.mount;
 
 import io.grpc.Status;
+import io.grpc.StatusException;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
-import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import net.statemesh.csi.VolumeCondition;
 import net.statemesh.csi.v1.Csi;
 import net.statemesh.csi.v1.NodeGrpc;
 import net.statemesh.machine.DnsNames;
-import net.statemesh.storage.head.Heads;
 
-/** CSI's calls to a node. Each may come twice, and after a restart. */
+/** The CSI Node service. Every call is idempotent, also across a restart of the storage service. */
 final class NodeService extends NodeGrpc.NodeImplBase implements AutoCloseable {
     @FunctionalInterface
     private interface Work<T> {
-        T run() throws IOException, InterruptedException;
+        T run() throws IOException, InterruptedException, StatusException;
     }
 
     private static final Csi.Nothing NOTHING = Csi.Nothing.getDefaultInstance();
 
     private final String node;
     private final Path folder;
-    private final Heads heads;
+    private final Function<Path, VolumeDevice> devices;
     private final NodeMachine machine;
     private final Map<String, StagedVolume> volumes = new ConcurrentHashMap<>();
     private final Set<String> busy = ConcurrentHashMap.newKeySet();
 
-    NodeService(String node, Path folder, Heads heads, NodeMachine machine) throws IOException {
+    /** @param devices returns the device of the volume that has the given folder */
+    NodeService(String node, Path folder, Function<Path, VolumeDevice> devices, NodeMachine machine)
+            throws IOException {
         this.machine = machine;
         this.node = node;
         // also where a kubelet has made it
         this.folder = Files.setPosixFilePermissions(
                 Files.createDirectories(folder), PosixFilePermissions.fromString("rwx------"));
-        this.heads = heads;
+        this.devices = devices;
         try (DirectoryStream<Path> staged = Files.newDirectoryStream(folder)) {
             for (Path each : staged) {
                 volume(each.getFileName().toString()).resume();
@@ -55,8 +60,27 @@ final class NodeService extends NodeGrpc.NodeImplBase implements AutoCloseable {
                         Map.Entry::getKey, each -> each.getValue().filesBytes()));
     }
 
+    /** By volume, why its mount has failed. */
+    Map<String, String> failedMounts() {
+        Map<String, String> failures = new HashMap<>();
+        volumes.forEach((id, volume) -> failures.put(id, volume.lastFailure()));
+        failures.values().removeIf(String::isEmpty);
+        return failures;
+    }
+
+    Set<String> staged() {
+        return volumes.keySet().stream()
+                .filter(id -> mountPoint(id).isPresent())
+                .collect(Collectors.toSet());
+    }
+
+    private Optional<Path> mountPoint(String id) {
+        return Optional.ofNullable(volumes.get(id)).flatMap(StagedVolume::mountPoint);
+    }
+
     private StagedVolume volume(String id) {
-        return volumes.computeIfAbsent(id, _ -> new StagedVolume(folder.resolve(id), heads, machine));
+        return volumes.computeIfAbsent(
+                id, _ -> new StagedVolume(folder.resolve(id), devices.apply(folder.resolve(id)), machine));
     }
 
     @Override
@@ -73,7 +97,9 @@ final class NodeService extends NodeGrpc.NodeImplBase implements AutoCloseable {
     public void nodeUnstageVolume(Csi.VolumeAtPath request, StreamObserver<Csi.Nothing> answer) {
         alone(request.getVolumeId(), answer, () -> {
             volume(request.getVolumeId()).unstage(path(request.getPath()));
-            volumes.remove(request.getVolumeId());
+            if (mountPoint(request.getVolumeId()).isEmpty()) {
+                volumes.remove(request.getVolumeId());
+            }
             return NOTHING;
         });
     }
@@ -82,19 +108,21 @@ final class NodeService extends NodeGrpc.NodeImplBase implements AutoCloseable {
     public void nodePublishVolume(Csi.PublishRequest request, StreamObserver<Csi.Nothing> answer) {
         alone(request.getVolumeId(), answer, () -> {
             require(request.getVolumeCapability());
+            BindOptions options =
+                    BindOptions.of(request.getVolumeCapability().getMount().getMountFlagsList(), request.getReadonly());
             Path staged = path(request.getStagingTargetPath());
             Path target = path(request.getTargetPath());
-            if (!machine.isMounted(staged)) {
+            if (!mountPoint(request.getVolumeId()).equals(Optional.of(staged)) || !machine.isMounted(staged)) {
                 throw new IOException("the volume is not staged at " + staged);
             }
-            if (!Files.isDirectory(target) || !Files.isSameFile(staged, target)) {
-                machine.unmount(target); // of a device that was cut
-                machine.run(
-                        "mount",
-                        "-o",
-                        request.getReadonly() ? "bind,ro,nodev,nosuid" : "bind",
-                        staged,
-                        Files.createDirectories(target));
+            if (!shows(target, staged)) {
+                machine.unmount(target); // left over from a mount that failed
+                machine.run("mount", "-o", options.argument(), staged, Files.createDirectories(target));
+            } else if (!options.matches(machine.mountOptions(target))) {
+                throw Status.ALREADY_EXISTS
+                        .withDescription("the volume is already published at " + target
+                                + " with another readonly setting or other mount flags")
+                        .asException();
             }
             return NOTHING;
         });
@@ -109,17 +137,35 @@ final class NodeService extends NodeGrpc.NodeImplBase implements AutoCloseable {
         });
     }
 
+    private static boolean shows(Path target, Path staged) throws IOException {
+        return Files.isDirectory(target) && Files.isSameFile(staged, target);
+    }
+
+    /** Clients poll this call, so it does not claim the volume: that would abort their other calls. */
     @Override
     public void nodeGetVolumeStats(Csi.VolumeAtPath request, StreamObserver<Csi.VolumeStats> answer) {
-        alone(request.getVolumeId(), answer, () -> {
-            FileStore store = Files.getFileStore(path(request.getPath()));
-            return Csi.VolumeStats.newBuilder()
-                    .addUsage(Csi.VolumeStats.Usage.newBuilder()
-                            .setUnit(Csi.VolumeStats.Usage.Unit.BYTES)
-                            .setTotal(store.getTotalSpace())
-                            .setAvailable(store.getUsableSpace())
-                            .setUsed(store.getTotalSpace() - store.getUnallocatedSpace()))
-                    .build();
+        respond(answer, () -> {
+            String id = request.getVolumeId();
+            requireId(id);
+            if (request.getPath().isEmpty()) {
+                throw new IllegalArgumentException("volume_path is required");
+            }
+            if (busy.contains(id)) {
+                throw inProgress();
+            }
+            Path path = Path.of(request.getPath());
+            StagedVolume volume = volumes.get(id);
+            Path staged = mountPoint(id).orElse(null);
+            if (volume == null || staged == null || !path.isAbsolute() || Files.notExists(path)) {
+                throw Status.NOT_FOUND
+                        .withDescription("the volume is not mounted at " + path)
+                        .asException();
+            }
+            Optional<String> failure = volume.failure(staged);
+            if (failure.isEmpty() && !shows(path, staged)) {
+                failure = Optional.of("it was mounted again after a failure, and this path still has the failed mount");
+            }
+            return failure.isPresent() ? VolumeStatistics.failed(failure.get()) : VolumeStatistics.of(path);
         });
     }
 
@@ -128,6 +174,7 @@ final class NodeService extends NodeGrpc.NodeImplBase implements AutoCloseable {
         Csi.NodeCapabilities.Builder all = Csi.NodeCapabilities.newBuilder();
         all.addCapabilitiesBuilder().getRpcBuilder().setType(Csi.NodeCapabilities.Rpc.Type.STAGE_UNSTAGE_VOLUME);
         all.addCapabilitiesBuilder().getRpcBuilder().setType(Csi.NodeCapabilities.Rpc.Type.GET_VOLUME_STATS);
+        all.addCapabilitiesBuilder().getRpcBuilder().setTypeValue(VolumeCondition.CAPABILITY);
         CsiDriver.say(answer, all.build());
     }
 
@@ -139,43 +186,60 @@ final class NodeService extends NodeGrpc.NodeImplBase implements AutoCloseable {
     private static void require(Csi.Capability capability) {
         if (!capability.hasMount()
                 || !List.of("", Xfs.TYPE).contains(capability.getMount().getFsType())) {
-            throw new IllegalArgumentException("volume_capability: accepted is a mount of the type " + Xfs.TYPE);
+            throw new IllegalArgumentException(
+                    "volume_capability: only a mount with the file system type " + Xfs.TYPE + " is supported");
         }
+        var _ = BindOptions.of(capability.getMount().getMountFlagsList(), false);
     }
 
     private static Path path(String text) {
         if (!text.startsWith("/")) {
-            throw new IllegalArgumentException("'" + text + "' is no absolute path");
+            throw new IllegalArgumentException("'" + text + "' is not an absolute path");
         }
         return Path.of(text);
     }
 
-    private <T> void alone(String id, StreamObserver<T> answer, Work<T> work) {
+    private static void requireId(String id) {
         if (!DnsNames.isLabel(id)) {
-            answer.onError(Status.INVALID_ARGUMENT
-                    .withDescription("volume_id '" + id + "' is not one of this driver")
-                    .asException());
-            return;
+            throw new IllegalArgumentException("volume_id '" + id + "' is not a volume of this driver");
         }
-        if (!busy.add(id)) {
-            answer.onError(Status.ABORTED
-                    .withDescription("an earlier call for the volume is still under way")
-                    .asException());
-            return;
-        }
-        Runnable outcome;
+    }
+
+    private static StatusException inProgress() {
+        return Status.ABORTED
+                .withDescription("another operation on the volume is in progress")
+                .asException();
+    }
+
+    /** Runs one operation per volume at a time. The volume is released before the response, which the next call may follow at once. */
+    private <T> void alone(String id, StreamObserver<T> answer, Work<T> work) {
+        respond(answer, () -> {
+            requireId(id);
+            if (!busy.add(id)) {
+                throw inProgress();
+            }
+            try {
+                return work.run();
+            } finally {
+                busy.remove(id);
+            }
+        });
+    }
+
+    private static <T> void respond(StreamObserver<T> answer, Work<T> work) {
+        T result;
         try {
-            T result = work.run();
-            outcome = () -> CsiDriver.say(answer, result);
+            result = work.run();
+        } catch (StatusException e) {
+            answer.onError(e);
+            return;
         } catch (IllegalArgumentException | IOException | InterruptedException e) {
             Status status =
                     e instanceof IllegalArgumentException ? Status.INVALID_ARGUMENT : Status.FAILED_PRECONDITION;
-            outcome =
-                    () -> answer.onError(status.withDescription(e.getMessage()).asException());
-        } finally {
-            busy.remove(id);
+            answer.onError(status.withDescription(e.getMessage()).asException());
+            return;
         }
-        outcome.run(); // the next call may follow the answer at once
+        CsiDriver.say(answer, result);
     }
 
     @Override

@@ -6,19 +6,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import net.statemesh.block.catalog.VolumeState;
-import net.statemesh.block.store.Geometry;
 import net.statemesh.daemon.Daemon;
 import net.statemesh.machine.AtomicFile;
 import net.statemesh.machine.Parts;
 import net.statemesh.storage.disk.Libc;
-import net.statemesh.storage.head.AttachedVolume;
-import net.statemesh.storage.head.Heads;
-import net.statemesh.storage.head.VolumeKey;
-import net.statemesh.storage.wire.Caller;
+import net.statemesh.storage.mount.VolumeDevice.Attachment;
 import net.statemesh.storage.wire.Json;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,24 +33,40 @@ final class StagedVolume implements AutoCloseable {
 
     private final String id;
     private final Path folder;
-    private final Heads heads;
     private final NodeMachine machine;
     private final Xfs xfs;
-    private final Device device;
+    private final VolumeDevice device;
     private final Parts parts = new Parts();
+    private volatile @Nullable Path mountPoint;
+    private volatile String lastFailure = "";
     private volatile long filesBytes;
     private long grownToBytes;
 
-    StagedVolume(Path folder, Heads heads, NodeMachine machine) {
+    StagedVolume(Path folder, VolumeDevice device, NodeMachine machine) {
         id = folder.getFileName().toString();
         this.folder = folder;
-        this.heads = heads;
+        this.device = device;
         this.machine = machine;
         xfs = new Xfs(machine);
-        UblkDevice direct = new UblkDevice(machine, folder);
-        device = direct.exists() || (!Files.exists(folder) && machine.hasUblk())
-                ? direct
-                : new RelayedDevice(machine, folder);
+    }
+
+    /** Where the file system is mounted; empty while the volume is not staged. */
+    Optional<Path> mountPoint() {
+        return Optional.ofNullable(mountPoint);
+    }
+
+    /** Checks now why the file system at {@code point} no longer reaches the volume; empty while it does. */
+    Optional<String> failure(Path point) throws IOException {
+        if (!device.isConnected()) {
+            return Optional.of("its block device is disconnected");
+        }
+        // stat fails with EIO on a file system that has shut down
+        return Files.isDirectory(point) ? Optional.empty() : Optional.of("its file system has shut down");
+    }
+
+    /** The result of the latest periodic check, without blocking; empty while the mount works. */
+    String lastFailure() {
+        return lastFailure;
     }
 
     long filesBytes() {
@@ -67,11 +80,13 @@ final class StagedVolume implements AutoCloseable {
             return;
         }
         Note note = Json.read(Files.readAllBytes(noteFile()), Note.class);
-        AttachedVolume volume = attach(note, true);
+        Attachment volume = attach(note, true);
+        mountPoint = note.point;
         Thread.startVirtualThread(() -> {
             try {
-                parts.keep(device.resume(volume));
-                tend(volume.awaitReady(FOR_EVER), note.point);
+                parts.keep(volume.resume());
+                volume.awaitReady(FOR_EVER);
+                tend(volume, note.point);
             } catch (IOException | InterruptedException e) {
                 LOG.warn("event=not-resumed volume={} cause=\"{}\"", id, e.getMessage());
             }
@@ -79,11 +94,14 @@ final class StagedVolume implements AutoCloseable {
     }
 
     void stage(String key, Path point) throws IOException, InterruptedException {
-        // a file system that has shut down is no folder any more
-        if (Files.exists(noteFile()) && device.isConnected() && Files.isDirectory(point) && machine.isMounted(point)) {
+        Path current = mountPoint;
+        if (current != null && failure(current).isEmpty() && machine.isMounted(current)) {
+            if (!current.equals(point)) {
+                throw new IOException("the volume is already staged at " + current + "; unstage it there first");
+            }
             return;
         }
-        unstage(point);
+        unstage(current == null ? point : current);
         try {
             mount(new Note(key, new SecureRandom().nextLong() | 1, point));
         } catch (IOException | InterruptedException | RuntimeException e) {
@@ -95,16 +113,17 @@ final class StagedVolume implements AutoCloseable {
 
     private void mount(Note note) throws IOException, InterruptedException {
         long beginMillis = Libc.bootMillis();
-        AttachedVolume volume = attach(note, false).awaitReady(ATTACHING);
+        Attachment volume = attach(note, false);
+        volume.awaitReady(ATTACHING);
         long attachedMillis = Libc.bootMillis();
         Files.createDirectories(folder);
-        parts.keep(device.connect(volume));
-        if (Xfs.isToBeMade(Caller.await(CompletableFuture.completedFuture(0)
-                .thenComposeAsync(at -> volume.read(at, Geometry.STANDARD.blockBytes()), volume.loop())))) {
+        parts.keep(volume.connect());
+        if (Xfs.isToBeMade(volume.firstBlock())) {
             device.hold(volume.sizeBytes(), path -> xfs.make(path, scratchFile()));
         }
         device.hold(VolumeState.MAX_BYTES, path -> xfs.mount(path, note.point));
         AtomicFile.replace(noteFile(), Json.bytes(note), AtomicFile.OWNER_ONLY);
+        mountPoint = note.point;
         tend(volume, note.point);
         LOG.info(
                 "event=mounted volume={} attachMillis={} mountMillis={}",
@@ -113,8 +132,8 @@ final class StagedVolume implements AutoCloseable {
                 Libc.bootMillis() - attachedMillis);
     }
 
-    private AttachedVolume attach(Note note, boolean isResumed) {
-        AttachedVolume volume = parts.keep(heads.attach(id, new VolumeKey(note.key), note.attachment, isResumed));
+    private Attachment attach(Note note, boolean isResumed) {
+        Attachment volume = parts.keep(device.attach(note.key, note.attachment, isResumed));
         parts.keep(Daemon.start("fence " + id, Set.of(IOException.class), () -> {
             // an interrupt comes before the end that this process itself makes, which the device is to outlive
             if (volume.hasEnded() && !Thread.currentThread().isInterrupted()) {
@@ -125,11 +144,14 @@ final class StagedVolume implements AutoCloseable {
         return volume;
     }
 
-    /** Lets the file system follow the volume's size, and looks how full it is. */
-    private void tend(AttachedVolume volume, Path point) {
+    /** Checks the mount, grows the file system with the volume, and measures how full it is. */
+    private void tend(Attachment volume, Path point) {
         grownToBytes = 0;
         volume.beforeSnapshots(() -> flush(point));
         parts.keep(Daemon.start("tend " + id, Set.of(IOException.class), () -> {
+            if (hasFailed(point)) {
+                return LOOKS;
+            }
             long sizeBytes = volume.sizeBytes();
             if (sizeBytes > grownToBytes) {
                 xfs.grow(point, sizeBytes);
@@ -140,17 +162,42 @@ final class StagedVolume implements AutoCloseable {
         }));
     }
 
+    private boolean hasFailed(Path point) throws IOException {
+        String failure = failure(point).orElse("");
+        synchronized (this) {
+            if (mountPoint == null) {
+                return true; // unstaged meanwhile
+            }
+            if (!failure.isEmpty() && !failure.equals(lastFailure)) {
+                LOG.warn("event=mount-failed volume={} cause=\"{}\"", id, failure);
+            }
+            lastFailure = failure;
+        }
+        return !failure.isEmpty();
+    }
+
+    /** Does nothing if the volume is staged at another path: that mount must keep its device. */
     void unstage(Path point) throws IOException, InterruptedException {
+        if (mountPoint().filter(current -> !current.equals(point)).isPresent()) {
+            return;
+        }
         if (machine.isMounted(point)) {
             flush(point); // umount writes nothing while another mount namespace still shows the file system
             machine.run("umount", point);
+        }
+        synchronized (this) {
+            mountPoint = null;
+            lastFailure = "";
         }
         Files.deleteIfExists(noteFile());
         device.remove();
         parts.close();
         filesBytes = 0;
         Files.deleteIfExists(scratchFile());
-        Files.deleteIfExists(folder);
+        if (Files.exists(folder)) {
+            AtomicFile.removeDrafts(folder);
+            Files.delete(folder);
+        }
     }
 
     private void flush(Path point) {

@@ -184,6 +184,61 @@ class StorageServiceTest {
         }
     }
 
+    @Test
+    void nbdServerDisconnectsAClientWithUnknownFlags() throws Exception {
+        Path socket = folder.resolve("nbd-flags");
+        try (NbdServer _ = new NbdServer(socket, volume);
+                NbdClient client = new NbdClient(socket)) {
+            client.greet(1 | 1 << 7);
+
+            assertThat(client.isDisconnected()).isTrue();
+        }
+    }
+
+    @Test
+    void nbdErrorsAndZeroesFollowTheProtocol() throws Exception {
+        Path socket = folder.resolve("nbd-errors");
+        try (NbdServer _ = new NbdServer(socket, volume);
+                NbdClient client = new NbdClient(socket)) {
+            client.greet(3);
+            client.chooseDefaultExport();
+
+            assertThat(client.request(NbdClient.TRIM, 0, SIZE, 4096)).isEqualTo(NbdClient.EINVAL);
+            assertThat(client.request(NbdClient.WRITE_ZEROES, 0, SIZE, 4096)).isEqualTo(NbdClient.ENOSPC);
+            assertThat(client.request(NbdClient.TRIM, NbdClient.NO_HOLE, 0, 4096))
+                    .isEqualTo(NbdClient.EINVAL);
+            assertThat(client.request(NbdClient.WRITE_ZEROES, 1 << 9, 0, 4096)).isEqualTo(NbdClient.EINVAL);
+            assertThat(client.request(NbdClient.WRITE_ZEROES, NbdClient.NO_HOLE, 4096, 3 * MIB))
+                    .isZero();
+            assertThat(client.request(NbdClient.WRITE_ZEROES, 0, 7 * MIB, MIB)).isZero();
+        }
+        Arrays.fill(content, 4096, 4096 + 3 * MIB, (byte) 0);
+        Arrays.fill(content, 7 * MIB, SIZE, (byte) 0);
+
+        assertThat(Arrays.mismatch(read(volume, 0, SIZE), content)).isNegative();
+        eventually()
+                .untilAsserted(() -> assertThat(
+                                survey(Map.of()).reports().get("node-2").copies())
+                        .as("only the zeroes without NO_HOLE free their space")
+                        .containsEntry(id, 7L * MIB));
+    }
+
+    @Test
+    void syncProblemsLastFromTheStopOfAServiceUntilItsReplicaHasCaughtUp() throws Exception {
+        zone.stop(2);
+        change(0, 4096);
+        eventually()
+                .untilAsserted(() -> assertThat(zone.service(4).syncProblems())
+                        .contains("the replica of " + id + " on node-2 is not in sync"));
+
+        zone.start(2);
+
+        eventually()
+                .until(() -> IntStream.rangeClosed(1, 4)
+                        .allMatch(node -> zone.service(node).syncProblems().isEmpty()));
+        assertThat(zone.state(id).copies().inStep()).containsOnlyKeys("node-1", "node-2", "node-3");
+    }
+
     /** longhorn/longhorn#1940: all was rebuilt after every restart. #7425: the copy that was behind won. */
     @Test
     void copyThatWasAwayGetsOnlyWhatChanged() throws Exception {

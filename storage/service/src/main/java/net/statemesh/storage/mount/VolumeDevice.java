@@ -1,0 +1,45 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.storage.mount;
+
+import java.io.IOException;
+import java.time.Duration;
+
+/** The layers below the file system of one volume: the attachment to its replicas, and the block device that exposes them to the kernel. */
+interface VolumeDevice {
+    /** One use of the volume on this node. Closing it leaves the block device in place for the next process. */
+    interface Attachment extends AutoCloseable {
+        /** Waits until the volume serves requests. The IOException says why it does not. */
+        void awaitReady(Duration timeout) throws IOException, InterruptedException;
+
+        /** Creates the block device, and serves it until the result is closed. */
+        AutoCloseable connect() throws IOException, InterruptedException;
+
+        /** Serves the block device that an earlier process created. */
+        AutoCloseable resume() throws IOException, InterruptedException;
+
+        byte[] firstBlock() throws IOException, InterruptedException;
+
+        long sizeBytes();
+
+        /** Whether the volume was closed, deleted or attached to another node. */
+        boolean hasEnded();
+
+        void beforeSnapshots(Runnable flush);
+
+        @Override
+        void close();
+    }
+
+    /** Returns at once. {@link net.statemesh.storage.head.Claim} describes the last two parameters. */
+    Attachment attach(String key, long attachment, boolean isResumed);
+
+    /** Exposes the first {@code sizeBytes} of the volume as a block device for as long as anything uses it. */
+    void hold(long sizeBytes, Device.Use use) throws IOException, InterruptedException;
+
+    boolean isConnected() throws IOException;
+
+    /** Fails all pending and future requests. */
+    void cut() throws IOException;
+
+    void remove() throws IOException, InterruptedException;
+}
