@@ -19,10 +19,21 @@ import net.statemesh.launcher.supervisor.ComponentSpec;
 public final class Leftovers {
     private Leftovers() {}
 
-    /** Number of the zone: what the kernel knows comes first, zone.json may be damaged. */
+    /**
+     * The network number of the zone. The kernel is asked first, because zone.json may be damaged. The number in zone.json does not count while
+     * another zone uses it: its processes and interfaces are not this zone's to remove.
+     */
     public static Optional<Integer> network(ZoneFolder folder) throws IOException {
         Optional<Integer> known = Underlay.existing(folder);
-        return known.isPresent() ? known : readableZone(folder).map(ZoneRecord::network);
+        if (known.isPresent()) {
+            return known;
+        }
+        Optional<Integer> recorded = readableZone(folder).map(ZoneRecord::network);
+        boolean isTaken = recorded.isPresent()
+                && Underlay.owner(recorded.get())
+                        .filter(owner -> !owner.isEmpty())
+                        .isPresent();
+        return isTaken ? Optional.empty() : recorded;
     }
 
     /** The zone as far as zone.json can be read. */
