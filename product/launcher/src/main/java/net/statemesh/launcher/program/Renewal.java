@@ -22,8 +22,8 @@ import net.statemesh.launcher.process.Termination;
 import net.statemesh.launcher.supervisor.ComponentRecord;
 
 /**
- * Renews certificates before they end. A process reads its certificate when it starts, so those that got a new one are ended, and
- * the supervisor starts them again; what customers run goes on.
+ * Renews certificates before they expire. A process reads its certificate at startup, so those that received a new one are terminated, and the
+ * supervisor starts them again; workloads keep running. Storage services are left to {@link StorageRenewal}, which restarts one at a time.
  */
 public final class Renewal {
     private static final Logger LOG = Logger.getLogger(Renewal.class.getName());
@@ -64,7 +64,11 @@ public final class Renewal {
     /** Processes that started before their certificate was written, in this pass or in one that was cut off. */
     List<ComponentRecord> outdated(Site site) throws IOException {
         List<ComponentRecord> outdated = new ArrayList<>();
-        for (Component component : Programs.components(site)) {
+        List<Component> components = Programs.SUPERVISED.stream()
+                .filter(program -> !(program instanceof StorageProgram))
+                .flatMap(program -> program.components(site).stream())
+                .toList();
+        for (Component component : components) {
             Optional<ComponentRecord> running =
                     ComponentRecord.read(folder, component.name()).filter(ComponentRecord::isAlive);
             if (running.isPresent() && isOlder(Instant.parse(running.get().since()), component.identities())) {

@@ -6,6 +6,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -45,6 +46,9 @@ public final class StorageProgram implements Program {
     private static final String NAME = "storage";
 
     private static final Duration FLUSHING = Duration.ofMinutes(1);
+    /** Responds with 503 and one line per problem while a volume of the node is not in sync. */
+    static final String SYNCED = "/synced";
+
     static final long RESERVED_BYTES = 1L << 30;
 
     private static String address(NodeRecord node) {
@@ -65,7 +69,7 @@ public final class StorageProgram implements Program {
         return new Credentials(folder.certificate(identity), folder.key(identity), folder.certificate(ZonePki.ZONE_CA));
     }
 
-    private static String status(NodeRecord node) {
+    static String status(NodeRecord node) {
         return StoragePlaces.at(node.address(), StoragePlaces.STATUS_PORT);
     }
 
@@ -140,10 +144,16 @@ public final class StorageProgram implements Program {
                         Map.of(
                                 "/readyz",
                                 () -> Page.verdict(service.complaint().isEmpty(), service.complaint()),
+                                SYNCED,
+                                () -> synced(service.syncProblems()),
                                 Metrics.PATH,
                                 metrics::page))) {
             life.untilSignalled();
         }
+    }
+
+    private static Page synced(List<String> problems) {
+        return Page.verdict(problems.isEmpty(), problems.isEmpty() ? "in sync" : String.join("\n", problems));
     }
 
     private record OnNode(String name, Site site, NodeRecord node) implements Component {
@@ -186,6 +196,13 @@ public final class StorageProgram implements Program {
 
         @Override
         public Optional<String> missing(ApiClient api) {
+            try {
+                if (new StorageRenewal(site, Clock.systemUTC()).isOutdated(name)) {
+                    return Optional.of("it restarts with its renewed certificate once all volumes are in sync");
+                }
+            } catch (IOException e) {
+                return Optional.of("its certificate cannot be read: " + e.getMessage());
+            }
             return Listening.at(status(node)) ? Optional.empty() : Optional.of("nothing listens at " + status(node));
         }
     }

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.util.Map;
 import java.util.Optional;
+import net.statemesh.daemon.Daemon;
 import net.statemesh.daemon.Metrics;
 import net.statemesh.daemon.StatusPages;
 import net.statemesh.launcher.component.Site;
@@ -52,7 +53,8 @@ final class SupervisorProgram implements Program {
         try (RoleLife life = new RoleLife();
                 Supervisor supervisor = new Supervisor(folder, clock)) {
             supervisor.start(config, new Renewal(folder, clock)::run);
-            try (Metrics metrics = new Metrics(supervisor.figures());
+            try (Daemon _ = StorageRenewal.start(folder, clock);
+                    Metrics metrics = new Metrics(supervisor.figures());
                     StatusPages _ = StatusPages.start(address(folder), Map.of(Metrics.PATH, metrics::page))) {
                 life.untilSignalled();
             }

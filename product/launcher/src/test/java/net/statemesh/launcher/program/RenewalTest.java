@@ -11,6 +11,7 @@ import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.List;
 import net.statemesh.launcher.component.Site;
 import net.statemesh.launcher.folder.JsonFile;
@@ -58,6 +59,20 @@ class RenewalTest {
         assertThat(renewal.outdated(site()))
                 .extracting(ComponentRecord::name)
                 .containsExactlyInAnyOrder("master", "agent-node-2");
+    }
+
+    @Test
+    void storageServicesAreLeftToTheRollingRestart() throws IOException {
+        running("storage-node-1", start.plus(Duration.ofMinutes(1)));
+        running("storage-node-2", start.plus(Duration.ofMinutes(1)));
+        renewed("storage-node-2");
+
+        assertThat(renewal.outdated(site())).isEmpty();
+        assertThat(new StorageRenewal(site(), Clock.offset(Clock.systemUTC(), Duration.ofHours(1))).outdated())
+                .containsExactly("storage-node-2");
+        assertThat(new StorageRenewal(site(), Clock.fixed(start, ZoneOffset.UTC)).outdated())
+                .as("after the clock was set back")
+                .isEmpty();
     }
 
     private Site site() {
