@@ -19,6 +19,7 @@ import net.statemesh.launcher.process.ProcessTable;
 import net.statemesh.launcher.process.Termination;
 import net.statemesh.launcher.program.Program;
 import net.statemesh.launcher.program.Programs;
+import net.statemesh.launcher.program.ValidatorProgram;
 import net.statemesh.launcher.supervisor.ComponentRecord;
 import net.statemesh.launcher.supervisor.SupervisorProcess;
 
@@ -60,6 +61,10 @@ public final class Down {
 
     private void stopInOrder(ZoneRecord zone) throws IOException {
         Site site = new Site(folder, zone);
+        // first of all, because the chain would count the slots that stopped towers miss
+        for (Component validator : new ValidatorProgram().components(site)) {
+            stop(validator.name());
+        }
         for (Program program : Programs.SUPERVISED.reversed()) {
             program.beforeEnd(site, longestGrace);
             for (Component component : program.components(site)) {

@@ -55,6 +55,11 @@ public final class TowerProgram implements Program {
         return node.address() + ":" + STATUS_PORT;
     }
 
+    /** Where the Tower Services listen once they run. */
+    static List<String> statusAddresses(Site site) {
+        return nodes(site).stream().map(TowerProgram::status).toList();
+    }
+
     private static List<NodeRecord> nodes(Site site) {
         return site.chain().elections() ? site.zone().nodes() : List.of();
     }

@@ -189,9 +189,11 @@ public final class ValidatorProgram implements Program {
                                     .toList())));
         }
 
+        /** The chain counts slots from its first block on, so it starts after the towers, which would otherwise miss some and be jailed. */
         @Override
         public ComponentSpec spec(Launch launch) throws IOException {
-            return launch.ofProduct(name(), NAME, config(), List.of());
+            return launch.ofProduct(name(), NAME, config(), List.of())
+                    .startingAfter(TowerProgram.statusAddresses(site));
         }
 
         @Override

@@ -9,7 +9,8 @@ import java.util.Map;
  *
  * @param membershipFiles cgroup.procs of the control groups it belongs to
  * @param needs where something must listen before this is started: the path of a Unix socket, or host:port
- * @param version of its program and configuration: a process that was started with another one is started anew
+ * @param version of its program and configuration: a process that was started with another one is restarted
+ * @param startsAfter addresses as in {@code needs}, but only the first start waits for them, and for a minute at most
  */
 public record ComponentSpec(
         String name,
@@ -17,7 +18,8 @@ public record ComponentSpec(
         Map<String, String> environment,
         List<String> membershipFiles,
         List<String> needs,
-        String version) {
+        String version,
+        List<String> startsAfter) {
     /** Marks every process of a zone in its environment with the zone's folder, so that it is found even without any record. */
     public static final String ZONE_VARIABLE = "STATEMESH_ZONE_FOLDER";
 
@@ -26,5 +28,20 @@ public record ComponentSpec(
         environment = Map.copyOf(environment);
         membershipFiles = List.copyOf(membershipFiles);
         needs = List.copyOf(needs);
+        startsAfter = startsAfter == null ? List.of() : List.copyOf(startsAfter); // earlier versions wrote none
+    }
+
+    public ComponentSpec(
+            String name,
+            List<String> command,
+            Map<String, String> environment,
+            List<String> membershipFiles,
+            List<String> needs,
+            String version) {
+        this(name, command, environment, membershipFiles, needs, version, List.of());
+    }
+
+    public ComponentSpec startingAfter(List<String> addresses) {
+        return new ComponentSpec(name, command, environment, membershipFiles, needs, version, addresses);
     }
 }

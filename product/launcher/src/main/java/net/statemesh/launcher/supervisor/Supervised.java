@@ -25,6 +25,7 @@ final class Supervised {
     private static final long NEEDS_POLL_MILLIS = 50;
     private static final long POWER_POLL_MILLIS = 200;
     private static final long GRACE_MILLIS = 10_000;
+    private static final Duration STARTS_AFTER_LIMIT = Duration.ofMinutes(1);
 
     private final ComponentSpec spec;
     private final ZoneFolder folder;
@@ -94,11 +95,20 @@ final class Supervised {
         if (Files.exists(folder.powerOff(spec.name())) || isAsleep()) {
             pause = RestartPause.FRESH;
             later(POWER_POLL_MILLIS, this::startWhenNeedsAreMet);
-        } else if (spec.needs().stream().allMatch(Listening::at)) {
+        } else if (spec.needs().stream().allMatch(Listening::at) && !waitsForOthers()) {
             start();
         } else {
             later(NEEDS_POLL_MILLIS, this::startWhenNeedsAreMet);
         }
+    }
+
+    private boolean waitsForOthers() {
+        return !startedBefore
+                && Duration.between(Instant.parse(record.since()), clock.instant())
+                                .abs()
+                                .compareTo(STARTS_AFTER_LIMIT)
+                        < 0
+                && !spec.startsAfter().stream().allMatch(Listening::at);
     }
 
     private void start() {

@@ -5,12 +5,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
+import java.net.StandardProtocolFamily;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.ServerSocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
 import net.statemesh.launcher.folder.JsonFile;
 import net.statemesh.launcher.folder.ZoneFolder;
 import net.statemesh.launcher.process.ProcessTable;
@@ -195,6 +202,38 @@ class SupervisorTest {
         assertThat(Files.readString(folder.log("sleeper")))
                 .doesNotContain("JAVA_HOME")
                 .doesNotContain("USER");
+    }
+
+    @Test
+    void firstStartWaitsForWhatItStartsAfterAndARestartDoesNot() throws IOException {
+        Path socket = root.resolve("tower.sock");
+        ComponentSpec spec = component("waiting", List.of("sleep", "1000")).startingAfter(List.of(socket.toString()));
+        try (Supervisor _ = supervise(spec)) {
+            assertThat(folder.componentRecord("waiting")).doesNotExist();
+            ComponentRecord first;
+            try (ServerSocketChannel _ =
+                    ServerSocketChannel.open(StandardProtocolFamily.UNIX).bind(UnixDomainSocketAddress.of(socket))) {
+                first = awaitRunning("waiting", 0);
+            }
+
+            assertThat(Termination.kill(first.process())).isTrue();
+            awaitRunning("waiting", 1);
+        }
+    }
+
+    @Test
+    void componentStartsAfterAMinuteIfTheOthersNeverDo() throws IOException {
+        AtomicReference<Instant> now = new AtomicReference<>(Instant.EPOCH);
+        InstantSource time = now::get;
+        ComponentSpec spec = component("waiting", List.of("sleep", "1000"))
+                .startingAfter(List.of(root.resolve("never.sock").toString()));
+        try (Supervisor supervisor = new Supervisor(folder, time.withZone(ZoneOffset.UTC))) {
+            supervisor.start(new SupervisorConfig(root.toString(), List.of(spec)), () -> {});
+            assertThat(folder.componentRecord("waiting")).doesNotExist();
+
+            now.set(Instant.EPOCH.plusSeconds(60));
+            awaitRunning("waiting", 0);
+        }
     }
 
     private Supervisor supervise(ComponentSpec... specs) {
