@@ -73,6 +73,7 @@
     <protobuf.version>4.36.2</protobuf.version>
     <micrometer.version>1.17.2</micrometer.version>
     <bouncycastle.version>1.86</bouncycastle.version>
+    <jagged.version>1.0.0</jagged.version>
     <ratis.version>3.3.0</ratis.version>
     <awssdk.version>2.56.0</awssdk.version>
     <junit.version>6.1.3</junit.version>
@@ -418,6 +419,12 @@
         <groupId>org.bouncycastle</groupId>
         <artifactId>bcprov-jdk18on</artifactId>
         <version>${bouncycastle.version}</version>
+      </dependency>
+      <!-- the age file format, for zone backups -->
+      <dependency>
+        <groupId>com.exceptionfactory.jagged</groupId>
+        <artifactId>jagged-framework</artifactId>
+        <version>${jagged.version}</version>
       </dependency>
       <!-- BLS12-381 -->
       <dependency>

@@ -27,11 +27,13 @@ import net.statemesh.launcher.command.NodeShieldCommand;
 import net.statemesh.launcher.command.StatusCommand;
 import net.statemesh.launcher.command.TrustCommand;
 import net.statemesh.launcher.command.UpCommand;
+import net.statemesh.launcher.command.ZoneBackupCommand;
 import net.statemesh.launcher.command.ZoneChartCommand;
 import net.statemesh.launcher.command.ZoneFolderCommand;
 import net.statemesh.launcher.command.ZoneImageCommand;
 import net.statemesh.launcher.command.ZoneInstallCommand;
 import net.statemesh.launcher.command.ZoneInviteCommand;
+import net.statemesh.launcher.command.ZoneRestoreCommand;
 import net.statemesh.launcher.command.ZoneUninstallCommand;
 import net.statemesh.launcher.person.Surroundings;
 import net.statemesh.launcher.person.Typed;
@@ -127,6 +129,12 @@ public final class Main {
                 CommandEntry.group(
                         "zone",
                         "Install and administer a zone.",
+                        CommandEntry.leaf(
+                                "backup",
+                                "Write the state of a zone on this machine to an encrypted file.",
+                                ZoneBackupCommand::new),
+                        CommandEntry.leaf(
+                                "restore", "Restore a zone on this machine from a backup.", ZoneRestoreCommand::new),
                         CommandEntry.leaf(
                                 "install",
                                 "Install or upgrade a zone on an existing Kubernetes cluster.",

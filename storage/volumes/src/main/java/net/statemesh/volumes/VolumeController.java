@@ -117,6 +117,12 @@ public final class VolumeController implements AutoCloseable {
         });
         CopyPlacement placement = new CopyPlacement(zone.hosts(), zone.volumes());
         for (Volume volume : volumes) {
+            String id = volume.getMetadata().getName();
+            Optional<Volume> restored = zone.find(id).flatMap(state -> RestoredVolume.updated(volume, state));
+            if (restored.isPresent()) {
+                begin(id, () -> objects.client.resource(restored.get()).update() != null);
+                continue;
+            }
             begin(
                     volume.getMetadata().getName(),
                     () -> new Reconciliation(means, volume, claims.get(Cache.metaNamespaceKeyFunc(volume)))

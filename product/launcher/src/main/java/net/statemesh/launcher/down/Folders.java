@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Removal of files. */
-final class Folders {
+public final class Folders {
     private Folders() {}
 
     static void deleteMatching(Path folder, Predicate<String> name) throws IOException {
@@ -31,7 +31,7 @@ final class Folders {
     }
 
     /** The folder and everything in it; links are removed, not followed. */
-    static void deleteTree(Path root) throws IOException {
+    public static void deleteTree(Path root) throws IOException {
         if (!Files.exists(root)) {
             return;
         }

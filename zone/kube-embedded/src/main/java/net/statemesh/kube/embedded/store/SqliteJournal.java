@@ -62,7 +62,7 @@ final class SqliteJournal implements Journal {
         }
     }
 
-    private static void refuseLaterFormat(Statement statement) throws SQLException {
+    static void refuseLaterFormat(Statement statement) throws SQLException {
         if (number(statement, "PRAGMA user_version") > USER_VERSION) {
             throw new SQLException("it was written by a later version of StateMesh; start that version");
         }

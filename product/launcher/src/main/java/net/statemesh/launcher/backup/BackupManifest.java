@@ -1,0 +1,26 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.launcher.backup;
+
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * The first entry of a zone backup.
+ *
+ * @param createdAt an ISO 8601 instant
+ * @param authority the zone's CA certificate in PEM, which identifies the zone
+ * @param volumeKeys the ids of the volumes whose keys the backup holds
+ * @param images whether it holds the content of the zone's registry
+ */
+public record BackupManifest(
+        int format, String zone, String createdAt, String authority, List<String> volumeKeys, boolean images) {
+    /** The format that this version writes, and the latest one that it reads. */
+    static final int FORMAT = 1;
+
+    public BackupManifest {
+        Objects.requireNonNull(zone, "zone");
+        Objects.requireNonNull(createdAt, "createdAt");
+        Objects.requireNonNull(authority, "authority");
+        volumeKeys = List.copyOf(volumeKeys);
+    }
+}

@@ -1,0 +1,68 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.launcher.backup;
+
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import net.statemesh.api.ApiGroup;
+import net.statemesh.api.SystemNames;
+import net.statemesh.api.volume.VolumeNames;
+import net.statemesh.kube.embedded.store.ObjectKey;
+import net.statemesh.kube.embedded.store.StoreFile;
+import net.statemesh.volumes.RestoredVolume;
+
+/** Prepares the objects of a backup for a zone in which time has passed since. */
+final class RestoredObjects {
+    /** More than any zone writes between a backup and its restore. */
+    private static final long SKIPPED_REVISIONS = 1_000_000_000;
+
+    private static final JsonMapper JSON = new JsonMapper();
+
+    private RestoredObjects() {}
+
+    /** The ids of the volumes whose keys are in a store. */
+    static List<String> volumeKeys(Path file) throws IOException {
+        try (StoreFile store = StoreFile.open(file)) {
+            return store.keys("secrets").stream()
+                    .filter(key -> key.namespace().equals(VolumeNames.KEY_NAMESPACE))
+                    .map(ObjectKey::name)
+                    .filter(RestoredObjects::isVolumeId)
+                    .toList();
+        }
+    }
+
+    static boolean isVolumeId(String name) {
+        return name.startsWith(VolumeNames.idOfClaim(""));
+    }
+
+    static void prepare(Path file, Instant now, boolean hasNewChain) throws IOException {
+        try (StoreFile store = StoreFile.open(file)) {
+            store.skipRevisions(SKIPPED_REVISIONS);
+            for (ObjectKey key : store.keys("volumes." + ApiGroup.GROUP)) {
+                store.replace(key, JSON.writeValueAsBytes(protect((ObjectNode) JSON.readTree(store.read(key)), now)));
+            }
+            if (hasNewChain) {
+                // the master would keep the old chain's election, whose epoch is higher than any of the new one
+                store.delete(new ObjectKey("configmaps", SystemNames.NAMESPACE, SystemNames.NODE_SET_CONFIG_MAP));
+            }
+        }
+    }
+
+    /**
+     * An old object must not destroy newer data. A volume that was deleted at the time of the backup may be in use again, so its retention
+     * period restarts; the annotation makes the controller keep the snapshots that were taken since.
+     */
+    private static ObjectNode protect(ObjectNode volume, Instant now) {
+        String time = now.truncatedTo(ChronoUnit.SECONDS).toString();
+        volume.withObject("/metadata/annotations").put(RestoredVolume.ANNOTATION, time);
+        volume.withObject("/spec").put("purge", false);
+        if (!volume.at("/status/deletedAt").asText().isEmpty()) {
+            volume.withObject("/status").put("deletedAt", time);
+        }
+        return volume;
+    }
+}

@@ -1,0 +1,99 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.launcher.command;
+
+import java.io.Console;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import net.statemesh.api.error.StateMeshException;
+import net.statemesh.cli.Environment;
+import net.statemesh.launcher.backup.ZoneBackupErrors;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The passphrase of a zone backup. It is never an argument, because every user of the machine can read arguments. */
+final class PassphraseOption {
+    /** Not the variable of volume backups: the owners of a project can read that passphrase. */
+    static final String VARIABLE = "STATEMESH_ZONE_PASSPHRASE";
+
+    private static final int MIN_CHARACTERS = 12;
+    private static final int MAX_BYTES = 1024;
+
+    @Option(
+            names = "--passphrase-file",
+            paramLabel = "FILE",
+            description =
+                    "Read the passphrase from the first line of FILE, or from standard input for '-' (default: the environment variable "
+                            + VARIABLE + ", or a prompt).")
+    private @Nullable Path file;
+
+    /** For a new backup: a prompt asks twice, and a short passphrase is refused. */
+    String chosen(Environment environment) {
+        String passphrase = given(environment).orElseGet(() -> {
+            String first = prompt(environment, "Passphrase for the backup: ");
+            if (!first.equals(prompt(environment, "Repeat the passphrase: "))) {
+                throw refused("the two passphrases differ.");
+            }
+            return first;
+        });
+        if (passphrase.codePointCount(0, passphrase.length()) < MIN_CHARACTERS) {
+            throw refused("the passphrase is too short: it needs at least " + MIN_CHARACTERS + " characters.");
+        }
+        return passphrase;
+    }
+
+    /** For an existing backup. */
+    String known(Environment environment) {
+        String passphrase = given(environment).orElseGet(() -> prompt(environment, "Passphrase of the backup: "));
+        if (passphrase.isEmpty()) {
+            throw refused("the passphrase is empty.");
+        }
+        return passphrase;
+    }
+
+    private Optional<String> given(Environment environment) {
+        Path source = file;
+        if (source == null) {
+            return Optional.ofNullable(environment.variables().get(VARIABLE));
+        }
+        try (InputStream in = source.toString().equals("-") ? environment.in() : Files.newInputStream(source)) {
+            // a decoder reports bytes that are not UTF-8; replacing them would weaken the passphrase unnoticed
+            byte[] bytes = in.readNBytes(MAX_BYTES + 1);
+            if (bytes.length > MAX_BYTES) {
+                throw refused("--passphrase-file " + source + " has more than " + MAX_BYTES + " bytes.");
+            }
+            String text = StandardCharsets.UTF_8
+                    .newDecoder()
+                    .decode(ByteBuffer.wrap(bytes))
+                    .toString();
+            return Optional.of(
+                    text.replaceFirst("^\uFEFF", "").lines().findFirst().orElse(""));
+        } catch (IOException e) {
+            throw refused("--passphrase-file " + source + " cannot be read as UTF-8 text: " + e + ".");
+        }
+    }
+
+    private static String prompt(Environment environment, String question) {
+        Console terminal = environment.inIsTerminal() ? System.console() : null;
+        char[] typed = terminal == null ? null : terminal.readPassword("%s", question);
+        if (typed == null) {
+            throw refused("no passphrase was given, and there is no terminal to ask for one.");
+        }
+        return new String(typed);
+    }
+
+    private static StateMeshException refused(String sentence) {
+        return new StateMeshException(
+                ZoneBackupErrors.BAD_PASSPHRASE,
+                sentence,
+                List.of(),
+                List.of(
+                        "put it in a file: --passphrase-file FILE",
+                        "or set " + VARIABLE + "; sudo passes it on only with --preserve-env=" + VARIABLE));
+    }
+}

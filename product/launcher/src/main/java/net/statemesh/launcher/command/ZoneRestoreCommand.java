@@ -1,0 +1,148 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.launcher.command;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import net.statemesh.api.volume.VolumeNames;
+import net.statemesh.cli.Confirmation;
+import net.statemesh.cli.Session;
+import net.statemesh.cli.output.Console;
+import net.statemesh.cli.output.OutputOption;
+import net.statemesh.launcher.backup.BackupManifest;
+import net.statemesh.launcher.backup.RestoreResult;
+import net.statemesh.launcher.backup.ZoneRestore;
+import net.statemesh.launcher.folder.ChainRecord;
+import net.statemesh.launcher.folder.ZoneFolder;
+import net.statemesh.launcher.person.Person;
+import net.statemesh.launcher.person.Typed;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code statemesh zone restore FILE}. */
+@Command(
+        description = {
+            "Restore a backup into an empty folder (--data DIR), or into the stopped zone that it was taken from.",
+            "The whole file is verified before anything is changed, and no existing file is overwritten. Start the zone afterwards with 'statemesh up'.",
+            "An existing chain is left as it is. Without one, the zone starts a new chain with new keys."
+        },
+        footer = {
+            "",
+            "Examples:",
+            "  statemesh zone restore zone.age --verify",
+            "  sudo statemesh zone restore zone.age --data /srv/zone"
+        },
+        mixinStandardHelpOptions = true)
+public final class ZoneRestoreCommand implements Callable<Integer> {
+    private static final int MAX_LISTED = 5;
+
+    private final Session session;
+
+    @Spec
+    private CommandSpec command = CommandSpec.create();
+
+    @Parameters(paramLabel = "FILE", description = "A file written by 'statemesh zone backup'.")
+    private Path file = Path.of("");
+
+    @Option(names = "--verify", description = "Only check that the file is complete and that the passphrase opens it.")
+    private boolean onlyVerifies;
+
+    @Option(
+            names = "--replace",
+            description = "Move the zone's existing API store aside, and use the one from the backup.")
+    private boolean replacesStore;
+
+    @Mixin
+    private final PassphraseOption passphrase = new PassphraseOption();
+
+    @Mixin
+    private final Confirmation confirmation = new Confirmation();
+
+    @Mixin
+    private final OutputOption output = new OutputOption();
+
+    public ZoneRestoreCommand(Session session) {
+        this.session = session;
+    }
+
+    @Override
+    public Integer call() throws IOException {
+        if (!onlyVerifies) {
+            RootOnly.require(session, command, "only root can write the keys and the API store of a zone.");
+        }
+        Console console = session.console();
+        ZoneRestore restore = new ZoneRestore(
+                passphrase.known(session.environment()), Clock.systemUTC(), line -> console.progress("  … " + line));
+        BackupManifest backup = restore.verify(file);
+        if (onlyVerifies) {
+            ZoneBackupCommand.Summary summary = ZoneBackupCommand.Summary.of(file, backup);
+            console.result(output.format().isDocument() ? Documents.render(output.format(), summary) : summary.text());
+            return 0;
+        }
+        ZoneFolder folder = ZoneChoice.existing(session);
+        ZoneRestore.check(backup, folder, replacesStore);
+        List<String> newer = ZoneRestore.volumesWithoutKey(backup, folder);
+        if (!newer.isEmpty()
+                && !confirmation.given(
+                        session,
+                        "The backup has no key for these newer volumes, whose replicas are deleted "
+                                + VolumeNames.KEPT.toDays() + " days after the zone starts: " + some(newer)
+                                + ". Restore it anyway?")) {
+            return 0;
+        }
+        Optional<Person> person = Person.behindRoot(session.environment().variables());
+        if (person.isPresent() && Files.notExists(folder.zoneJson())) {
+            person.get().makeFolder(folder.root());
+            person.get().own(folder.root());
+        }
+        RestoreResult result = restore.restore(file, backup, folder, replacesStore);
+        console.result(
+                output.format().isDocument()
+                        ? Documents.render(output.format(), result)
+                        : String.join("\n", lines(result, folder)));
+        return 0;
+    }
+
+    private List<String> lines(RestoreResult result, ZoneFolder folder) throws IOException {
+        List<String> lines = new ArrayList<>();
+        lines.add("Restored zone " + result.zone() + " as of " + result.createdAt() + " into " + folder.root() + ".");
+        lines.add("  Later changes are undone: revoke again any user or token that you revoked after that time.");
+        if (!result.replacedStore().isEmpty()) {
+            lines.add("  The previous API store is in " + result.replacedStore() + ".");
+        }
+        if (!result.volumesWithoutData().isEmpty()) {
+            lines.add("  These volumes have no data here; restore them from volume backups: "
+                    + some(result.volumesWithoutData()) + ".");
+        }
+        if (!result.images()) {
+            lines.add(
+                    "  The backup has no images. Deploy again every application whose image is missing from the zone's registry.");
+        }
+        if (result.newChain()) {
+            lines.add("  The zone starts a new chain. The keys of the old one are in "
+                    + folder.chain().resolve("recovered") + " and are not used.");
+        }
+        boolean hadNoElections = result.newChain()
+                && ChainRecord.in(folder).filter(ChainRecord::elections).isEmpty();
+        lines.add("  Next: "
+                + Typed.by(session.environment().variables())
+                        .asRoot("up" + (hadNoElections ? " --no-elections" : "") + " --data "
+                                + Typed.quoted(folder.root().toString())));
+        return lines;
+    }
+
+    private static String some(List<String> names) {
+        return names.size() <= MAX_LISTED
+                ? String.join(", ", names)
+                : String.join(", ", names.subList(0, MAX_LISTED)) + " and " + (names.size() - MAX_LISTED) + " more";
+    }
+}
