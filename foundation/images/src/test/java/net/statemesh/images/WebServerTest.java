@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
+import java.net.URI;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -82,7 +83,7 @@ class WebServerTest {
         write("index.html", "start");
         write("about.html", "about");
         write("100% wool/index.html", "sheep");
-        write("Menü/Frühstück & mehr?.txt", "soup");
+        write("menu/this & more?.txt", "bread");
         write("empty/picture.png", "p");
         try (ServedSite served = serve(first)) {
             assertThat(text(served.get("/100%25%20wool/"))).isEqualTo("sheep");
@@ -93,8 +94,11 @@ class WebServerTest {
             assertThat(header(served.get("//empty"), "Location"))
                     .isEqualTo("http://127.0.0.1:" + served.port() + "/empty/");
             assertThat(text(served.get("/about"))).isEqualTo("about");
-            assertThat(text(served.get("/Men%C3%BC/Fr%C3%BChst%C3%BCck%20&%20mehr%3F.txt")))
-                    .isEqualTo("soup");
+            assertThat(text(served.get("/menu/this%20&%20more%3F.txt"))).isEqualTo("bread");
+            // a URI names the bytes of a file, which a string cannot do in every locale
+            String breakfast = "menu/Fr%C3%BChst%C3%BCck.txt";
+            Files.writeString(Path.of(URI.create(first.resolve("srv/www").toUri() + breakfast)), "soup");
+            assertThat(text(served.get("/" + breakfast))).isEqualTo("soup");
             assertThat(served.get("/empty/").statusCode()).isEqualTo(404);
             assertThat(served.get("/..%2f..%2fetc/httpd/media-types").statusCode())
                     .isEqualTo(404);
