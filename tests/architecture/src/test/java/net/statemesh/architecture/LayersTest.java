@@ -3,20 +3,29 @@ package net.statemesh.architecture;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
-/** Holds the arrows of ARCHITECTURE.md: a room may know only the rooms listed beside it. */
+/** Enforces the dependency rules of ARCHITECTURE.md: a module may depend only on the modules listed for it. */
 class LayersTest {
-    /** Room (package below net.statemesh) to the rooms it may know. */
+    private static final Path KNOWN_CYCLES = Rooms.ROOT.resolve("tests/architecture/known-package-cycles.txt");
+
+    /** Maps each module, by its package below net.statemesh, to the modules that it may depend on. */
     private static final Map<String, List<String>> MAY_KNOW = Map.ofEntries(
             Map.entry("api.error", List.of()),
             Map.entry("machine", List.of()),
@@ -48,6 +57,10 @@ class LayersTest {
             Map.entry("lachesis.simulator", List.of("lachesis", "simulator")),
             Map.entry("block", List.of()),
             Map.entry("block.simulator", List.of("block", "simulator")),
+            Map.entry(
+                    "validator.simulator",
+                    List.of("contracts", "evm", "lachesis", "ledger", "simulator", "validator", "vdf")),
+            Map.entry("storage.cluster", List.of("block", "csi", "identity", "machine", "storage")),
             Map.entry("csi", List.of()),
             Map.entry("storage", List.of("block", "csi", "daemon", "identity", "machine")),
             Map.entry("volumes", List.of("api", "block", "daemon", "identity", "machine", "storage")),
@@ -89,6 +102,25 @@ class LayersTest {
                             "validator",
                             "vdf")));
 
+    /** The entry points of benchmarks and simulations, which may use every module. */
+    private static final Set<String> TOOLS = Set.of("bench", "sim");
+
+    /** Reads the sources, because a new module need not be on this test's class path yet. */
+    @Test
+    void everyPackageBelongsToAListedModule() {
+        Set<String> unlisted = Rooms.packages().stream()
+                .filter(name -> room(name).isEmpty())
+                .filter(name -> TOOLS.stream().noneMatch(tool -> isWithin(name, tool)))
+                .collect(Collectors.toCollection(TreeSet::new));
+
+        assertThat(unlisted).as("packages without an entry in MAY_KNOW").isEmpty();
+    }
+
+    @Test
+    void everyListedModuleExists() {
+        assertThat(Rooms.packages().stream().map(LayersTest::room)).containsAll(MAY_KNOW.keySet());
+    }
+
     @TestFactory
     Stream<DynamicTest> roomsKnowOnlyWhatLiesBelow() {
         return MAY_KNOW.keySet().stream()
@@ -99,13 +131,23 @@ class LayersTest {
                                 .that(liveIn(List.of(room)))
                                 .should()
                                 .dependOnClassesThat(liveIn(othersThan(room)))
-                                .allowEmptyShould(true)
                                 .check(Rooms.CLASSES)));
     }
 
     @Test
-    void packagesHaveNoCycles() {
+    void packagesHaveNoCycles() throws IOException {
         slices().matching("net.statemesh.(*)..").should().beFreeOfCycles().check(Rooms.CLASSES);
+
+        Set<String> found = PackageCycles.dependencies(PackageCycles.graphOf(Rooms.CLASSES));
+        Set<String> known = Files.readAllLines(KNOWN_CYCLES).stream()
+                .filter(line -> !line.isBlank() && !line.startsWith("#"))
+                .collect(Collectors.toSet());
+        List<String> changes = PackageCycles.difference(known, found);
+        assertThat(changes)
+                .withFailMessage(
+                        "Break each new cycle (+), and delete each line that is gone (-) from %s:%n%s",
+                        KNOWN_CYCLES, String.join("\n", changes))
+                .isEmpty();
     }
 
     @Test
@@ -125,14 +167,18 @@ class LayersTest {
     }
 
     private static DescribedPredicate<JavaClass> liveIn(List<String> rooms) {
-        return DescribedPredicate.describe("live in " + rooms, type -> rooms.contains(room(type)));
+        return DescribedPredicate.describe("live in " + rooms, type -> rooms.contains(room(type.getPackageName())));
     }
 
-    /** A room may be a package of another room's: the longest name counts. */
-    private static String room(JavaClass type) {
+    /** A module's package may lie inside that of another module, so the longest name counts. Empty for an unlisted package. */
+    private static String room(String packageName) {
         return MAY_KNOW.keySet().stream()
-                .filter(room -> (type.getPackageName() + ".").startsWith("net.statemesh." + room + "."))
+                .filter(room -> isWithin(packageName, room))
                 .max(Comparator.comparingInt(String::length))
                 .orElse("");
+    }
+
+    private static boolean isWithin(String packageName, String room) {
+        return (packageName + ".").startsWith("net.statemesh." + room + ".");
     }
 }

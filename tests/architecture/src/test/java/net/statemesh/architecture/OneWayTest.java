@@ -19,8 +19,8 @@ class OneWayTest {
     private static final Set<String> MOVERS = Set.of(
             LogRotation.class.getName(), RegistryStorage.class.getName(), "net.statemesh.node.volume.PublishedFiles");
 
-    /** What it starts outlives it. */
-    private static final Set<String> STARTERS = Set.of(DetachedProcess.class.getName());
+    /** What they start outlives the call. */
+    private static final Set<String> STARTERS = Set.of(DetachedProcess.class.getName(), "net.statemesh.anvil.Anvil");
 
     @Test
     void filesAreReplacedByAtomicFile() {

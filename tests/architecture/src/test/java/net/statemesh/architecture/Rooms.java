@@ -10,7 +10,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -51,6 +53,20 @@ final class Rooms {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** The packages of all modules that contain a main class. */
+    static Set<String> packages() {
+        Set<String> packages = new TreeSet<>();
+        for (Path room : all().values()) {
+            for (Path file : sources(room)) {
+                packages.add(room.resolve("src/main/java")
+                        .relativize(file.getParent())
+                        .toString()
+                        .replace('/', '.'));
+            }
+        }
+        return packages;
     }
 
     private static List<String> matches(Pattern pattern, Path file) {
