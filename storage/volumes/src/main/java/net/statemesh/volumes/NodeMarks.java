@@ -15,9 +15,9 @@ import net.statemesh.api.StatusConditions;
 import net.statemesh.block.catalog.Dependence;
 import net.statemesh.storage.catalog.View;
 
-/** Says on each Node whether volumes count on it, which a drain waits for. */
+/** Sets a condition on each Node that says whether volumes depend on it. A drain waits for that condition. */
 record NodeMarks(ZoneObjects objects, Clock clock) {
-    private static final String FREE = "volumes can do without it";
+    private static final String FREE = "no volume depends on this node";
 
     void write(View zone) {
         if (zone.voters().isEmpty()) {

@@ -93,10 +93,7 @@ final class BackUpVolume extends VolumeVerb {
             credentials.put(key, access);
             console.progress("  using new credentials for " + url + " (access key " + access.accessKey() + ")");
         }
-        if (!access.sessionToken().isEmpty()) {
-            warn("the access key is temporary, so daily backups will fail when AWS_SESSION_TOKEN expires."
-                    + " Run this command again with new credentials before then");
-        }
+        warn(expiry(access));
         String nonce = schedule(volumes, name, url, keep);
         if (!wait.wanted()) {
             return;
@@ -154,6 +151,14 @@ final class BackUpVolume extends VolumeVerb {
             }
         });
         return nonce;
+    }
+
+    /** A warning if these credentials cannot last, or nothing. */
+    static String expiry(BackupAccess access) {
+        return access.sessionToken().isEmpty()
+                ? ""
+                : "the access key is temporary, so daily backups will fail when AWS_SESSION_TOKEN expires."
+                        + " Run statemesh volumes backup with new credentials before then";
     }
 
     private static Optional<TransferWatch.Step> step(VolumeView volume) {

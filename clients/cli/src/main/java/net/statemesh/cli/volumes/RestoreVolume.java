@@ -194,6 +194,7 @@ final class RestoreVolume extends VolumeVerb {
         }
         if (resumeBackups) {
             BackUpVolume.schedule(volumes, name, url, null);
+            warn(BackUpVolume.expiry(stored.orElse(access)));
         }
         if (!wait.wanted()) {
             reportVolume(volumes, name);

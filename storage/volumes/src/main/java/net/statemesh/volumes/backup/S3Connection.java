@@ -42,6 +42,7 @@ class S3Connection {
     static final int MAX_ATTEMPTS = 12;
 
     private static final Duration REQUEST_TIMEOUT = Duration.ofMinutes(10);
+    private static final Duration SILENCE_TIMEOUT = Duration.ofMinutes(1);
     private static final Set<Integer> THROTTLED = Set.of(429, 503);
     private static final Set<Integer> TRANSIENT = Set.of(408, 500, 502, 504);
 
@@ -60,7 +61,7 @@ class S3Connection {
     }
 
     final S3Client client(URI endpoint, BackupAccess access) throws IOException {
-        UrlConnectionHttpClient.Builder http = UrlConnectionHttpClient.builder();
+        UrlConnectionHttpClient.Builder http = UrlConnectionHttpClient.builder().socketTimeout(SILENCE_TIMEOUT);
         if (!access.caBundle().isEmpty()) {
             TrustManager[] trusted = trustManagers(access.caBundle());
             http.tlsTrustManagersProvider(() -> trusted);

@@ -95,7 +95,7 @@ public final class Enrolment implements AutoCloseable {
                     && before.authority().equals(latest.get().authority())) {
                 bulletin = latest.get();
             } else {
-                restart("the zone has another authority, or was installed anew");
+                restart("the zone has a different CA, or was reinstalled");
             }
         }
         return LOOKS;
@@ -118,7 +118,7 @@ public final class Enrolment implements AutoCloseable {
     }
 
     private void restart(String why) {
-        outdated.completeExceptionally(new IOException("the storage service starts anew: " + why));
+        outdated.completeExceptionally(new IOException("the storage service is restarting, because " + why));
     }
 
     @Override

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
+import java.util.concurrent.Semaphore;
 import java.util.function.BiPredicate;
 import net.statemesh.block.catalog.VolumeState;
 import net.statemesh.block.catalog.VolumeState.Snapshot;
@@ -20,10 +21,13 @@ import net.statemesh.storage.wire.Caller;
 import net.statemesh.storage.wire.CopyCodec;
 import net.statemesh.storage.wire.Transport;
 
-/** A snapshot, read from whichever copy in step answers. That needs no head, and disturbs none. */
+/** Reads a snapshot directly from any in-sync volume replica, without involving the primary. */
 public final class SnapshotSource implements Source {
     private static final Geometry GEOMETRY = Geometry.STANDARD;
     private static final Duration PATIENCE = Duration.ofSeconds(10);
+
+    /** The same disks serve the application, whose requests queue behind these. */
+    private static final int MAX_READS = 4;
 
     private record Holder(Caller caller, long identity) {}
 
@@ -32,6 +36,7 @@ public final class SnapshotSource implements Source {
     private final List<Holder> holders;
     private final long[] digests;
     private final BitSet extents = new BitSet();
+    private final Semaphore reads = new Semaphore(MAX_READS, true);
     private volatile int preferred;
 
     public SnapshotSource(Transport transport, CatalogClient catalog, VolumeState volume, Snapshot snapshot, String key)
@@ -83,6 +88,15 @@ public final class SnapshotSource implements Source {
 
     @Override
     public byte[] read(int extent) throws IOException, InterruptedException {
+        reads.acquire();
+        try {
+            return fetch(extent);
+        } finally {
+            reads.release();
+        }
+    }
+
+    private byte[] fetch(int extent) throws IOException, InterruptedException {
         byte[] clear = new byte[GEOMETRY.extentBytes()];
         long first = GEOMETRY.firstBlockOf(extent);
         ask(
@@ -94,7 +108,8 @@ public final class SnapshotSource implements Source {
     }
 
     private void ask(Request request, BiPredicate<Holder, Answer> accept) throws IOException, InterruptedException {
-        IOException failure = new IOException("no copy gives the snapshot '" + snapshot.name() + "' whole");
+        IOException failure =
+                new IOException("no volume replica returned the snapshot '" + snapshot.name() + "' intact");
         int start = preferred;
         for (int i = 0; i < holders.size(); i++) {
             Holder holder = holders.get((start + i) % holders.size());

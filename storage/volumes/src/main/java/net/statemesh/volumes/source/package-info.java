@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Content that no longer changes, from which backups are made and new volumes are filled. */
+/** Reads snapshots, and serves snapshots and backups to the nodes that restore them. */
 @NullMarked
 package net.statemesh.volumes.source;
 

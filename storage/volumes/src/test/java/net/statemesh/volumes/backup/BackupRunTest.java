@@ -176,7 +176,7 @@ class BackupRunTest {
         assertThat(store.names("extents/")).hasSize(3).contains("notes.txt");
     }
 
-    /** restic/restic#3486: a prune that overlapped a backup deleted its data. */
+    /** restic/restic#3486: a backup that may have overlapped a prune had lost data. */
     @Test
     void extentsThatAnotherWriterPrunesMeanwhileAreUploadedAgain() throws IOException {
         store.rule(request -> {

@@ -71,7 +71,18 @@ class RepositoryTest {
         assertThat(store.names("extents/")).hasSize(2);
     }
 
-    /** longhorn/longhorn#1212: one corrupt metadata object made the backups unusable. */
+    @Test
+    void folderWithMarksTellsANewZoneWhatToRestore() throws Exception {
+        load("format-1-marked.properties");
+
+        Repository repository = open("words", false);
+
+        assertThat(repository.choose("", "db-data", "again"))
+                .isEqualTo(new Repository.Choice("20261226T000000Z-one", "fast", 14, ""));
+        assertThat(Letters.of(repository.source(repository.find(""), () -> {}))).isEqualTo(" a");
+    }
+
+    /** longhorn/longhorn#1212: one corrupt metadata object broke the list of backups. */
     @Test
     void losingTheLabelOrAnIndexLosesNothing() throws Exception {
         String name = backUp(open("words", true), "ab", "2026-12-26T00:00:00Z");

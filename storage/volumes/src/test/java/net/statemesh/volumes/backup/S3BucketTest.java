@@ -67,7 +67,7 @@ class S3BucketTest {
         assertThat(store.requests).hasSize(S3Connection.MAX_ATTEMPTS);
     }
 
-    /** restic/restic#2382: objects that a lifecycle rule had archived were retried, and then taken for lost. */
+    /** restic/restic#2382: archived objects were retried, and ended in an error that did not name the cause. */
     @ParameterizedTest
     @CsvSource({
         "403, AccessDenied, permission to read",
