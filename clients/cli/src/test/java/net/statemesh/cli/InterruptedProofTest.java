@@ -45,7 +45,7 @@ class InterruptedProofTest {
             process.toHandle().destroy(); // which, unlike the process's own method, leaves the streams open
             String rest = err.lines().collect(Collectors.joining("\n"));
             assertThat(process.waitFor()).isEqualTo(TERMINATED);
-            assertThat(rest).contains("SM-VDF-007", "Stopped at", "the same command again goes on from there");
+            assertThat(rest).contains("SM-VDF-007", "Stopped at", "run the same command again to resume");
             assertThat(rest.split("SM-VDF-007", -1)).as("said once").hasSize(2);
         } finally {
             process.destroyForcibly();

@@ -37,7 +37,7 @@ public final class Cordon extends NodeVerb {
         session()
                 .console()
                 .progress(node.name() + "  " + (changed ? "" : "unchanged: ")
-                        + "cordoned; what runs there stays, nothing new comes");
+                        + "cordoned; running replicas stay, and it gets no new ones");
         return node.document();
     }
 }

@@ -45,7 +45,7 @@ public final class Drain extends NodeVerb {
         array(document.putArray("leftAlone"), replicas.others());
         if (wait.wanted()) {
             new DrainWait(api, session().console()).await(node.name(), wait.timeout());
-            session().console().done(node.name() + "  drained; back with: statemesh node uncordon " + node.name());
+            session().console().done(node.name() + "  drained; to undo: statemesh node uncordon " + node.name());
         } else {
             array(document.putArray("left"), replicas.names());
         }

@@ -69,10 +69,10 @@ final class DrainWait {
                 .toList();
         return new StateMeshException(
                 NodeErrors.DRAIN_TIMEOUT,
-                "'" + node + "' is not drained after " + timeout.toSeconds() + " s; the master goes on.",
+                "'" + node + "' is not drained after " + timeout.toSeconds() + " s; the master continues the drain.",
                 evidence,
                 List.of(
-                        "statemesh node drain " + node + " --timeout 30m to go on waiting",
+                        "statemesh node drain " + node + " --timeout 30m to keep waiting",
                         "statemesh node uncordon " + node + " to give up"));
     }
 
@@ -95,7 +95,7 @@ final class DrainWait {
     private static StateMeshException interrupted(String node) {
         return new StateMeshException(
                 NodeErrors.DRAIN_ENDED,
-                "Somebody ended the drain of '" + node + "'.",
+                "Another user cancelled the drain of '" + node + "'.",
                 List.of(),
                 List.of("statemesh node info " + node));
     }

@@ -22,7 +22,7 @@ public final class NodeHistory implements Callable<Integer> {
 
     @Parameters(
             paramLabel = "NODE",
-            description = "Name of the node, or a start of it that is unique; the whole name of one that has left.")
+            description = "Node name or a unique prefix. A node that has left needs its full name.")
     private String name = "";
 
     @Mixin

@@ -30,7 +30,7 @@ import picocli.CommandLine.Parameters;
 public final class NodeInfo implements Callable<Integer> {
     private final Session session;
 
-    @Parameters(paramLabel = "NODE", description = "Name of the node, or a start of it that is unique.")
+    @Parameters(paramLabel = "NODE", description = "Node name or a unique prefix.")
     private String name = "";
 
     @Mixin
@@ -82,9 +82,9 @@ public final class NodeInfo implements Callable<Integer> {
         List<String> lines = new ArrayList<>();
         switch (node.life()) {
             case READY, NOT_READY, GONE -> {}
-            case SILENT -> lines.add("  silent     it does not report; what runs there may go on serving");
+            case SILENT -> lines.add("  silent     it does not report; its replicas may still be serving");
             case LOST -> lines.add("  lost       it has not reported for so long that its replicas are replaced");
-            case DEAD -> lines.add("  dead       nobody reaches it; its replicas are replaced");
+            case DEAD -> lines.add("  dead       no other node can reach it; its replicas are replaced");
         }
         if (!node.use().cordonedBy().isEmpty()) {
             lines.add("  cordoned   " + node.use().cordonedBy());

@@ -13,7 +13,7 @@ final class BackendOption {
             names = "--backend",
             paramLabel = "NAME",
             description =
-                    "${COMPLETION-CANDIDATES}; without it the fastest that this machine has. All give the same bytes.")
+                    "Backend: ${COMPLETION-CANDIDATES} (default: the fastest available). All produce the same proof.")
     @Nullable
     private Backend backend;
 

@@ -40,14 +40,15 @@ final class BenchCommand implements Callable<Integer> {
             names = "--bits",
             defaultValue = "2048",
             paramLabel = "N",
-            description = "Length of the discriminant (default: ${DEFAULT-VALUE}).")
+            description = "Size of the discriminant in bits (default: ${DEFAULT-VALUE}).")
     private int bits;
 
     @Option(
             names = "--seconds",
             defaultValue = "3",
             paramLabel = "N",
-            description = "How long each back end is measured, after as long a warm-up (default: ${DEFAULT-VALUE}).")
+            description =
+                    "Seconds to measure each backend, after a warm-up of the same length (default: ${DEFAULT-VALUE}).")
     private int seconds;
 
     BenchCommand(Session session) {

@@ -36,7 +36,7 @@ final class CheckpointFile {
                     VdfErrors.CHECKPOINT,
                     "The checkpoint " + path + " cannot be used: " + e.getMessage() + ".",
                     List.of(),
-                    List.of("remove it to start anew", "--checkpoint OTHER-FILE"),
+                    List.of("delete it to start over", "--checkpoint OTHER-FILE"),
                     e);
         } catch (IOException e) {
             throw failure("read", path, e);

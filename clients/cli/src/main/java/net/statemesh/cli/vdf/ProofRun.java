@@ -86,7 +86,7 @@ final class ProofRun {
                             evaluation.statement().squarings(),
                             file.path()),
                     List.of(),
-                    List.of("the same command again goes on from there"));
+                    List.of("run the same command again to resume"));
         }
     }
 

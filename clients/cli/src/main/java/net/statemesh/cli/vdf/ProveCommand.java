@@ -23,7 +23,7 @@ import picocli.CommandLine.Option;
 
 /** {@code statemesh vdf prove}. */
 @Command(
-        description = "Ctrl-C keeps a checkpoint (exit code 130); the same command goes on from it.",
+        description = "Ctrl-C saves a checkpoint (exit code 130). Run the same command again to resume.",
         mixinStandardHelpOptions = true)
 final class ProveCommand implements Callable<Integer> {
     private final Session session;
@@ -41,13 +41,13 @@ final class ProveCommand implements Callable<Integer> {
             names = "--out",
             defaultValue = "proof.vdf",
             paramLabel = "FILE",
-            description = "Where the proof goes (default: ${DEFAULT-VALUE}).")
+            description = "Output file for the proof (default: ${DEFAULT-VALUE}).")
     private Path out = Path.of("");
 
     @Option(
             names = "--checkpoint",
             paramLabel = "FILE",
-            description = "Where a half-done evaluation waits (default: the proof's name with .checkpoint).")
+            description = "Checkpoint file (default: the output file with the suffix .checkpoint).")
     @Nullable
     private Path checkpoint;
 

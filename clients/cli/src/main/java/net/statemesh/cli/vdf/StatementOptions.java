@@ -20,18 +20,14 @@ final class StatementOptions {
             description = "Seed of the discriminant: text, or bytes as 0x…")
     private String seed = "";
 
-    @Option(
-            names = "--squarings",
-            required = true,
-            paramLabel = "T",
-            description = "How many squarings, one after the other.")
+    @Option(names = "--squarings", required = true, paramLabel = "T", description = "Number of sequential squarings.")
     private long squarings;
 
     @Option(
             names = "--bits",
             defaultValue = "2048",
             paramLabel = "N",
-            description = "Length of the discriminant (default: ${DEFAULT-VALUE}).")
+            description = "Size of the discriminant in bits (default: ${DEFAULT-VALUE}).")
     private int bits;
 
     @Option(

@@ -10,18 +10,11 @@ public final class VdfCommands {
     public static CommandEntry group() {
         return CommandEntry.group(
                 "vdf",
-                "Time Tower proofs by hand.",
+                "Compute, verify and benchmark Time Tower proofs.",
                 CommandEntry.leaf(
-                        "bench",
-                        "How many squarings a second this machine does, with each back end that it has.",
-                        BenchCommand::new),
+                        "bench", "Measure the squarings per second of each available backend.", BenchCommand::new),
+                CommandEntry.leaf("prove", "Evaluate the VDF and write its proof.", ProveCommand::new),
                 CommandEntry.leaf(
-                        "prove",
-                        "Squares so many times, one after the other, and writes the proof.",
-                        ProveCommand::new),
-                CommandEntry.leaf(
-                        "verify",
-                        "Checks a proof against what it is said to prove; exit code 0 only when it does.",
-                        VerifyCommand::new));
+                        "verify", "Verify a proof. The exit code is 0 only if it is valid.", VerifyCommand::new));
     }
 }

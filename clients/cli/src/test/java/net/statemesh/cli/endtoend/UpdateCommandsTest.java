@@ -79,7 +79,7 @@ class UpdateCommandsTest extends EndToEndFixture {
             Run drain = run("node", "drain", "node-1", "--timeout", "3s");
             assertThat(drain.code()).isEqualTo(3);
             assertThat(drain.err())
-                    .contains("error SM-DRAIN-001: 'node-1' is not drained after 3 s; the master goes on.")
+                    .contains("error SM-DRAIN-001: 'node-1' is not drained after 3 s; the master continues the drain.")
                     .contains("bulky-", "statemesh node uncordon node-1");
         } finally {
             run("node", "uncordon", "node-1");

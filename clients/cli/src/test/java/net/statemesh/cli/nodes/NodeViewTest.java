@@ -36,7 +36,7 @@ class NodeViewTest {
         NodeView node = node("", "", "Ready=Unknown Alive=False");
         assertThat(node.status()).isEqualTo("NotReady");
         assertThat(NodeInfo.lifeAndUse(node))
-                .containsExactly("  dead       nobody reaches it; its replicas are replaced");
+                .containsExactly("  dead       no other node can reach it; its replicas are replaced");
     }
 
     @Test

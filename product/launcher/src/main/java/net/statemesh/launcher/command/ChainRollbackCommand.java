@@ -22,8 +22,8 @@ import picocli.CommandLine.Spec;
 /** {@code statemesh chain rollback --epoch N}. */
 @Command(
         description = {
-            "The node does that epoch anew from its own events, and gets later ones from other validators.",
-            "A chain with one validator has nobody else: everything after that epoch is lost."
+            "The node replays that epoch from its own events and fetches later epochs from other validators.",
+            "On a chain with one validator, everything after that epoch is lost."
         },
         mixinStandardHelpOptions = true)
 public final class ChainRollbackCommand implements Callable<Integer> {
@@ -32,13 +32,13 @@ public final class ChainRollbackCommand implements Callable<Integer> {
     @Spec
     private CommandSpec command = CommandSpec.create();
 
-    @Option(names = "--epoch", required = true, paramLabel = "N", description = "The first one to be done anew.")
+    @Option(names = "--epoch", required = true, paramLabel = "N", description = "First epoch to replay.")
     private int epoch;
 
     @Option(
             names = "--config",
             paramLabel = "FILE",
-            description = "Configuration of the node (default: the zone's first validator).")
+            description = "Configuration file of the node (default: that of the zone's first validator).")
     private @Nullable Path config;
 
     @Mixin
@@ -68,7 +68,8 @@ public final class ChainRollbackCommand implements Callable<Integer> {
                 .findFirst()
                 .orElseThrow(() -> ChainErrors.zoneWithout(folder.root()))
                 .name();
-        RootOnly.require(session, command, "the validators of a zone run as root, and so the chain is root's.");
+        RootOnly.require(
+                session, command, "only root can change the chain's store, because a zone's validators run as root.");
         return folder.chain().resolve(validator).resolve("validator.json");
     }
 

@@ -47,14 +47,14 @@ final class Cluster {
                         LauncherErrors.NO_ANSWER,
                         server + " does not answer.",
                         List.of(cause(e)),
-                        List.of("kubectl --kubeconfig " + kubeconfig + " version", "then the same command again"),
+                        List.of("kubectl --kubeconfig " + kubeconfig + " version", "then run the same command again"),
                         e);
             case UNAUTHENTICATED, FORBIDDEN ->
                 new StateMeshException(
                         LauncherErrors.NOT_ADMINISTRATOR,
                         server + " does not let this user do that.",
                         List.of(cause(e)),
-                        List.of("give the kubeconfig of a cluster administrator, for whom this says yes:"
+                        List.of("use the kubeconfig of a cluster administrator, for whom this prints yes:"
                                 + " kubectl --kubeconfig " + kubeconfig + " auth can-i '*' '*' --all-namespaces"),
                         e);
             default ->
@@ -62,7 +62,7 @@ final class Cluster {
                         LauncherErrors.INSTALL_REFUSED,
                         server + " refused a part of it.",
                         List.of(cause(e)),
-                        List.of("what was done so far stays; the same command goes on from there"),
+                        List.of("run the same command again to resume"),
                         e);
         };
     }

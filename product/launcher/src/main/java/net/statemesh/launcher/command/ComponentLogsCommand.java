@@ -45,7 +45,7 @@ public final class ComponentLogsCommand implements Callable<Integer> {
 
     @Option(
             names = {"-f", "--follow"},
-            description = "Go on with what is written from now on.")
+            description = "Stream new lines.")
     private boolean follow;
 
     @Option(names = "--tail", paramLabel = "N", description = "Number of lines (default: ${DEFAULT-VALUE}).")

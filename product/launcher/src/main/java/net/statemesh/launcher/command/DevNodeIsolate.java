@@ -11,10 +11,10 @@ import picocli.CommandLine.Option;
 /** {@code statemesh dev node isolate NODE}. */
 @Command(
         description = {
-            "What runs on the node goes on.",
-            "--from all: its link is down, so that nothing reaches the node and its replicas.",
-            "--from master: nothing passes between the node and the master (heartbeats, API, registry, logs, exec);",
-            "other nodes still hear it, and its replicas still serve."
+            "The node's containers keep running.",
+            "--from all: the node's interface goes down, so nothing can reach the node or its replicas.",
+            "--from master: only traffic with the master is blocked (heartbeats, API, registry, logs, exec).",
+            "Other nodes can still reach the node, and its replicas keep serving."
         },
         mixinStandardHelpOptions = true)
 public final class DevNodeIsolate implements Callable<Integer> {
@@ -33,7 +33,7 @@ public final class DevNodeIsolate implements Callable<Integer> {
             names = "--from",
             paramLabel = "WHOM",
             defaultValue = "all",
-            description = "Whom it cannot reach: ${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE}).")
+            description = "What to disconnect it from: ${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE}).")
     private From from = From.all;
 
     public DevNodeIsolate(Session session) {
@@ -47,13 +47,13 @@ public final class DevNodeIsolate implements Callable<Integer> {
                 target.change(
                         session,
                         node -> node.isolate(Link.DOWN),
-                        "is cut off from everybody; what runs there goes on",
+                        "is cut off from the network; its containers keep running",
                         "statemesh apps list (its replicas are replaced) · statemesh dev node start NODE");
             case master ->
                 target.change(
                         session,
                         node -> node.isolate(Link.CUT_FROM_MASTER),
-                        "is cut off from the master; other nodes hear it, and its replicas serve",
+                        "is cut off from the master; other nodes can reach it, and its replicas keep serving",
                         "statemesh node list (nothing is replaced) · statemesh dev node start NODE");
         };
     }

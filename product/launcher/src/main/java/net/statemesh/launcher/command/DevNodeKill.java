@@ -10,8 +10,8 @@ import picocli.CommandLine.Mixin;
 /** {@code statemesh dev node kill NODE}. */
 @Command(
         description = {
-            "Agent, containerd and all containers end at once, the link is down, and what the node had in memory is gone.",
-            "Within seconds its replicas run elsewhere; the router goes on serving."
+            "Kills the agent, containerd and all containers at once, and takes the node's interface down.",
+            "The zone starts the node's replicas elsewhere within seconds."
         },
         mixinStandardHelpOptions = true)
 public final class DevNodeKill implements Callable<Integer> {
@@ -29,7 +29,7 @@ public final class DevNodeKill implements Callable<Integer> {
         return target.change(
                 session,
                 VirtualNode::kill,
-                "has no power: agent, containerd and containers are gone, its link is down",
+                "is powered off: its agent, containerd and containers were killed",
                 "statemesh apps list (its replicas move) · statemesh dev node start NODE");
     }
 }

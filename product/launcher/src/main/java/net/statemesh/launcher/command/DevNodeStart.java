@@ -8,9 +8,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** {@code statemesh dev node start NODE}. */
-@Command(
-        description = "Undoes kill, isolate and stop-tower: power, link and tower are as statemesh up leaves them.",
-        mixinStandardHelpOptions = true)
+@Command(description = "Undoes kill, isolate and stop-tower.", mixinStandardHelpOptions = true)
 public final class DevNodeStart implements Callable<Integer> {
     private final Session session;
 
@@ -26,7 +24,7 @@ public final class DevNodeStart implements Callable<Integer> {
         return target.change(
                 session,
                 VirtualNode::start,
-                "has power and link",
+                "is powered on and connected",
                 "statemesh node list (it is ready again in a few seconds)");
     }
 }

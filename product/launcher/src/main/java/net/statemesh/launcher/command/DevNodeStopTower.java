@@ -10,7 +10,7 @@ import picocli.CommandLine.Mixin;
 /** {@code statemesh dev node stop-tower NODE}. */
 @Command(
         description =
-                "The node serves on, but proves no time: the chain jails it, and its replicas move to other nodes.",
+                "The node keeps serving but submits no proofs, so the chain jails it and its replicas move to other nodes.",
         mixinStandardHelpOptions = true)
 public final class DevNodeStopTower implements Callable<Integer> {
     private final Session session;
@@ -27,7 +27,7 @@ public final class DevNodeStopTower implements Callable<Integer> {
         return target.change(
                 session,
                 VirtualNode::stopTower,
-                "builds its tower no more",
+                "has stopped building its tower",
                 "statemesh towers --watch (it is jailed within two minutes) · statemesh dev node start NODE");
     }
 }

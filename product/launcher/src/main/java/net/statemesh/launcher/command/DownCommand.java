@@ -33,17 +33,17 @@ public final class DownCommand implements Callable<Integer> {
     @Spec
     private CommandSpec command = CommandSpec.create();
 
-    @Option(names = "--purge", description = "Remove everything of the zone, its data included.")
+    @Option(names = "--purge", description = "Also delete the zone and all its data.")
     private boolean purge;
 
     @Option(
             names = "--grace",
             paramLabel = "SECONDS",
-            description = "What containers get to end by themselves, at most (default: ${DEFAULT-VALUE}).",
+            description = "Seconds that containers get to exit before they are killed (default: ${DEFAULT-VALUE}).",
             defaultValue = "30")
     private long graceSeconds;
 
-    @Option(names = "--yes", description = "Do not ask.")
+    @Option(names = "--yes", description = "Do not ask for confirmation.")
     private boolean yes;
 
     public DownCommand(Session session) {
@@ -98,7 +98,7 @@ public final class DownCommand implements Callable<Integer> {
                             .filter(place -> place.state() == TrustResult.State.REMOVED)
                             .forEach(place -> session.console().done("no longer trusted by " + place.readers()));
         } catch (StateMeshException e) {
-            session.console().progress("  ! the zone's authority is left where it was trusted: " + e.sentence());
+            session.console().progress("  ! the zone's CA could not be removed from the trust stores: " + e.sentence());
         }
     }
 

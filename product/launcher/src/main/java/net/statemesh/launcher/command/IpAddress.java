@@ -12,6 +12,7 @@ final class IpAddress implements ITypeConverter<String> {
     public String convert(String text) {
         return Addresses.ip(text)
                 .map(InetAddress::getHostAddress)
-                .orElseThrow(() -> new TypeConversionException("'" + text + "' is no IP address such as 192.0.2.7"));
+                .orElseThrow(
+                        () -> new TypeConversionException("'" + text + "' is not an IP address such as 192.0.2.7"));
     }
 }

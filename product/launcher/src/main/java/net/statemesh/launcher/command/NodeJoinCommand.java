@@ -24,7 +24,7 @@ import picocli.CommandLine.Spec;
 /** {@code statemesh node join}. */
 @Command(
         description =
-                "Checks this machine, makes its keys, begins its tower, and joins it to the zone's Kubernetes. Run again, it goes on where it was.",
+                "Checks this machine, creates its keys, registers its tower, and joins the zone's cluster. Run it again to resume after an interruption.",
         mixinStandardHelpOptions = true)
 public final class NodeJoinCommand implements Callable<Integer> {
     private final Session session;
@@ -38,20 +38,20 @@ public final class NodeJoinCommand implements Callable<Integer> {
                     "The zone's invitation: a file, - for standard input, or NAME for NAME.invitation here or in /etc/statemesh.")
     private String zone = "";
 
-    @Option(names = "--name", paramLabel = "NAME", description = "Of the node (default: the host's name).")
+    @Option(names = "--name", paramLabel = "NAME", description = "Node name (default: the host name).")
     private @Nullable String name;
 
     @Option(
             names = "--address",
             paramLabel = "IP",
             converter = IpAddress.class,
-            description = "At which the zone reaches this machine (default: what the kubelet finds).")
+            description = "IP address at which the zone reaches this machine (default: detected by the kubelet).")
     private @Nullable String address;
 
     @Option(
             names = "--operator-key",
             paramLabel = "FILE",
-            description = "Of the account that pays and earns, as 64 hexadecimal digits (default: a new one).")
+            description = "File with the operator's private key as 64 hexadecimal digits (default: create a new key).")
     private @Nullable Path operatorKey;
 
     @Option(names = "--dry-run", description = "Only check.")
@@ -69,7 +69,7 @@ public final class NodeJoinCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        RootOnly.require(session, command, "the services of a node are root's to set up.");
+        RootOnly.require(session, command, "only root can set up the services of a node.");
         Invitation invitation =
                 InvitationFile.read(zone, session.environment().in(), List.of(Path.of(""), Places.SETTINGS));
         session.console().progress("Joining the zone " + invitation.zone());

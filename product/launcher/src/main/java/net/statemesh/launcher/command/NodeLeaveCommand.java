@@ -16,8 +16,7 @@ import picocli.CommandLine.Spec;
 
 /** {@code statemesh node leave}. */
 @Command(
-        description =
-                "Moves this machine's replicas away, ends its tower, and stops its services. The key of its account stays.",
+        description = "Drains this machine, deregisters its tower, and stops its services. The operator key is kept.",
         mixinStandardHelpOptions = true)
 public final class NodeLeaveCommand implements Callable<Integer> {
     private final Session session;
@@ -27,7 +26,8 @@ public final class NodeLeaveCommand implements Callable<Integer> {
 
     @Option(
             names = "--force",
-            description = "Go on when the zone or the chain is away, or replicas have not moved after --timeout.")
+            description =
+                    "Continue if the zone or the chain is unavailable, or replicas have not moved after --timeout.")
     private boolean force;
 
     @Mixin
@@ -47,12 +47,12 @@ public final class NodeLeaveCommand implements Callable<Integer> {
             session.console().done("unchanged: this machine has joined no zone");
             return 0;
         }
-        RootOnly.require(session, command, "the services of a node are root's to stop.");
+        RootOnly.require(session, command, "only root can stop the services of a node.");
         Membership membership = found.get();
         if (confirmation.given(
                 session,
                 "Take " + membership.node() + " out of " + membership.zone()
-                        + ", and lose the height of its tower for good?")) {
+                        + ", and permanently lose the height of its tower?")) {
             new Leave(membership, timeout.steps(session), force).run();
         }
         return 0;

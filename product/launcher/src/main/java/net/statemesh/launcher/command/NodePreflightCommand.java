@@ -14,7 +14,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** {@code statemesh node preflight}: exit code 0 when this machine can be a node, else 2; what is only below the minimum is said. */
-@Command(description = "Looks at the disk below --data, or below the home folder.", mixinStandardHelpOptions = true)
+@Command(description = "Checks the disk that holds --data, or else the home folder.", mixinStandardHelpOptions = true)
 public final class NodePreflightCommand implements Callable<Integer> {
     private static final int CANNOT_BE_A_NODE = 2;
 

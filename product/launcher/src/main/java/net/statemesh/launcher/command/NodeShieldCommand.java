@@ -27,7 +27,7 @@ import picocli.CommandLine.Spec;
 /** {@code statemesh node shield}. */
 @Command(
         description =
-                "Drops floods for the router's ports as they enter the interface, and answers SYN floods there. It holds until the machine restarts.",
+                "Attaches an XDP filter that drops floods to the router's ports and absorbs SYN floods. It lasts until the next reboot.",
         mixinStandardHelpOptions = true)
 public final class NodeShieldCommand implements Callable<Integer> {
     private static final int MAX_PORT = 65_535;
@@ -39,33 +39,34 @@ public final class NodeShieldCommand implements Callable<Integer> {
     @Spec
     private CommandSpec command = CommandSpec.create();
 
-    @Parameters(paramLabel = "INTERFACE", description = "By which the public reaches this machine, such as eth0.")
+    @Parameters(paramLabel = "INTERFACE", description = "External network interface, such as eth0.")
     private String name = "";
 
     @Option(
             names = "--ports",
             split = ",",
             paramLabel = "PORT",
-            description = "Of TCP and UDP, also as FIRST-LAST; default: 53,80,443. All others stay as they are.")
+            description =
+                    "TCP and UDP ports or FIRST-LAST ranges to protect (default: 53,80,443). Other ports are not filtered.")
     private List<String> ports = List.of("53", "80", "443");
 
     @Option(
             names = "--block",
             split = ",",
             paramLabel = "RANGE",
-            description = "Addresses or ranges that reach none of these ports.")
+            description = "Addresses or CIDR ranges to block on these ports.")
     private List<String> blocked = List.of();
 
     @Option(
             names = "--packets-per-second",
             paramLabel = "N",
-            description = "Of one IPv4 address or IPv6 /64; default: no limit.")
+            description = "Packet rate limit for each IPv4 address or IPv6 /64 (default: no limit).")
     private int packetsPerSecond;
 
-    @Option(names = "--counts", description = "Change nothing; show what became of the packets.")
+    @Option(names = "--counts", description = "Print the packet counters and change nothing.")
     private boolean counts;
 
-    @Option(names = "--off", description = "Take the shield away.")
+    @Option(names = "--off", description = "Remove the filter.")
     private boolean off;
 
     public NodeShieldCommand(Session session) {
@@ -76,7 +77,7 @@ public final class NodeShieldCommand implements Callable<Integer> {
     public Integer call() throws IOException, InterruptedException {
         Shield.Settings settings = settings();
         OuterInterface outer = new OuterInterface(name);
-        RootOnly.require(session, command, "programs in the kernel are root's to load and to look at.");
+        RootOnly.require(session, command, "only root can load and inspect eBPF programs.");
         if (counts) {
             session.console()
                     .result(outer.counts().map(NodeShieldCommand::table).orElse(name + " has no shield"));

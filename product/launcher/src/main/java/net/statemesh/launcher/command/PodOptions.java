@@ -31,11 +31,12 @@ final class PodOptions {
         @Option(
                 names = "--image",
                 paramLabel = "REF",
-                description =
-                        "Image of masters and routers, in a registry already (default: this StateMesh, pushed to --registry).")
+                description = "Existing image for masters and routers (default: build one and push it to --registry).")
         private String image = "";
 
-        @Option(names = "--outside", description = "Install no pods: masters and routers run outside the cluster.")
+        @Option(
+                names = "--outside",
+                description = "Install no pods, because masters and routers run outside the cluster.")
         private boolean outside;
     }
 
@@ -72,7 +73,7 @@ final class PodOptions {
                     List.of(),
                     List.of(
                             "--registry HOST:PORT pushes it there",
-                            "--image REF takes one that is in a registry already; statemesh zone image writes one",
+                            "--image REF uses an existing image; statemesh zone image builds one",
                             "--outside installs no pods"));
         }
         return settings.registry() + "/" + new ProductImage(Product.running()).reference();

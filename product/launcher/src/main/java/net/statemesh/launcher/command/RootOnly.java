@@ -18,7 +18,7 @@ final class RootOnly {
 
     /** {@link LauncherErrors#NOT_ROOT} with the same command as it has to be typed. */
     static void require(Session session, CommandSpec command) {
-        require(session, command, "containers and network namespaces are root's to start and to stop.");
+        require(session, command, "only root can start and stop containers and network namespaces.");
     }
 
     /** The same for another reason. */

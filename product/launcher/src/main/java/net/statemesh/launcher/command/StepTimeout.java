@@ -14,7 +14,7 @@ final class StepTimeout {
             paramLabel = "TIME",
             defaultValue = "15m",
             converter = WaitOptions.Converter.class,
-            description = "How long to wait for each step: 30s, 5m, 1h (default: ${DEFAULT-VALUE}).")
+            description = "How long to wait for each step, such as 30s, 5m or 1h (default: ${DEFAULT-VALUE}).")
     private Duration timeout = Duration.ZERO;
 
     Steps steps(Session session) {

@@ -23,7 +23,8 @@ final class StorageOptions {
         @Option(
                 names = "--storage",
                 required = true,
-                description = "Keep volumes on the nodes' own disks: a privileged pod on each node.")
+                description =
+                        "Provide replicated volumes on the nodes' disks. This runs a privileged pod on each node.")
         private boolean isWanted;
 
         @Option(
@@ -35,7 +36,7 @@ final class StorageOptions {
 
         @Option(
                 names = "--near-buckets",
-                description = "With --storage: customers' backups may go to private addresses, and without TLS.")
+                description = "With --storage: allow backup buckets on private addresses and without TLS.")
         private boolean nearBuckets;
     }
 
@@ -48,7 +49,7 @@ final class StorageOptions {
                     LauncherErrors.BAD_OPTION,
                     "--kubelet-folder is '" + choice.kubeletFolder + "'.",
                     List.of(),
-                    List.of("accepted is an absolute path, like " + StorageSettings.USUAL_KUBELET_FOLDER));
+                    List.of("it must be an absolute path, such as " + StorageSettings.USUAL_KUBELET_FOLDER));
         }
         return Optional.of(new StorageSettings(choice.kubeletFolder.toString(), choice.nearBuckets));
     }

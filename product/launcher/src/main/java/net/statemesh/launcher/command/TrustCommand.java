@@ -21,8 +21,8 @@ import picocli.CommandLine.Spec;
 /** {@code statemesh trust}: exit code 0 unless a place could not be changed, then 2. */
 @Command(
         description = {
-            "Puts the zone's public authority where Chrome, Chromium, Edge and Firefox look, and with root where curl and other programs do.",
-            "It can vouch for names below the zone's own domain alone: browsers and OpenSSL accept nothing else from it."
+            "Adds the zone's public CA to Chrome, Chromium, Edge and Firefox. As root, it also adds it to the system store that curl uses.",
+            "A name constraint limits the CA to the zone's domain. Browsers and OpenSSL enforce it, but Java does not."
         },
         mixinStandardHelpOptions = true)
 public final class TrustCommand implements Callable<Integer> {
@@ -36,7 +36,7 @@ public final class TrustCommand implements Callable<Integer> {
     @Option(names = "--zone", paramLabel = "NAME", description = "Name of the zone (default: the current one).")
     private @Nullable String zone;
 
-    @Option(names = "--remove", description = "Take it away again.")
+    @Option(names = "--remove", description = "Remove the CA from the trust stores.")
     private boolean remove;
 
     @Mixin
@@ -54,7 +54,7 @@ public final class TrustCommand implements Callable<Integer> {
         if (!remove && result.places().isEmpty()) {
             throw new StateMeshException(
                     LauncherErrors.NOT_TRUSTED,
-                    "no browser could be told to trust the zone.",
+                    "no trust store could be changed.",
                     List.of("that takes the package " + result.missingPackage() + ", which root's command installs"),
                     List.of(RootOnly.typed(session, command)));
         }
@@ -74,8 +74,8 @@ public final class TrustCommand implements Callable<Integer> {
         }
         if (!remove) {
             session.console()
-                    .progress("  It vouches for names below " + String.join(", ", result.domains())
-                            + " and for no other site. Browsers that are open have to be started again.");
+                    .progress("  The CA is valid for names below " + String.join(", ", result.domains())
+                            + " and for no other site. Restart any open browsers.");
         }
     }
 

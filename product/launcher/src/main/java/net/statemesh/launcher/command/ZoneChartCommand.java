@@ -12,14 +12,12 @@ import picocli.CommandLine.Parameters;
 
 /** {@code statemesh zone chart}: for those who install with Helm. */
 @Command(
-        description = {
-            "Writes what `zone install` applies as a Helm chart. Its values.yaml says what a zone needs to be told."
-        },
+        description = {"The chart has the same objects as 'zone install'. Its values.yaml documents the settings."},
         mixinStandardHelpOptions = true)
 public final class ZoneChartCommand implements Callable<Integer> {
     private final Session session;
 
-    @Parameters(paramLabel = "DIR", description = "The chart's folder; made where it is missing.")
+    @Parameters(paramLabel = "DIR", description = "Output folder. It is created if necessary.")
     private Path folder = Path.of("");
 
     public ZoneChartCommand(Session session) {

@@ -24,8 +24,8 @@ import picocli.CommandLine.Parameters;
 /** {@code statemesh zone folder}: a second time it renews the tokens. */
 @Command(
         description = {
-            "Writes what commands, a master and a router outside the cluster need to reach a zone that is installed on it: the CA that"
-                    + " customers trust, and kubeconfigs with the rights of a master and of a router and no more."
+            "Writes the files that the CLI and external masters and routers need for an installed zone: the CA that"
+                    + " customers trust, and kubeconfigs with only the permissions of a master and of a router."
         },
         mixinStandardHelpOptions = true)
 public final class ZoneFolderCommand implements Callable<Integer> {
@@ -33,21 +33,22 @@ public final class ZoneFolderCommand implements Callable<Integer> {
 
     private final Session session;
 
-    @Parameters(paramLabel = "DIR", description = "The folder; made where it is missing.")
+    @Parameters(paramLabel = "DIR", description = "Output folder. It is created if necessary.")
     private Path root = Path.of("");
 
     @Option(
             names = "--kubeconfig",
             paramLabel = "FILE",
             required = true,
-            description = "Of an administrator of the cluster.")
+            description = "Kubeconfig of a cluster administrator.")
     private Path kubeconfig = Path.of("");
 
     @Option(
             names = "--valid-days",
             paramLabel = "DAYS",
             defaultValue = "90",
-            description = "How long the tokens are asked to last; a cluster may give less (default: ${DEFAULT-VALUE}).")
+            description =
+                    "Requested lifetime of the tokens in days. The cluster may shorten it (default: ${DEFAULT-VALUE}).")
     private int validDays;
 
     public ZoneFolderCommand(Session session) {

@@ -19,23 +19,24 @@ import picocli.CommandLine.Option;
 /** {@code statemesh zone image}: what the pods of a zone run. */
 @Command(
         description = {
-            "Packs this StateMesh as an image for the pods of a zone. `zone install` does so by itself where the zone has a registry that"
-                    + " takes the certificate of your kubeconfig; for any other registry write a file, and copy that."
+            "'zone install' builds and pushes this image itself if the zone's registry"
+                    + " accepts the certificate in your kubeconfig. For any other registry, write an archive and copy it there."
         },
         mixinStandardHelpOptions = true)
 public final class ZoneImageCommand implements Callable<Integer> {
     private final Session session;
 
-    @Option(names = "--push", paramLabel = "HOST:PORT", description = "Push it to this registry.")
+    @Option(names = "--push", paramLabel = "HOST:PORT", description = "Push the image to this registry.")
     private @Nullable String registry;
 
     @Option(
             names = "--kubeconfig",
             paramLabel = "FILE",
-            description = "Whose certificate opens the registry, and whose authority the registry's own is of.")
+            description =
+                    "Kubeconfig with the client certificate for the registry, and with the CA of the registry's certificate.")
     private @Nullable Path kubeconfig;
 
-    @Option(names = "--output", paramLabel = "FILE", description = "Write it to this file, an OCI archive.")
+    @Option(names = "--output", paramLabel = "FILE", description = "Write the image to this file as an OCI archive.")
     private @Nullable Path output;
 
     public ZoneImageCommand(Session session) {

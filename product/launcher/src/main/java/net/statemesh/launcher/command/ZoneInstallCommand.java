@@ -31,14 +31,14 @@ import picocli.CommandLine.Option;
 /** {@code statemesh zone install}: a second time it brings an installed zone up to date. */
 @Command(
         description = {
-            "Definitions, rights, settings, masters and routers are applied with the field manager statemesh-install; a second time they"
-                    + " are brought up to date. Nodes and everything else of the cluster stay as they are."
+            "Applies CRDs, RBAC roles, settings, masters and routers with the field manager statemesh-install. Run it again to"
+                    + " upgrade them. Nodes and all other objects of the cluster are not changed."
         },
         mixinStandardHelpOptions = true)
 public final class ZoneInstallCommand implements Callable<Integer> {
     private final Session session;
 
-    @Option(names = "--kubeconfig", paramLabel = "FILE", description = "Of an administrator of the cluster.")
+    @Option(names = "--kubeconfig", paramLabel = "FILE", description = "Kubeconfig of a cluster administrator.")
     private @Nullable Path kubeconfig;
 
     @Option(names = "--name", paramLabel = "NAME", required = true, description = "Name of the zone, a DNS label.")
@@ -48,21 +48,21 @@ public final class ZoneInstallCommand implements Callable<Integer> {
             names = "--domain",
             paramLabel = "DOMAIN",
             required = true,
-            description = "Generated names are APP-ID.NAME.DOMAIN.")
+            description = "Base domain. Applications get the host name APP-ID.NAME.DOMAIN.")
     private String domain = "";
 
     @Option(
             names = "--https-port",
             paramLabel = "PORT",
             defaultValue = "443",
-            description = "Where ingress answers HTTPS (default: ${DEFAULT-VALUE}).")
+            description = "HTTPS port of the routers (default: ${DEFAULT-VALUE}).")
     private int httpsPort;
 
     @Option(
             names = "--http-port",
             paramLabel = "PORT",
             defaultValue = "80",
-            description = "Where ingress answers HTTP (default: ${DEFAULT-VALUE}).")
+            description = "HTTP port of the routers (default: ${DEFAULT-VALUE}).")
     private int httpPort;
 
     @Option(
@@ -86,14 +86,14 @@ public final class ZoneInstallCommand implements Callable<Integer> {
             paramLabel = "SECONDS",
             defaultValue = "300",
             description =
-                    "How long masters and routers may take to stand; 0: they are not waited for (default: ${DEFAULT-VALUE}).")
+                    "Seconds to wait for masters and routers to become ready, or 0 not to wait (default: ${DEFAULT-VALUE}).")
     private int timeoutSeconds;
 
     @Option(
             names = "--nodes",
             paramLabel = "SELECTOR",
             defaultValue = "",
-            description = "Labels of the nodes that the zone uses, like statemesh.net/zone=prod (default: all nodes).")
+            description = "Label selector for the zone's nodes, such as statemesh.net/zone=prod (default: all nodes).")
     private String nodes = "";
 
     @Option(
@@ -101,13 +101,13 @@ public final class ZoneInstallCommand implements Callable<Integer> {
             paramLabel = "URL",
             split = ",",
             description =
-                    "JSON-RPC of the chain that elects the zone's nodes, as masters and nodes reach it (default: no elections).")
+                    "JSON-RPC URL of the chain that elects the zone's nodes, as masters and nodes reach it (default: no elections).")
     private List<String> chain = new ArrayList<>();
 
     @Option(
             names = "--dry-run",
             description =
-                    "Print what would change, and change nothing. With -o yaml or json: print the manifests, and ask no server.")
+                    "Print the plan and change nothing. With -o yaml or json, print the manifests without contacting a cluster.")
     private boolean dryRun;
 
     @Mixin
@@ -198,11 +198,11 @@ public final class ZoneInstallCommand implements Callable<Integer> {
         if (!foreign.isEmpty()) {
             throw new StateMeshException(
                     LauncherErrors.NOT_OURS,
-                    "objects of a zone's names are there already, and no zone install made them; nothing was changed.",
+                    "objects with the zone's names exist, and zone install did not create them; nothing was changed.",
                     foreign,
                     List.of(
-                            "remove or rename them, if they are no use",
-                            "manifests that were applied with kubectl are brought up to date with kubectl"));
+                            "delete or rename them if they are not needed",
+                            "if the zone was installed with kubectl, upgrade it with kubectl"));
         }
     }
 
@@ -235,7 +235,7 @@ public final class ZoneInstallCommand implements Callable<Integer> {
         } catch (IllegalArgumentException e) {
             throw new StateMeshException(
                     LauncherErrors.BAD_SETTING,
-                    "the settings of a zone cannot be these.",
+                    "the zone settings are invalid.",
                     List.of(String.valueOf(e.getMessage())),
                     List.of("statemesh zone install --help"),
                     e);

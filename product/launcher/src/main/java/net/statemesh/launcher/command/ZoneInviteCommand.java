@@ -29,7 +29,7 @@ import picocli.CommandLine.Parameters;
 /** {@code statemesh zone invite}: each time another token. */
 @Command(
         description =
-                "Writes the file with which operators run `statemesh node join`. Until it expires, whoever has it can act as a node of the cluster.",
+                "Operators pass the file to 'statemesh node join'. Until it expires, anyone who has it can act as any node of the cluster.",
         mixinStandardHelpOptions = true)
 public final class ZoneInviteCommand implements Callable<Integer> {
     private static final Duration SHORTEST = Duration.ofMinutes(1);
@@ -40,13 +40,13 @@ public final class ZoneInviteCommand implements Callable<Integer> {
     @Parameters(
             paramLabel = "FILE",
             arity = "0..1",
-            description = "Where to write it; - for standard output (default: ZONE.invitation).")
+            description = "Output file, or - for standard output (default: ZONE.invitation).")
     private @Nullable Path file;
 
     @Option(
             names = "--kubeconfig",
             paramLabel = "FILE",
-            description = "Of an administrator of the cluster (default: the one in the zone's folder).")
+            description = "Kubeconfig of a cluster administrator (default: the one in the zone folder).")
     private @Nullable Path kubeconfig;
 
     @Option(
@@ -54,32 +54,32 @@ public final class ZoneInviteCommand implements Callable<Integer> {
             paramLabel = "TIME",
             defaultValue = "24h",
             converter = WaitOptions.Converter.class,
-            description = "How long machines can join with it: 1m to 30d (default: ${DEFAULT-VALUE}).")
+            description = "Lifetime of the invitation, from 1m to 30d (default: ${DEFAULT-VALUE}).")
     private Duration valid = Duration.ZERO;
 
     @Option(
             names = "--api-server",
             paramLabel = "URL",
-            description = "Where machines reach the cluster (default: where the kubeconfig does).")
+            description = "API server URL for joining machines (default: the one in the kubeconfig).")
     private @Nullable String apiServer;
 
     @Option(
             names = "--rpc",
             paramLabel = "URL",
-            description = "Where machines reach the chain; may be repeated (default: where the zone does).")
+            description = "JSON-RPC URL of the chain for joining machines. Repeatable (default: the zone's).")
     private List<String> rpc = new ArrayList<>();
 
     @Option(
             names = "--cluster-dns",
             paramLabel = "IP",
             converter = IpAddress.class,
-            description = "Whom pods ask for names; may be repeated (default: the Service kube-dns).")
+            description = "DNS server for pods. Repeatable (default: the Service kube-dns).")
     private List<String> clusterDns = new ArrayList<>();
 
     @Option(
             names = "--signed-kubelets",
             description =
-                    "For an API server that checks the certificates of kubelets: each asks for one, which you approve.")
+                    "Make each kubelet request a serving certificate, which you approve. Use this if the API server verifies kubelets.")
     private boolean signedKubelets;
 
     public ZoneInviteCommand(Session session) {
@@ -124,10 +124,10 @@ public final class ZoneInviteCommand implements Callable<Integer> {
                                 + key + "=" + value));
         if (invitation.clusterDns().isEmpty() && invitation.agent() == Invitation.Agent.KUBELET) {
             console.progress(
-                    "  ! there is no Service kube-dns, so pods on such a machine find no application by name: --cluster-dns IP");
+                    "  ! there is no Service kube-dns, so pods on the new machine cannot resolve applications: pass --cluster-dns IP");
         }
         console.progress("  on the machine:   sudo statemesh node join " + target);
-        console.progress("  to take it back:  kubectl -n kube-system delete secret "
+        console.progress("  to revoke it:     kubectl -n kube-system delete secret "
                 + invitation.token().secretName());
     }
 }

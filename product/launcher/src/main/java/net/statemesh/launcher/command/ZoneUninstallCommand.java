@@ -19,8 +19,8 @@ import picocli.CommandLine.Option;
 /** {@code statemesh zone uninstall}: the cluster is as it was before {@code zone install}. */
 @Command(
         description = {
-            "Removes what `zone install` brought, and nothing else. Projects end in an orderly way, which takes a running master; a zone"
-                    + " that customers use is left alone unless --with-projects is given."
+            "Deletes the objects that 'zone install' created, and nothing else. Deleting projects needs a running master. A zone"
+                    + " that customers use is not removed unless you pass --with-projects."
         },
         mixinStandardHelpOptions = true)
 public final class ZoneUninstallCommand implements Callable<Integer> {
@@ -32,12 +32,12 @@ public final class ZoneUninstallCommand implements Callable<Integer> {
             names = "--kubeconfig",
             paramLabel = "FILE",
             required = true,
-            description = "Of an administrator of the cluster.")
+            description = "Kubeconfig of a cluster administrator.")
     private Path kubeconfig = Path.of("");
 
     @Option(
             names = "--with-projects",
-            description = "Also when customers have projects or applications; their data go, too.")
+            description = "Also delete the projects and applications of customers, with their data.")
     private boolean withProjects;
 
     @Option(names = "--dry-run", description = "Print what would be removed, and change nothing.")
@@ -47,7 +47,7 @@ public final class ZoneUninstallCommand implements Callable<Integer> {
             names = "--timeout",
             paramLabel = "SECONDS",
             defaultValue = "300",
-            description = "How long one object may take to go (default: ${DEFAULT-VALUE}).")
+            description = "Seconds to wait for the deletion of each object (default: ${DEFAULT-VALUE}).")
     private int timeoutSeconds;
 
     @Mixin
@@ -108,9 +108,9 @@ public final class ZoneUninstallCommand implements Callable<Integer> {
                     "not everything was gone within " + timeoutSeconds + " s.",
                     left,
                     List.of(
-                            "a project ends only while a master runs: start it",
-                            "a volume goes only when no pod names its claim: delete such pods of your own",
-                            "then give the same command again"));
+                            "start a master, because only a running master can delete a project",
+                            "delete your own pods that still use the claim of a volume",
+                            "then run the same command again"));
         }
         session.console().done("removed  the zone from " + server);
     }

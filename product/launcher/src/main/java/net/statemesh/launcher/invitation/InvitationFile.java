@@ -38,7 +38,7 @@ public final class InvitationFile {
     private static Path find(String word, List<Path> folders) {
         if (word.strip().startsWith("{") || (BootstrapToken.parse(word).isPresent() && !Files.exists(Path.of(word)))) {
             throw notFound(
-                    "ZONE is a secret itself, which everybody on this machine can see in an argument; accepted is its file.",
+                    "ZONE is the invitation itself, and other users of this machine can see arguments; pass its file instead.",
                     List.of());
         }
         List<Path> places = new ArrayList<>(List.of(Path.of(word)));
@@ -61,8 +61,8 @@ public final class InvitationFile {
                 sentence,
                 evidence,
                 List.of(
-                        "the administrator of a zone on a Kubernetes writes one with: statemesh zone invite",
+                        "the administrator of a zone on Kubernetes creates one with: statemesh zone invite",
                         "statemesh node join FILE, or - for standard input",
-                        "a zone that `up` has started is one machine's and cannot be joined"));
+                        "a local zone, which `up` starts, cannot be joined"));
     }
 }

@@ -103,7 +103,7 @@ public final class InvitationJson {
             // mail and chat indent with spaces that do not break
             JsonNode tree = JSON.readTree(Encodings.text(content).replace('\u00A0', ' '));
             if (!tree.isObject()) {
-                throw malformed(tree.isMissingNode() ? "it is empty" : "it is no object of JSON");
+                throw malformed(tree.isMissingNode() ? "it is empty" : "it is not a JSON object");
             }
             return tree;
         } catch (CharConversionException e) {

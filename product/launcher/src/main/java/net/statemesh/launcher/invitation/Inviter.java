@@ -93,9 +93,9 @@ public final class Inviter {
     private static StateMeshException ownEngine() {
         return new StateMeshException(
                 InvitationErrors.OWN_ENGINE,
-                "this zone runs on StateMesh's own engine, which is one machine's: no other machine can join it.",
+                "this is a local zone on the embedded API server: no other machine can join it.",
                 List.of(),
-                List.of("bring a zone to a Kubernetes or k3s, and invite to that: statemesh zone install"));
+                List.of("install a zone on Kubernetes or k3s, and invite machines to that: statemesh zone install"));
     }
 
     private List<URI> rpc(List<String> wished) {
@@ -124,7 +124,7 @@ public final class Inviter {
                 .map(map -> map.getData().get("ca.crt"))
                 .flatMap(ClusterAuthority::parse)
                 .orElseThrow(() -> noWayIn(
-                        "the cluster does not publish its authority in the ConfigMap " + SystemNames.NAMESPACE
+                        "the cluster does not publish its CA in the ConfigMap " + SystemNames.NAMESPACE
                                 + "/kube-root-ca.crt.",
                         "start kube-controller-manager with --root-ca-file and its controller root-ca-cert-publisher"));
     }

@@ -123,7 +123,7 @@ final class ClusterAccess implements AutoCloseable {
                         server + " cannot be used from this machine.",
                         evidence,
                         List.of("check routes, firewalls and this machine's clock ("
-                                + Instant.now().truncatedTo(ChronoUnit.SECONDS) + "), then the same command again"),
+                                + Instant.now().truncatedTo(ChronoUnit.SECONDS) + "), then run the same command again"),
                         e);
         };
     }

@@ -83,12 +83,12 @@ public final class Join {
         if (present.isPresent() && !present.get().isOf(invitation)) {
             throw new StateMeshException(
                     JoinErrors.JOINED_OTHERWISE,
-                    "the invitation names another address or authority than those of the Kubernetes that this machine is in.",
+                    "the invitation has another address or CA than the cluster that this machine has joined.",
                     List.of("joined: " + present.get().apiServer(), "invited to: " + invitation.apiServer()),
                     List.of(
                             "if the zone has moved, this ends the machine's workloads and keeps its tower: "
                                     + Places.STOP_NODE + " --forget",
-                            "then the same command again"));
+                            "then run the same command again"));
         }
         String address = wishes.address() != null
                 ? wishes.address()

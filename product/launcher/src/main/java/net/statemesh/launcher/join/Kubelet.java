@@ -93,7 +93,7 @@ final class Kubelet implements NodeAgent {
             } catch (RuntimeException e) {
                 throw new StateMeshException(
                         JoinErrors.UNIT_FAILS,
-                        "containerd does not end the remaining pods.",
+                        "containerd does not stop the remaining pods.",
                         List.of(String.valueOf(e.getMessage())),
                         List.of(Unit.CONTAINERD.logCommand()),
                         e);

@@ -63,7 +63,7 @@ final class KubernetesSeat {
             access.node(name).ifPresent(node -> access.patch(name, NodeObject.joining(node, applicant.labels())));
             await(
                     () -> access.node(name).map(NodeObject::whyNotReady).orElse(Optional.of(absent)),
-                    "the network of pods is the cluster's to bring: ask the zone's administrator");
+                    "the cluster must provide the pod network: ask the zone's administrator");
             steps.done(STEP, name + " is ready");
             if (access.node(name).filter(node -> !NodeUse.of(node).isOpen()).isPresent()) {
                 steps.warn(
@@ -88,7 +88,7 @@ final class KubernetesSeat {
             steps.await(
                     "drain",
                     () -> access.node(name).flatMap(NodeObject::whyNotDrained),
-                    "replicas move only where other nodes have room",
+                    "replicas move only if other nodes have capacity",
                     "to stay: statemesh node join ZONE");
             steps.done("drain", "no replica is left on " + name);
         }

@@ -20,7 +20,7 @@ record MachineLock(FileChannel channel) implements AutoCloseable {
                     JoinErrors.BUSY,
                     "another command is joining or leaving on this machine.",
                     List.of("it holds " + FILE),
-                    List.of("wait until it has ended, or end it"));
+                    List.of("wait for it to finish, or stop it"));
         }
         return new MachineLock(channel);
     }

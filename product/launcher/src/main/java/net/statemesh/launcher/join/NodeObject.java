@@ -92,7 +92,7 @@ final class NodeObject {
     static Optional<String> whyNotDrained(Node node) {
         return switch (NodeUse.of(node).stage()) {
             case DRAINED -> Optional.empty();
-            case OPEN, CORDONED -> Optional.of("somebody has ended the drain");
+            case OPEN, CORDONED -> Optional.of("another user cancelled the drain");
             case DRAINING ->
                 Optional.of(StatusConditions.of(node, ConditionTypes.DRAINED)
                         .filter(condition -> Reason.DRAINING.equals(condition.getReason()))

@@ -34,7 +34,7 @@ final class NodeRecords {
                     LauncherErrors.FILE_BROKEN,
                     file + " is damaged.",
                     List.of(e.getOriginalMessage()),
-                    List.of("remove it; this writes it anew, and keeps the tower: statemesh node join FILE"),
+                    List.of("delete it; this command recreates it and keeps the tower: statemesh node join FILE"),
                     e);
         }
     }

@@ -39,7 +39,7 @@ public final class Steps {
                 throw new StateMeshException(
                         JoinErrors.NOT_IN_TIME,
                         step + ", after " + Ages.of(patience) + ": " + found.get() + ".",
-                        List.of("what was done so far stays; the same command goes on from there"),
+                        List.of("run the same command again to resume"),
                         List.of(advice));
             }
             if (!found.get().equals(said)) {

@@ -51,7 +51,7 @@ enum Unit {
     /** Fails with its last words when it keeps ending: waiting for it would be of no use. */
     void requireAlive() {
         if (restarts() >= MAX_RESTARTS) {
-            throw failure("ends again and again.");
+            throw failure("keeps exiting.");
         }
     }
 
@@ -84,6 +84,6 @@ enum Unit {
                 JoinErrors.UNIT_FAILS,
                 service() + " " + how,
                 log.lines().toList(),
-                List.of(logCommand(), "then the same command again"));
+                List.of(logCommand(), "then run the same command again"));
     }
 }

@@ -42,11 +42,11 @@ public final class Firewall {
         if (!isOpen(plan, MOST_SECONDS)) {
             throw new StateMeshException(
                     FIREWALL_CLOSED,
-                    "the firewall of this machine keeps the zone's nodes from its API server and registry at "
+                    "the firewall of this machine blocks the zone's nodes from its API server and registry at "
                             + plan.rootAddress() + ".",
                     List.of("no connection from " + plan.nodes().getFirst().address() + " to " + plan.rootAddress()),
                     List.of(
-                            "let in what comes from the link " + plan.bridge() + ", then try again:",
+                            "allow incoming traffic on the interface " + plan.bridge() + ", then try again:",
                             "ufw allow in on " + plan.bridge(),
                             "or firewall-cmd --zone=trusted --add-interface=" + plan.bridge(),
                             "or iptables -I INPUT -i " + plan.bridge() + " -j ACCEPT"));

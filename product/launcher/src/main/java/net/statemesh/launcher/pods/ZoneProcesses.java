@@ -162,11 +162,9 @@ public final class ZoneProcesses {
     private StateMeshException notReady(List<Pod> pods) {
         return new StateMeshException(
                 LauncherErrors.PODS_NOT_READY,
-                "masters and routers of the zone do not stand.",
+                "the masters and routers of the zone are not ready.",
                 pods.stream().flatMap(this::causes).distinct().limit(MAX_CAUSES).toList(),
-                List.of(
-                        "kubectl -n " + SystemNames.NAMESPACE + " get pods",
-                        "what was installed stays; the same command goes on from there"));
+                List.of("kubectl -n " + SystemNames.NAMESPACE + " get pods", "run the same command again to resume"));
     }
 
     /** What the pod says itself, and what the cluster has said of it last: the reason of a pull that fails is there alone. */

@@ -30,7 +30,7 @@ record Authority(String pem, List<String> domains, String name) {
             throw new StateMeshException(
                     LauncherErrors.NO_AUTHORITY,
                     "there is no " + file + ".",
-                    List.of("a zone has it from its first start on"),
+                    List.of("a zone creates it at its first start"),
                     List.of("statemesh up", "name another zone: --data DIR"));
         }
         X509Certificate certificate = PemFiles.readCertificates(file).getFirst();
@@ -38,7 +38,8 @@ record Authority(String pem, List<String> domains, String name) {
         if (domains.isEmpty()) {
             throw new StateMeshException(
                     LauncherErrors.VOUCHES_FOR_ALL,
-                    file + " could vouch for every site there is, so no browser is told to trust it.",
+                    file
+                            + " has no name constraint and could sign for any site, so it is not added to any trust store.",
                     List.of("subject " + certificate.getSubjectX500Principal()),
                     List.of("use it for single requests: curl --cacert " + file + " URL"));
         }

@@ -78,7 +78,7 @@ class InvitationFileTest {
                     .hasMessageNotContaining(Invitations.SECRET);
         }
         assertThatThrownBy(() -> InvitationFile.read(TEXT, InputStream.nullInputStream(), List.of()))
-                .hasMessageContaining("a secret itself")
+                .hasMessageContaining("the invitation itself")
                 .hasMessageNotContaining(Invitations.SECRET);
         assertThat(PROD.toString()).doesNotContain(Invitations.SECRET);
     }

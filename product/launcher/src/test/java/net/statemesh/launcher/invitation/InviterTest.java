@@ -21,7 +21,8 @@ class InviterTest {
     void serversVersionTellsHowToJoinAndTheOwnEngineIsRefused() {
         assertThat(Inviter.agentFor("v1.20.2")).isEqualTo(Invitation.Agent.KUBELET);
         assertThat(Inviter.agentFor("v1.30.6+k3s1")).isEqualTo(Invitation.Agent.K3S);
-        assertThatThrownBy(() -> Inviter.agentFor("v1.32.0+statemesh")).hasMessageContaining("one machine's");
+        assertThatThrownBy(() -> Inviter.agentFor("v1.32.0+statemesh"))
+                .hasMessageContaining("no other machine can join it");
     }
 
     @Test

@@ -20,16 +20,30 @@ import org.jspecify.annotations.Nullable;
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record HistoryEntry(
-        @Required String first,
-        @Required String last,
-        Integer count,
+        @JsonPropertyDescription("Time of the first occurrence, in RFC 3339.") @Required
+        String first,
+
+        @JsonPropertyDescription("Time of the latest occurrence, in RFC 3339.") @Required
+        String last,
+
+        @JsonPropertyDescription("Number of occurrences.") Integer count,
+
+        @JsonPropertyDescription("Whether the Event was a warning.")
         Boolean warning,
-        @Required String reason,
+
+        @JsonPropertyDescription("Machine-readable reason.") @Required
+        String reason,
+
+        @JsonPropertyDescription("User or component that caused it.")
         String actor,
+
+        @JsonPropertyDescription("Name of the affected object: the subject or one of its replicas.")
         String about,
+
+        @JsonPropertyDescription("Human-readable description.")
         String message,
 
-        @JsonPropertyDescription("Uid of the Event that this was; absent when it was several.") @Nullable
+        @JsonPropertyDescription("UID of the Event. It is absent if several Events were merged.") @Nullable
         String event) {
     public HistoryEntry {
         count = Objects.requireNonNullElse(count, 1);

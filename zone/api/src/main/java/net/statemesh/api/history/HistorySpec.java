@@ -18,14 +18,20 @@ import org.jspecify.annotations.Nullable;
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record HistorySpec(
-        @Required String kind,
-        @Required String name,
+        @JsonPropertyDescription("Kind of the subject, such as Application, Node or Project.") @Required
+        String kind,
+
+        @JsonPropertyDescription("Name of the subject.") @Required
+        String name,
+
+        @JsonPropertyDescription("The events, oldest first.")
         List<HistoryEntry> entries,
 
-        @JsonPropertyDescription("Everything up to here is in the entries, or was too much; RFC 3339.") @Nullable
+        @JsonPropertyDescription("Time up to which all Events were merged into entries or dropped, in RFC 3339.")
+        @Nullable
         String foldedUntil,
 
-        @JsonPropertyDescription("How many things were too much to be kept.")
+        @JsonPropertyDescription("Number of events that were dropped because the history was full.")
         Integer forgotten) {
     public HistorySpec {
         entries = List.copyOf(Objects.requireNonNullElse(entries, List.of()));

@@ -13,17 +13,20 @@ import org.jspecify.annotations.Nullable;
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record ProjectQuota(
-        @JsonPropertyDescription("Sum of CPU requests in cores.") @Nullable
+        @JsonPropertyDescription("Maximum sum of CPU requests, in cores.") @Nullable
         Quantity cpu,
 
-        @JsonPropertyDescription("Sum of memory requests in bytes.") @Nullable
+        @JsonPropertyDescription("Maximum sum of memory requests, in bytes.") @Nullable
         Quantity memory,
 
-        @Min(0) @Max(100_000) @Nullable Integer pods,
-        @Min(0) @Max(100_000) @Nullable Integer applications,
+        @JsonPropertyDescription("Maximum number of pods.") @Min(0) @Max(100_000) @Nullable
+        Integer pods,
+
+        @JsonPropertyDescription("Maximum number of applications.") @Min(0) @Max(100_000) @Nullable
+        Integer applications,
 
         @JsonPropertyDescription(
-                "Bits a second that each pod may send, and receive; it holds for pods that are made from then on.")
+                "Bandwidth limit of each pod in bits per second, in each direction. A change applies to new pods.")
         @Nullable
         Quantity bandwidth) {
 

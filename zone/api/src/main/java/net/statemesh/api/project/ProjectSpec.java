@@ -18,18 +18,23 @@ import org.jspecify.annotations.Nullable;
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record ProjectSpec(
-        @Size(max = 100) @Nullable String displayName,
+        @JsonPropertyDescription("Human-readable name of the project.") @Size(max = 100) @Nullable
+        String displayName,
 
-        @Default("CLOUD") @JsonPropertyDescription("Kind of nodes that its applications run on.")
+        @JsonPropertyDescription("Kind of nodes that the project's applications run on.") @Default("CLOUD")
         Profile profile,
 
-        @Nullable ProjectQuota quota,
+        @JsonPropertyDescription("Resource limits of the whole project. An absent limit means no limit.") @Nullable
+        ProjectQuota quota,
 
+        @JsonPropertyDescription("Highest priority that its applications may have. High can preempt other replicas.")
         @Default("Normal")
-        @JsonPropertyDescription("Highest priority that its applications may have; High may take the room of others.")
         Priority highestPriority,
 
-        @Size(min = 1, max = 253) @JsonPropertyDescription("Wallet address or user name.") @Nullable
+        @JsonPropertyDescription(
+                "User name or wallet address of the owner. Without it, only administrators have access.")
+        @Size(min = 1, max = 253)
+        @Nullable
         String owner) {
     public ProjectSpec {
         profile = profile == null ? Profile.CLOUD : profile;

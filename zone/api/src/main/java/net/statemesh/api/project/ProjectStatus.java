@@ -3,6 +3,7 @@ package net.statemesh.api.project;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import java.util.List;
 import net.statemesh.api.Condition;
 import org.jspecify.annotations.Nullable;
@@ -11,9 +12,16 @@ import org.jspecify.annotations.Nullable;
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record ProjectStatus(
-        @Nullable ProjectPhase phase,
+        @JsonPropertyDescription("State of the project.") @Nullable
+        ProjectPhase phase,
+
+        @JsonPropertyDescription("Generation of the spec that this status describes.")
         Long observedGeneration,
-        @Nullable ProjectUsage usage,
+
+        @JsonPropertyDescription("Resources that the project's pods have requested.") @Nullable
+        ProjectUsage usage,
+
+        @JsonPropertyDescription("The conditions Ready and Isolated.")
         List<Condition> conditions) {
     public static final ProjectStatus NONE = new ProjectStatus(null, 0L, null, List.of());
 

@@ -23,27 +23,37 @@ spec:
           spec:
             properties:
               entries:
+                description: "The events, oldest first."
                 items:
                   properties:
                     about:
+                      description: "Name of the affected object: the subject or one\
+                        \ of its replicas."
                       type: "string"
                     actor:
+                      description: "User or component that caused it."
                       type: "string"
                     count:
+                      description: "Number of occurrences."
                       type: "integer"
                     event:
-                      description: "Uid of the Event that this was; absent when it\
-                        \ was several."
+                      description: "UID of the Event. It is absent if several Events\
+                        \ were merged."
                       type: "string"
                     first:
+                      description: "Time of the first occurrence, in RFC 3339."
                       type: "string"
                     last:
+                      description: "Time of the latest occurrence, in RFC 3339."
                       type: "string"
                     message:
+                      description: "Human-readable description."
                       type: "string"
                     reason:
+                      description: "Machine-readable reason."
                       type: "string"
                     warning:
+                      description: "Whether the Event was a warning."
                       type: "boolean"
                   required:
                   - "first"
@@ -52,15 +62,18 @@ spec:
                   type: "object"
                 type: "array"
               foldedUntil:
-                description: "Everything up to here is in the entries, or was too\
-                  \ much; RFC 3339."
+                description: "Time up to which all Events were merged into entries\
+                  \ or dropped, in RFC 3339."
                 type: "string"
               forgotten:
-                description: "How many things were too much to be kept."
+                description: "Number of events that were dropped because the history\
+                  \ was full."
                 type: "integer"
               kind:
+                description: "Kind of the subject, such as Application, Node or Project."
                 type: "string"
               name:
+                description: "Name of the subject."
                 type: "string"
             required:
             - "kind"

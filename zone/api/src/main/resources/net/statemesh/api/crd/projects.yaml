@@ -37,25 +37,27 @@ spec:
           spec:
             properties:
               displayName:
+                description: "Human-readable name of the project."
                 maxLength: 100
                 type: "string"
               highestPriority:
                 default: "Normal"
-                description: "Highest priority that its applications may have; High\
-                  \ may take the room of others."
+                description: "Highest priority that its applications may have. High\
+                  \ can preempt other replicas."
                 enum:
                 - "High"
                 - "Low"
                 - "Normal"
                 type: "string"
               owner:
-                description: "Wallet address or user name."
+                description: "User name or wallet address of the owner. Without it,\
+                  \ only administrators have access."
                 maxLength: 253
                 minLength: 1
                 type: "string"
               profile:
                 default: "CLOUD"
-                description: "Kind of nodes that its applications run on."
+                description: "Kind of nodes that the project's applications run on."
                 enum:
                 - "CLOUD"
                 - "EDGE"
@@ -65,8 +67,11 @@ spec:
                 - "MYNODE"
                 type: "string"
               quota:
+                description: "Resource limits of the whole project. An absent limit\
+                  \ means no limit."
                 properties:
                   applications:
+                    description: "Maximum number of applications."
                     maximum: 100000.0
                     minimum: 0.0
                     type: "integer"
@@ -74,25 +79,26 @@ spec:
                     anyOf:
                     - type: "integer"
                     - type: "string"
-                    description: "Bits a second that each pod may send, and receive;\
-                      \ it holds for pods that are made from then on."
+                    description: "Bandwidth limit of each pod in bits per second,\
+                      \ in each direction. A change applies to new pods."
                     pattern: "^\\+?([0-9]+(\\.[0-9]*)?|\\.[0-9]+)([KMGTPE]i|[numkMGTPE]|[eE][+-]?[0-9]+)?$"
                     x-kubernetes-int-or-string: true
                   cpu:
                     anyOf:
                     - type: "integer"
                     - type: "string"
-                    description: "Sum of CPU requests in cores."
+                    description: "Maximum sum of CPU requests, in cores."
                     pattern: "^\\+?([0-9]+(\\.[0-9]*)?|\\.[0-9]+)([KMGTPE]i|[numkMGTPE]|[eE][+-]?[0-9]+)?$"
                     x-kubernetes-int-or-string: true
                   memory:
                     anyOf:
                     - type: "integer"
                     - type: "string"
-                    description: "Sum of memory requests in bytes."
+                    description: "Maximum sum of memory requests, in bytes."
                     pattern: "^\\+?([0-9]+(\\.[0-9]*)?|\\.[0-9]+)([KMGTPE]i|[numkMGTPE]|[eE][+-]?[0-9]+)?$"
                     x-kubernetes-int-or-string: true
                   pods:
+                    description: "Maximum number of pods."
                     maximum: 100000.0
                     minimum: 0.0
                     type: "integer"
@@ -101,6 +107,7 @@ spec:
           status:
             properties:
               conditions:
+                description: "The conditions Ready and Isolated."
                 items:
                   properties:
                     actor:
@@ -125,8 +132,10 @@ spec:
                 - "type"
                 x-kubernetes-list-type: "map"
               observedGeneration:
+                description: "Generation of the spec that this status describes."
                 type: "integer"
               phase:
+                description: "State of the project."
                 enum:
                 - "Deleting"
                 - "Failed"
@@ -134,22 +143,27 @@ spec:
                 - "Ready"
                 type: "string"
               usage:
+                description: "Resources that the project's pods have requested."
                 properties:
                   applications:
+                    description: "Number of applications."
                     type: "integer"
                   cpu:
                     anyOf:
                     - type: "integer"
                     - type: "string"
+                    description: "Sum of CPU requests, in cores."
                     pattern: "^\\+?([0-9]+(\\.[0-9]*)?|\\.[0-9]+)([KMGTPE]i|[numkMGTPE]|[eE][+-]?[0-9]+)?$"
                     x-kubernetes-int-or-string: true
                   memory:
                     anyOf:
                     - type: "integer"
                     - type: "string"
+                    description: "Sum of memory requests, in bytes."
                     pattern: "^\\+?([0-9]+(\\.[0-9]*)?|\\.[0-9]+)([KMGTPE]i|[numkMGTPE]|[eE][+-]?[0-9]+)?$"
                     x-kubernetes-int-or-string: true
                   pods:
+                    description: "Number of pods."
                     type: "integer"
                 type: "object"
             type: "object"

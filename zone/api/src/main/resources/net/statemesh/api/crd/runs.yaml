@@ -153,17 +153,23 @@ spec:
           status:
             properties:
               exitCode:
+                description: "Exit code of the command, once it has exited."
                 type: "integer"
               logLines:
+                description: "Last output lines of a failed command."
                 items:
                   type: "string"
                 maxItems: 20
                 type: "array"
               message:
+                description: "Human-readable description of the reason."
                 type: "string"
               node:
+                description: "Node that runs the pod."
                 type: "string"
               phase:
+                description: "State of the run. It does not change once the run has\
+                  \ ended."
                 enum:
                 - "Failed"
                 - "Pending"
@@ -171,10 +177,14 @@ spec:
                 - "Succeeded"
                 type: "string"
               pod:
+                description: "Name of the pod, once it was created."
                 type: "string"
               reason:
+                description: "Machine-readable reason why the run waits or why it\
+                  \ ended."
                 type: "string"
               since:
+                description: "Time of the last change of phase or reason, in RFC 3339."
                 type: "string"
             type: "object"
         required:
