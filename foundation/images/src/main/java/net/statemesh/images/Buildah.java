@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.machine.SystemProgram;
 
@@ -16,6 +17,8 @@ final class Buildah {
     private static final String PROGRAM = "buildah";
     private static final Duration LIMIT = Duration.ofMinutes(60);
     private static final int LAST_LINES = 20;
+    private static final Pattern DENIED = Pattern.compile(
+            "(?i)denied:|is denied|unauthorized|authentication required|invalid username/password|bad certificate|certificate required");
 
     static void require() {
         String path = System.getenv().getOrDefault("PATH", "");
@@ -39,7 +42,7 @@ final class Buildah {
         if (run.problem().isEmpty()) {
             return run.lines();
         }
-        throw failed(arguments[0], run, List.of("put the Dockerfile right and deploy again"));
+        throw failed(arguments[0], run, List.of("buildah info shows whether buildah's storage works"));
     }
 
     /**
@@ -90,12 +93,32 @@ final class Buildah {
         return ended.succeeded() ? "" : "exit code " + ended.exitCode();
     }
 
+    /** The image was built, so the cause is the registry or the caller's credentials, not the Dockerfile. */
+    static StateMeshException pushFailed(String registry, String repository, Run run) {
+        String image = registry + "/" + repository;
+        return DENIED.matcher(run.lines().isEmpty() ? "" : run.lines().getLast())
+                        .find()
+                ? new StateMeshException(
+                        ImageErrors.REGISTRY_DENIED,
+                        "The image was built, but the registry denied the push to " + image + ".",
+                        lastLines(run),
+                        RegistryExchange.DENIED_ADVICE)
+                : new StateMeshException(
+                        ImageErrors.REGISTRY_UNREACHABLE,
+                        "The image was built, but the push to " + image + " failed: " + run.problem() + ".",
+                        lastLines(run),
+                        RegistryExchange.UNREACHABLE_ADVICE);
+    }
+
+    private static List<String> lastLines(Run run) {
+        return run.lines()
+                .subList(
+                        Math.max(0, run.lines().size() - LAST_LINES),
+                        run.lines().size());
+    }
+
     static StateMeshException failed(String step, Run run, List<String> next) {
-        List<String> lines = run.lines();
         return new StateMeshException(
-                ImageErrors.BUILD_FAILED,
-                "buildah " + step + " failed: " + run.problem() + ".",
-                lines.subList(Math.max(0, lines.size() - LAST_LINES), lines.size()),
-                next);
+                ImageErrors.BUILD_FAILED, "buildah " + step + " failed: " + run.problem() + ".", lastLines(run), next);
     }
 }

@@ -11,14 +11,21 @@ import org.jspecify.annotations.Nullable;
 /** Builds a folder with a Dockerfile by buildah and pushes the image. */
 public final class DockerfileBuild {
     /**
-     * PEM texts for the registry.
+     * Credentials for the registry. Certificates and the key are in PEM.
      *
-     * @param authority whom to trust; null: the platform's own
+     * @param authority a CA to trust in addition to those of the platform
+     * @param apiToken a token of the zone's API; give it only to a registry that {@linkplain Registry#acceptsApiTokens accepts} it
      */
     public record Credentials(
             @Nullable String authority,
             @Nullable String certificate,
-            @Nullable String key) {
+            @Nullable String key,
+            @Nullable String apiToken) {
+        /** For a caller without a token. */
+        public Credentials(@Nullable String authority, @Nullable String certificate, @Nullable String key) {
+            this(authority, certificate, key, null);
+        }
+
         @Override
         public String toString() {
             return "Credentials[…]";
@@ -84,7 +91,7 @@ public final class DockerfileBuild {
                     ImageErrors.BUILD_FAILED,
                     "The image of '" + source + "' could not be built.",
                     List.of(String.valueOf(e)),
-                    List.of("check that there is room in " + System.getProperty("java.io.tmpdir")),
+                    List.of("check that there is free space in " + System.getProperty("java.io.tmpdir")),
                     e);
         }
     }

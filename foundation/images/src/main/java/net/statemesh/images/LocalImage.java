@@ -2,6 +2,8 @@
 package net.statemesh.images;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -59,22 +61,26 @@ record LocalImage(String id, String repository, JsonNode config, List<String> wa
         return new LocalImage(id, repository, config, hints.warnings(build.lines(), config));
     }
 
-    /** Certificates go by files, never by arguments. */
+    /** Credentials are passed in files, never in arguments. */
     Built push(Path work, String registry, Credentials credentials) throws IOException {
         Path certificates = Files.createDirectory(work.resolve("certs"));
         write(certificates.resolve("ca.crt"), credentials.authority());
         write(certificates.resolve("client.cert"), credentials.certificate());
         write(certificates.resolve("client.key"), credentials.key());
         Path digest = work.resolve("digest");
-        new Buildah()
-                .run(
-                        "push",
-                        "--cert-dir",
-                        certificates.toString(),
-                        "--digestfile",
-                        digest.toString(),
-                        id,
-                        "docker://" + registry + "/" + new ImageReference(repository, "latest"));
+        List<String> command = new ArrayList<>(
+                List.of("push", "--cert-dir", certificates.toString(), "--digestfile", digest.toString()));
+        if (credentials.apiToken() != null) {
+            ObjectNode auths = JsonNodeFactory.instance.objectNode();
+            auths.putObject("auths").putObject(registry).put("auth", RegistryHttp.basic(credentials.apiToken()));
+            write(work.resolve("auth.json"), auths.toString());
+            command.add("--authfile=" + work.resolve("auth.json"));
+        }
+        command.addAll(List.of(id, "docker://" + registry + "/" + new ImageReference(repository, "latest")));
+        Buildah.Run push = new Buildah().attempt(command, Map.of());
+        if (!push.problem().isEmpty()) {
+            throw Buildah.pushFailed(registry, repository, push);
+        }
         return new Built(
                 registry + "/" + repository + "@"
                         + new Digest(Files.readString(digest).strip()),
@@ -94,7 +100,7 @@ record LocalImage(String id, String repository, JsonNode config, List<String> wa
                     container,
                     target.toAbsolutePath().toString());
             if (!copy.problem().isEmpty()) {
-                throw Buildah.failed("mount", copy, List.of("check that there is room in " + target));
+                throw Buildah.failed("mount", copy, List.of("check that there is free space in " + target));
             }
         } finally {
             buildah.attempt("rm", container);
@@ -112,10 +118,10 @@ record LocalImage(String id, String repository, JsonNode config, List<String> wa
         return List.copyOf(ports);
     }
 
-    private static void write(Path file, @Nullable String pem) throws IOException {
-        if (pem != null) {
+    private static void write(Path file, @Nullable String text) throws IOException {
+        if (text != null) {
             Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-            Files.writeString(file, pem, StandardCharsets.US_ASCII);
+            Files.writeString(file, text, StandardCharsets.US_ASCII);
         }
     }
 }

@@ -2,6 +2,7 @@
 package net.statemesh.images;
 
 import java.io.FileNotFoundException;
+import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublisher;
@@ -23,6 +24,9 @@ import org.jspecify.annotations.Nullable;
  * last, so a failed push leaves nothing half there and may be repeated.
  */
 public final class Registry implements AutoCloseable {
+    /** The {@code service} in the challenges of a zone's own registry. */
+    public static final String ZONE_SERVICE = "statemesh-registry";
+
     private static final Duration METADATA_TIMEOUT = Duration.ofSeconds(30);
 
     private final String hostAndPort;
@@ -31,8 +35,13 @@ public final class Registry implements AutoCloseable {
     private final RegistryBlobs blobs;
 
     Registry(String hostAndPort, @Nullable SSLContext tls, RegistryExchange.Pause pause) {
+        this(hostAndPort, tls, null, pause);
+    }
+
+    private Registry(
+            String hostAndPort, @Nullable SSLContext tls, @Nullable String apiToken, RegistryExchange.Pause pause) {
         this.hostAndPort = hostAndPort;
-        this.http = new RegistryHttp(hostAndPort, tls);
+        this.http = new RegistryHttp(hostAndPort, tls, apiToken);
         this.exchange = new RegistryExchange(http, hostAndPort, pause);
         this.blobs = new RegistryBlobs(http, exchange);
     }
@@ -40,6 +49,23 @@ public final class Registry implements AutoCloseable {
     /** Over HTTPS; {@code tls} trusts the registry's CA and carries the client's certificate. */
     public static Registry secure(String hostAndPort, SSLContext tls) {
         return new Registry(hostAndPort, tls, TimeUnit.MILLISECONDS::sleep);
+    }
+
+    /** The same for a caller that may have a token of the zone's API. The token goes only to the zone's own token service. */
+    public static Registry secure(String hostAndPort, SSLContext tls, @Nullable String apiToken) {
+        return new Registry(hostAndPort, tls, apiToken, TimeUnit.MILLISECONDS::sleep);
+    }
+
+    /** Whether this is a zone's own registry, which accepts API tokens. False also if it cannot be reached or verified. */
+    public boolean acceptsApiTokens() {
+        try {
+            return http.usesZoneTokens();
+        } catch (IOException _) {
+            return false;
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
     }
 
     /** Without encryption: for tests on loopback. */

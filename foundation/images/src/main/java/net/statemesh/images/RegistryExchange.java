@@ -17,6 +17,10 @@ import net.statemesh.api.error.StateMeshException;
 /** Requests to a registry with bounded retries, and their answers or an error that names registry, repository and status. */
 final class RegistryExchange {
     static final int MAX_TAGS = 1000;
+    static final List<String> DENIED_ADVICE = List.of(
+            "statemesh projects list shows the projects that you can push to",
+            "if your credentials were revoked or have expired, ask the zone administrator for new ones");
+    static final List<String> UNREACHABLE_ADVICE = List.of("statemesh status", "statemesh logs registry");
 
     private static final int MAX_ATTEMPTS = 4;
     private static final int MAX_EVIDENCE_CHARS = 500;
@@ -87,10 +91,7 @@ final class RegistryExchange {
                 denied ? ImageErrors.REGISTRY_DENIED : ImageErrors.REGISTRY_REFUSED,
                 "Registry " + registry + " answered " + answer.statusCode() + " for " + target.repository() + ".",
                 evidence,
-                List.of(
-                        denied
-                                ? "use the zone's kubeconfig: its client certificate opens the registry"
-                                : "statemesh logs registry"));
+                denied ? DENIED_ADVICE : List.of("statemesh logs registry"));
     }
 
     /** Whether a manifest was refused for what it names (distribution specification, error codes). */
@@ -139,7 +140,7 @@ final class RegistryExchange {
                 ImageErrors.REGISTRY_UNREACHABLE,
                 "Registry " + registry + " does not answer (" + target.repository() + ", " + attempts + " attempts).",
                 List.of(cause.getMessage() == null ? cause.getClass().getSimpleName() : String.valueOf(cause)),
-                List.of("statemesh status", "statemesh logs registry"),
+                UNREACHABLE_ADVICE,
                 cause);
     }
 

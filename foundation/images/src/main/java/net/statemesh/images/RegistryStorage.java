@@ -12,7 +12,6 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * The files of a docker-registry that runs, cleared of what nobody needs. Its own garbage-collect wants nobody to push meanwhile, which a
@@ -23,8 +22,8 @@ public final class RegistryStorage {
     /** What nothing has named since it was pushed may still be wanted as long as this. */
     static final Duration UNNAMED = Duration.ofDays(1);
 
-    /** Longer than the registry takes from finding that it has a blob to linking it. */
-    private static final long SETTLE_MILLIS = 1_000;
+    /** How long {@link #clear} is idle: longer than the registry takes from finding that it has a blob to linking it. */
+    public static final long SETTLE_MILLIS = 1_000;
 
     private static final String HASHES = "sha256";
 
@@ -79,6 +78,19 @@ public final class RegistryStorage {
         settle();
     }
 
+    /**
+     * Removes the repositories of a deleted project, so that a later project of the same name does not inherit its images. The next {@link
+     * #clear} deletes their blobs.
+     */
+    public void removeProject(String project) throws IOException {
+        for (StoredRepository repository : repositories()) {
+            if (repository.name().startsWith(project + "/")
+                    && !PauseImage.REFERENCE.startsWith(repository.name() + ":")) {
+                repository.remove();
+            }
+        }
+    }
+
     /** Puts back what was linked in the moment that it was cleared, and deletes the rest. */
     private void settle() throws IOException {
         Set<String> linked = linked();
@@ -105,14 +117,22 @@ public final class RegistryStorage {
 
     private List<StoredRepository> repositories() throws IOException {
         List<StoredRepository> found = new ArrayList<>();
-        try (Stream<Path> folders = Files.find(
-                repositories, 8, (path, attributes) -> path.endsWith("_manifests") || path.endsWith("_layers"))) {
-            folders.map(Path::getParent)
-                    .distinct()
-                    .forEach(folder -> found.add(new StoredRepository(
-                            folder, repositories.relativize(folder).toString(), this::manifest)));
-        }
+        collect(repositories, found);
         return found;
+    }
+
+    /** Does not enter the registry's own folders, such as {@code _uploads}, whose entries vanish while other images are pushed. */
+    private void collect(Path folder, List<StoredRepository> found) throws IOException {
+        List<Path> entries = StoredRepository.list(folder);
+        if (entries.stream().anyMatch(entry -> entry.endsWith("_manifests") || entry.endsWith("_layers"))) {
+            found.add(
+                    new StoredRepository(folder, repositories.relativize(folder).toString(), this::manifest));
+        }
+        for (Path entry : entries) {
+            if (!String.valueOf(entry.getFileName()).startsWith("_") && Files.isDirectory(entry)) {
+                collect(entry, found);
+            }
+        }
     }
 
     /** What a stored manifest names; nothing when it is not there. */

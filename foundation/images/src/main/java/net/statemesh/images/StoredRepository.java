@@ -41,6 +41,17 @@ final class StoredRepository {
         this.manifests = manifests;
     }
 
+    String name() {
+        return name;
+    }
+
+    /** Unlinks every image. Repositories below this one stay. */
+    void remove() throws IOException {
+        for (Path links : List.of(tags, revisions, layers)) {
+            delete(links);
+        }
+    }
+
     Set<String> linked() throws IOException {
         Set<String> hashes = new HashSet<>();
         for (Path folder : List.of(revisions, layers)) {
@@ -143,9 +154,10 @@ final class StoredRepository {
         }
     }
 
-    /** When it was pushed last. */
+    /** When it was pushed last. During a push, the registry creates the folder before the file in it. */
     private static Instant date(Path link) throws IOException {
-        return Files.getLastModifiedTime(link.resolve("link")).toInstant();
+        Path file = link.resolve("link");
+        return Files.getLastModifiedTime(Files.exists(file) ? file : link).toInstant();
     }
 
     static List<Path> list(Path folder) throws IOException {

@@ -131,7 +131,7 @@ public final class Agent implements AutoCloseable {
                 paths,
                 cgroups,
                 new Volumes(paths, api),
-                new ImagePull(runtime),
+                new ImagePull(runtime, config.registry()),
                 new Prober(runtime, http),
                 events,
                 clock,

@@ -29,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param memoryBytes share of the machine's memory; null: all of it
  * @param cpuMillis share of the machine's CPU in thousandths of a core; null: all of it
  * @param labels further labels of the Node
+ * @param registry host and port of the zone's own registry, whose images are private to their projects; empty if there is none
  */
 public record AgentConfig(
         String nodeName,
@@ -46,7 +47,8 @@ public record AgentConfig(
         String cgroupParent,
         @Nullable Long memoryBytes,
         @Nullable Integer cpuMillis,
-        Map<String, String> labels) {
+        Map<String, String> labels,
+        String registry) {
     private static final int MAX_PORT = 65_535;
 
     public AgentConfig {
@@ -62,6 +64,7 @@ public record AgentConfig(
         required("clientCa", clientCa);
         required("cniConfDirectory", cniConfDirectory);
         required("cgroupParent", cgroupParent);
+        registry = registry == null ? "" : registry;
         labels = labels == null ? Map.of() : Map.copyOf(labels);
         if (port < 0 || port > MAX_PORT) {
             throw wrong("port", port, "1 to 65535, or 0 for a free one");
@@ -79,6 +82,44 @@ public record AgentConfig(
                     cpuMillis,
                     "a positive number of thousandths of a core, or null for the whole machine");
         }
+    }
+
+    /** For a zone without a registry of its own. */
+    public AgentConfig(
+            String nodeName,
+            String zone,
+            Path kubeconfig,
+            Path containerdSocket,
+            String address,
+            int port,
+            String podCidr,
+            Path stateDirectory,
+            Path certificate,
+            Path key,
+            Path clientCa,
+            Path cniConfDirectory,
+            String cgroupParent,
+            @Nullable Long memoryBytes,
+            @Nullable Integer cpuMillis,
+            Map<String, String> labels) {
+        this(
+                nodeName,
+                zone,
+                kubeconfig,
+                containerdSocket,
+                address,
+                port,
+                podCidr,
+                stateDirectory,
+                certificate,
+                key,
+                clientCa,
+                cniConfDirectory,
+                cgroupParent,
+                memoryBytes,
+                cpuMillis,
+                labels,
+                "");
     }
 
     private static void requirePodRange(String podCidr) {

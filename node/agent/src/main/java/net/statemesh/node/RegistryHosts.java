@@ -4,7 +4,7 @@ package net.statemesh.node;
 import java.nio.file.Path;
 
 /**
- * How containerd reaches the zone registry: by mutual TLS with the node's own certificate. Pure: {@link #render()} gives the
+ * How containerd reaches the zone's registry, and authenticates to its token service with the node's certificate. Pure: {@link #render()} gives the
  * {@code hosts.toml} that belongs into {@link #directory(Path)}. Its one host is
  * the default {@code server} itself: were it named below {@code [host]}, containerd would try that server a second time after each failed
  * request, without the settings of the section, and report its refusal of unknown clients instead of the first answer. The section

@@ -33,6 +33,9 @@ public final class Annotations {
     /** On applications: the user behind the last change of the spec, as the CLI knew him. */
     public static final String CHANGED_BY = PREFIX + "changed-by";
 
+    /** On applications: the authenticated user who last changed the spec. The embedded API server sets it and ignores a client's value. */
+    public static final String AUTHOR = PREFIX + "author";
+
     /** On applications: {@code least-requests} balances by requests in flight; else replicas take turns. */
     public static final String BALANCING = PREFIX + "balancing";
 

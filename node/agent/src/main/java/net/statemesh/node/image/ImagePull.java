@@ -9,20 +9,34 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
+import net.statemesh.api.access.ImageRepository;
 import net.statemesh.api.error.StateMeshException;
+import net.statemesh.node.NodeErrors;
 import net.statemesh.node.container.References;
 import net.statemesh.node.cri.ContainerRuntime;
+import net.statemesh.node.cri.ContainerView;
 import net.statemesh.node.cri.ImageView;
 import net.statemesh.node.cri.wire.AuthConfig;
 import net.statemesh.node.cri.wire.PodSandboxConfig;
 import org.jspecify.annotations.Nullable;
 
-/** Makes the image of a container available, as its pull policy says. */
+/**
+ * Makes the image of a container available according to its pull policy. The zone's registry authorizes each pull for the pod that needs it,
+ * and a cached image of another project is pulled again so that the registry decides.
+ */
 public final class ImagePull {
     private final ContainerRuntime runtime;
+    private final ImageOwnership ownership;
 
+    /** For a node of a zone that has no registry of its own. */
     public ImagePull(ContainerRuntime runtime) {
+        this(runtime, "");
+    }
+
+    /** @param zoneRegistry host and port, as image names have them */
+    public ImagePull(ContainerRuntime runtime, String zoneRegistry) {
         this.runtime = runtime;
+        this.ownership = new ImageOwnership(zoneRegistry);
     }
 
     /** The image is absent and the pull policy forbids to fetch it. */
@@ -44,7 +58,11 @@ public final class ImagePull {
             throws NeverPulled {
         String image = container.getImage();
         PullPolicy policy = PullPolicy.of(container);
-        Optional<ImageView> present = policy == PullPolicy.ALWAYS ? Optional.empty() : runtime.image(image);
+        String namespace = pod.getMetadata().getNamespace();
+        Optional<ImageView> present = policy == PullPolicy.ALWAYS
+                ? Optional.empty()
+                : runtime.image(image)
+                        .filter(cached -> ownership.allows(namespace, image, cached) || hasRun(pod, cached));
         if (present.isPresent()) {
             return present.get().id();
         }
@@ -52,7 +70,49 @@ public final class ImagePull {
             throw new NeverPulled(image);
         }
         pulling.accept(image);
-        return pull(image, credentials(pod, image, references), sandbox);
+        return ownership.isInZoneRegistry(image)
+                ? pullFromZone(pod, image, sandbox)
+                : pull(image, credentials(pod, image, references), sandbox);
+    }
+
+    /** The pod's pull secrets are never sent to the zone's registry: with the node's certificate, one could name another pod. */
+    private String pullFromZone(Pod pod, String image, PodSandboxConfig sandbox) {
+        String namespace = pod.getMetadata().getNamespace();
+        AuthConfig forPod = AuthConfig.newBuilder()
+                .setUsername(ImageRepository.POD_USER)
+                .setPassword(namespace + "/" + pod.getMetadata().getName())
+                .build();
+        try {
+            return runtime.pull(image, forPod, sandbox);
+        } catch (StateMeshException e) {
+            // The token service is down whenever the API server is, and containers must restart then too.
+            return runtime.image(image)
+                    .filter(cached -> hasRun(pod, cached))
+                    .orElseThrow(() -> explained(e, image, namespace))
+                    .id();
+        }
+    }
+
+    private StateMeshException explained(StateMeshException failure, String image, String namespace) {
+        if (!ownership.isOfAnotherProject(image, namespace)
+                || !failure.sentence().contains("insufficient_scope")) {
+            return failure;
+        }
+        return new StateMeshException(
+                NodeErrors.POD_REFUSED,
+                "pull access denied: image " + image + " belongs to project '"
+                        + new ImageRepository(ImageName.of(image).path()).project()
+                        + "', which has not shared its images with project '" + namespace + "'.",
+                List.of(failure.sentence()),
+                List.of(),
+                failure);
+    }
+
+    /** Whether a container of this pod was created from the image. The pod was authorized then, and keeps the image until it is deleted. */
+    private boolean hasRun(Pod pod, ImageView image) {
+        return runtime.observe(pod.getMetadata().getUid()).containers().stream()
+                .map(ContainerView::imageRef)
+                .anyMatch(used -> used.equals(image.id()) || image.digests().contains(used));
     }
 
     /** Each of the credentials is tried; without any, the registry is asked as nobody. */

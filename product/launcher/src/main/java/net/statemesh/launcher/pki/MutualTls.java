@@ -21,9 +21,13 @@ public final class MutualTls {
     private MutualTls() {}
 
     public static SSLContext administrator(ZoneFolder folder) {
+        return of(folder, ZoneIdentity.ADMIN.name());
+    }
+
+    /** For a client or a server that presents the identity of this name. */
+    public static SSLContext of(ZoneFolder folder, String identity) {
         return context(
-                folder.certificate(ZonePki.ZONE_CA),
-                Identity.load(folder.certificate(ZoneIdentity.ADMIN.name()), folder.key(ZoneIdentity.ADMIN.name())));
+                folder.certificate(ZonePki.ZONE_CA), Identity.load(folder.certificate(identity), folder.key(identity)));
     }
 
     /** TLS as customers use it: the server shows a certificate of the public CA, the client none. */

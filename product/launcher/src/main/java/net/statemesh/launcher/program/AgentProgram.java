@@ -170,7 +170,8 @@ public final class AgentProgram implements Program {
                     site.cgroups().podsPath(node.name()),
                     NodeShare.podBytes(NodeShare.memoryBytes(zone.nodes().size())),
                     Runtime.getRuntime().availableProcessors() * MILLIS_PER_CPU,
-                    labels());
+                    labels(),
+                    zone.registry());
         }
 
         private Map<String, String> labels() {

@@ -11,6 +11,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import net.statemesh.api.Annotations;
+import net.statemesh.api.ApiGroup;
 import net.statemesh.api.Labels;
 import net.statemesh.api.SystemNames;
 import net.statemesh.api.ZoneSettings;
@@ -25,7 +28,9 @@ import net.statemesh.identity.Usage;
 import net.statemesh.kube.embedded.ApiServer;
 import net.statemesh.kube.embedded.ApiServerConfig;
 import net.statemesh.kube.embedded.PodAccess;
+import net.statemesh.kube.embedded.authz.Audit;
 import net.statemesh.kube.embedded.authz.NodeLabels;
+import net.statemesh.kube.embedded.crud.AuthorStamp;
 import net.statemesh.kube.embedded.standing.ApiService;
 import net.statemesh.kube.embedded.webhook.Exemptions;
 import net.statemesh.launcher.component.Component;
@@ -42,6 +47,7 @@ import net.statemesh.launcher.role.RoleClient;
 import net.statemesh.launcher.role.RoleLife;
 import net.statemesh.launcher.role.RoleOptions;
 import net.statemesh.launcher.supervisor.ComponentSpec;
+import net.statemesh.launcher.supervisor.Listening;
 import net.statemesh.launcher.up.Progress;
 import net.statemesh.machine.Ipv4Range;
 import net.statemesh.node.network.ZoneRanges;
@@ -50,6 +56,7 @@ import net.statemesh.zone.Master;
 import net.statemesh.zone.MasterConfig;
 import net.statemesh.zone.exact.ServerSideApply;
 import net.statemesh.zone.install.PublicAuthority;
+import net.statemesh.zone.install.RegistryRoles;
 import net.statemesh.zone.install.VolumeManifests;
 import net.statemesh.zone.install.ZoneInstaller;
 
@@ -121,18 +128,21 @@ public final class MasterProgram implements Program {
         Path pki = Path.of(file.pki());
         String url = "https://" + file.listen().getFirst();
         try (RoleLife life = new RoleLife();
-                ApiServer server = ApiServer.start(apiServer(file, pki))) {
+                ApiServer server = startApiServer(file, pki)) {
             install(url, pki, file);
-            try (KubernetesClient client = RoleClient.of(url, pki, NAME);
+            ZoneFolder folder = new ZoneFolder(pki.resolve("..").normalize());
+            InetSocketAddress tokens = new InetSocketAddress(reached(file).getHost(), RegistryTokens.PORT);
+            try (RegistryTokens _ = new RegistryTokens(
+                            folder, API_SERVER, tokens, url, file.zone().registry());
+                    KubernetesClient client = RoleClient.of(url, pki, NAME);
                     Master master = Master.start(
                             client,
                             new MasterConfig(MASTER, CANDIDATE, health(file))
                                     .asOnlyScheduler()
                                     .following(new ChainNodeSets()));
-                    Daemon _ = VolumesProgram.alarm(
-                            url, new ZoneFolder(pki.resolve("..").normalize()));
-                    RegistryClearing _ = RegistryClearing.start(
-                            client, file.zone().registry(), new ZoneFolder(pki.resolve("..")).registryImages())) {
+                    Daemon _ = VolumesProgram.alarm(url, folder);
+                    RegistryClearing _ =
+                            RegistryClearing.start(client, file.zone().registry(), folder.registryImages())) {
                 server.metrics().add(master.figures());
                 life.untilSignalledOrFailed(master.ready());
             }
@@ -148,6 +158,13 @@ public final class MasterProgram implements Program {
     /** Where nodes reach the API. */
     private static URI reached(MasterFile file) {
         return URI.create("udp://" + file.listen().getLast());
+    }
+
+    static ApiServer startApiServer(MasterFile file, Path pki) throws IOException {
+        // Scaling and stopping create no release, so they do not change the author.
+        AuthorStamp authors = new AuthorStamp(
+                "applications." + ApiGroup.GROUP, Annotations.AUTHOR, List.of("replicas", "stopped"), List.of(MASTER));
+        return ApiServer.start(apiServer(file, pki), Audit.NONE, List.of(authors));
     }
 
     static ApiServerConfig apiServer(MasterFile file, Path pki) {
@@ -173,7 +190,10 @@ public final class MasterProgram implements Program {
 
     static void install(String server, Path pki, MasterFile file) {
         try (KubernetesClient administrator = RoleClient.ofAdministrator(server, pki, INSTALLER)) {
-            new ZoneInstaller(administrator, VolumeManifests.all())
+            new ZoneInstaller(
+                            administrator,
+                            Stream.concat(VolumeManifests.all().stream(), RegistryRoles.all().stream())
+                                    .toList())
                     .onOwnEngine()
                     .install(file.zone());
             // no other controller is here: an Ingress without a class is the zone's
@@ -197,6 +217,7 @@ public final class MasterProgram implements Program {
             return List.of(
                     new ZoneIdentity(
                             NAME, new Subject(MASTER, "statemesh:masters"), Usage.CLIENT, List.of(), List.of()),
+                    RegistryTokens.REVIEWER,
                     new ZoneIdentity(
                             API_SERVER,
                             new Subject("statemesh:api-server"),
@@ -245,7 +266,11 @@ public final class MasterProgram implements Program {
 
         @Override
         public Optional<String> missing(ApiClient api) {
-            return MasterProgram.missing(api);
+            String tokens = site.rootAddress() + ":" + RegistryTokens.PORT;
+            return MasterProgram.missing(api)
+                    .or(() -> Listening.at(tokens)
+                            ? Optional.empty()
+                            : Optional.of("the registry's token service does not listen at " + tokens));
         }
     }
 }

@@ -3,30 +3,37 @@ package net.statemesh.launcher.program;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.Watch;
 import io.fabric8.kubernetes.client.Watcher;
 import io.fabric8.kubernetes.client.WatcherException;
+import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import net.statemesh.api.ApiGroup;
 import net.statemesh.api.application.Release;
+import net.statemesh.api.error.StateMeshException;
 import net.statemesh.images.RegistryStorage;
+import net.statemesh.zone.cache.ChangeHandler;
 
 /**
- * Clears a zone's registry of images that no application, release or pod names any more: at once when a release goes, as it does with its
- * application or when a rollback no longer reaches it, and now and then of what was pushed and never used.
+ * Garbage-collects the images that no application, release or pod names. It runs when a release is deleted, and hourly for images that were
+ * pushed but never used. All images of a project are removed with its namespace.
  */
 final class RegistryClearing implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(RegistryClearing.class.getName());
@@ -40,8 +47,10 @@ final class RegistryClearing implements AutoCloseable {
     private static final Duration DEPLOY = Duration.ofSeconds(4);
 
     private static final Duration UNASKED = Duration.ofHours(1);
-    /** Of the time at most one part in so many is spent on this. */
-    private static final int SHARE = 20;
+    private static final Duration RETRY = Duration.ofSeconds(3);
+
+    /** After a pass, the collector pauses for this multiple of the time that it worked. */
+    private static final int PAUSE_PER_WORK = 4;
 
     private final KubernetesClient client;
     private final String registry;
@@ -49,6 +58,8 @@ final class RegistryClearing implements AutoCloseable {
     /** Names of images whose release has gone. */
     private final LinkedBlockingQueue<String> released = new LinkedBlockingQueue<>();
 
+    private final ReleasedImages waiting = new ReleasedImages();
+    private final SharedIndexInformer<Namespace> namespaces;
     private final Thread thread;
     private volatile boolean isFollowing;
     private volatile String version = "";
@@ -57,6 +68,10 @@ final class RegistryClearing implements AutoCloseable {
         this.client = client;
         this.registry = registry;
         this.storage = new RegistryStorage(storage);
+        this.namespaces = client.namespaces().runnableInformer(0);
+        namespaces.exceptionHandler((started, problem) -> true);
+        namespaces.addEventHandler(ChangeHandler.of(present -> {}, this::removeProject));
+        CompletionStage<?> _ = namespaces.start();
         this.thread = Thread.ofPlatform().name("registry-clearing").daemon().start(this::run);
     }
 
@@ -77,9 +92,12 @@ final class RegistryClearing implements AutoCloseable {
                 while (isFollowing) {
                     clear();
                 }
-            } catch (KubernetesClientException | IOException e) {
-                LOG.log(System.Logger.Level.WARNING, "the registry is not cleared now: {0}", e.toString());
-                pause(DEPLOY.multipliedBy(SHARE));
+            } catch (KubernetesClientException | IOException | UncheckedIOException | StateMeshException e) {
+                LOG.log(
+                        System.Logger.Level.WARNING,
+                        "registry garbage collection failed and will be retried: {0}",
+                        e.toString());
+                pause(RETRY);
             } catch (InterruptedException e) {
                 return;
             }
@@ -87,22 +105,44 @@ final class RegistryClearing implements AutoCloseable {
     }
 
     private void clear() throws IOException, InterruptedException {
-        Set<String> gone = new HashSet<>();
-        String first = released.poll(UNASKED.toSeconds(), TimeUnit.SECONDS);
+        String first = released.poll((waiting.isEmpty() ? UNASKED : RETRY).toSeconds(), TimeUnit.SECONDS);
+        boolean isHourly = first == null && waiting.isEmpty();
+        List<String> images = new ArrayList<>();
         if (first != null) {
-            gone.add(first);
+            images.add(first);
             TimeUnit.MILLISECONDS.sleep(DEPLOY.toMillis());
         }
-        released.drainTo(gone);
+        released.drainTo(images);
         Instant begin = Instant.now();
-        try {
-            Set<String> needed = needed();
-            storage.clear(needed::contains, gone::contains, begin.minus(DEPLOY), begin);
-        } catch (KubernetesClientException | IOException e) {
-            released.addAll(gone);
-            throw e;
+        waiting.add(images, begin);
+        Set<String> needed = needed();
+        Set<String> unneeded = waiting.unneeded(needed);
+        long idleMillis = 0;
+        if (isHourly || !unneeded.isEmpty()) {
+            synchronized (storage) {
+                storage.clear(needed::contains, unneeded::contains, begin.minus(DEPLOY), begin);
+            }
+            idleMillis = RegistryStorage.SETTLE_MILLIS;
         }
-        TimeUnit.MILLISECONDS.sleep(Duration.between(begin, Instant.now()).toMillis() * SHARE);
+        waiting.collected(unneeded, begin);
+        long workMillis = Duration.between(begin, Instant.now()).toMillis() - idleMillis;
+        TimeUnit.MILLISECONDS.sleep(workMillis * PAUSE_PER_WORK);
+    }
+
+    private void removeProject(Namespace namespace) {
+        String project = namespace.getMetadata().getName();
+        try {
+            synchronized (storage) {
+                storage.removeProject(project);
+            }
+        } catch (IOException | UncheckedIOException e) {
+            LOG.log(
+                    System.Logger.Level.ERROR,
+                    "the images of the deleted project {0} were not removed: {1}",
+                    project,
+                    e.toString());
+        }
+        released.add(NOTHING);
     }
 
     /** From the last release that went on, or from now. */
@@ -182,6 +222,7 @@ final class RegistryClearing implements AutoCloseable {
 
     @Override
     public void close() {
+        namespaces.stop();
         thread.interrupt();
     }
 }

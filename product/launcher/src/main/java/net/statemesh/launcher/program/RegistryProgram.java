@@ -15,13 +15,12 @@ import net.statemesh.launcher.component.Site;
 import net.statemesh.launcher.folder.PrivateFile;
 import net.statemesh.launcher.folder.ZoneFolder;
 import net.statemesh.launcher.pki.ZoneIdentity;
-import net.statemesh.launcher.pki.ZonePki;
 import net.statemesh.launcher.supervisor.ComponentSpec;
 import net.statemesh.launcher.supervisor.Listening;
 
-/** docker-registry: TLS in both directions, images below the zone folder. */
+/** docker-registry, with its images in the zone folder. Every request needs a token of the {@linkplain RegistryTokens token service}. */
 public final class RegistryProgram implements Program {
-    /** Where it listens, unless somebody else does. */
+    /** The default port. */
     public static final int PORT = 5000;
 
     private static final String NAME = "registry";
@@ -39,6 +38,27 @@ public final class RegistryProgram implements Program {
     @Override
     public Optional<Progress> progress(Site site, UnaryOperator<String> shortened) {
         return Optional.of(new Progress(NAME, site.zone().registry()));
+    }
+
+    /** Both addresses are host:port. */
+    static String configuration(ZoneFolder folder, String address, String tokenService) {
+        return """
+                version: 0.1
+                log:
+                  level: error
+                  accesslog:
+                    disabled: true
+                storage:
+                  filesystem:
+                    rootdirectory: "%s"
+                http:
+                  addr: "%s"
+                  net: tcp
+                  tls:
+                    certificate: "%s"
+                    key: "%s"
+                """.formatted(folder.registryImages(), address, folder.certificate(NAME), folder.key(NAME))
+                + RegistryTokens.configuration(folder, tokenService);
     }
 
     private record OnMachine(Site site) implements Component {
@@ -59,30 +79,8 @@ public final class RegistryProgram implements Program {
 
         @Override
         public void writeFiles() {
-            ZoneFolder folder = site.folder();
-            PrivateFile.write(config(), """
-                    version: 0.1
-                    log:
-                      level: warn
-                      accesslog:
-                        disabled: true
-                    storage:
-                      filesystem:
-                        rootdirectory: "%s"
-                    http:
-                      addr: "%s"
-                      net: tcp
-                      tls:
-                        certificate: "%s"
-                        key: "%s"
-                        clientcas:
-                          - "%s"
-                    """.formatted(
-                            folder.registryImages(),
-                            site.zone().registry(),
-                            folder.certificate(NAME),
-                            folder.key(NAME),
-                            folder.certificate(ZonePki.ZONE_CA)));
+            String tokenService = site.rootAddress() + ":" + RegistryTokens.PORT;
+            PrivateFile.write(config(), configuration(site.folder(), site.zone().registry(), tokenService));
         }
 
         @Override

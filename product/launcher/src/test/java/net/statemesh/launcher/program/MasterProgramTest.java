@@ -9,14 +9,17 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.authentication.TokenReviewBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
+import net.statemesh.api.Annotations;
 import net.statemesh.api.SystemNames;
-import net.statemesh.kube.embedded.ApiServer;
+import net.statemesh.api.application.Application;
 import net.statemesh.launcher.component.Site;
 import net.statemesh.launcher.folder.JsonFile;
 import net.statemesh.launcher.folder.ZoneFolder;
@@ -26,6 +29,7 @@ import net.statemesh.launcher.pki.ZonePki;
 import net.statemesh.launcher.role.RoleClient;
 import net.statemesh.machine.Parts;
 import net.statemesh.node.kube.KubernetesApi;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -63,8 +67,7 @@ class MasterProgramTest {
                 .orElseThrow();
         file = new MasterFile(written.stateFolder(), List.of("127.0.0.1:0"), written.pki(), written.zone());
         url = "https://127.0.0.1:"
-                + PARTS.keep(ApiServer.start(MasterProgram.apiServer(file, pki)))
-                        .port();
+                + PARTS.keep(MasterProgram.startApiServer(file, pki)).port();
         administrator = PARTS.keep(RoleClient.of(url, pki, "admin"));
     }
 
@@ -109,6 +112,35 @@ class MasterProgramTest {
         } finally {
             broken.delete();
         }
+    }
+
+    @Test
+    void authorOfAnApplicationIsTheAuthenticatedUserWhateverTheClientSends() {
+        MasterProgram.install(url, pki, file);
+        try (KubernetesClient alice = RoleClient.ofAdministrator(url, pki, "alice");
+                KubernetesClient bob = RoleClient.ofAdministrator(url, pki, "bob")) {
+            alice.resource("""
+                    apiVersion: statemesh.net/v1alpha1
+                    kind: Application
+                    metadata: {name: shop, annotations: {statemesh.net/author: admin}}
+                    spec: {containers: [{name: web, image: "shop:1"}]}
+                    """).create();
+
+            assertThat(authorAfter(bob, "{'metadata':{'annotations':{'statemesh.net/author':'admin'}}}"))
+                    .isEqualTo("alice");
+            assertThat(authorAfter(bob, "{'spec':{'replicas':3}}")).isEqualTo("alice");
+            assertThat(authorAfter(bob, "{'spec':{'containers':[{'name':'web','image':'shop:2'}]}}"))
+                    .isEqualTo("bob");
+        }
+    }
+
+    private static @Nullable String authorAfter(KubernetesClient user, String patch) {
+        return user.resources(Application.class)
+                .withName("shop")
+                .patch(PatchContext.of(PatchType.JSON_MERGE), patch.replace('\'', '"'))
+                .getMetadata()
+                .getAnnotations()
+                .get(Annotations.AUTHOR);
     }
 
     @Test

@@ -98,9 +98,14 @@ public final class ApiServer implements AutoCloseable {
 
     /** The same; {@code audit} is told who asked for what. */
     public static ApiServer start(ApiServerConfig config, Audit audit) throws IOException {
+        return start(config, audit, List.of());
+    }
+
+    /** The same with further admission steps, which run after mutating webhooks and before validation. */
+    public static ApiServer start(ApiServerConfig config, Audit audit, List<Admission.Step> steps) throws IOException {
         Parts parts = new Parts();
         try {
-            return start(config, audit, parts, InstantSource.system());
+            return start(config, audit, steps, parts, InstantSource.system());
         } catch (GeneralSecurityException | InterruptedException e) {
             parts.close();
             throw new IOException("API server cannot start: " + e.getMessage(), e);
@@ -125,7 +130,8 @@ public final class ApiServer implements AutoCloseable {
         parts.close();
     }
 
-    private static ApiServer start(ApiServerConfig config, Audit audit, Parts parts, InstantSource clock)
+    private static ApiServer start(
+            ApiServerConfig config, Audit audit, List<Admission.Step> steps, Parts parts, InstantSource clock)
             throws IOException, GeneralSecurityException, InterruptedException {
         ObjectStore store = parts.keep(ObjectStore.open(config.dataDirectory()));
         ResourceRegistry registry = registry(store);
@@ -147,8 +153,9 @@ public final class ApiServer implements AutoCloseable {
                 store,
                 address ->
                         config.podAccess().map(access -> access.isPod(address)).orElse(true));
-        Admission admission =
-                admission(config, store, new AdmissionWebhooks(store, registry, targets, config.exemptions()), quotas);
+        Admission admission = admission(
+                        config, store, new AdmissionWebhooks(store, registry, targets, config.exemptions()), quotas)
+                .withSteps(steps);
         Watches watches = new Watches(store);
         store.subscribe(CustomTypes.RESOURCE, "", store.revision(), watches::definitionChanged);
         Rbac rbac = new Rbac(store);

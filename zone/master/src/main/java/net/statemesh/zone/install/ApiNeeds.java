@@ -19,8 +19,9 @@ import net.statemesh.zone.plan.gateway.GatewayApi;
 /** What a server must offer before a zone is installed on it: each resource that is installed, or that a role of the zone names. */
 public final class ApiNeeds {
     private static final String VERSION = "v1";
-    /** What the zone brings itself, and what it does without: figures of pods, and the Gateway API. */
-    private static final Set<String> NOT_NEEDED = Set.of(ApiGroup.GROUP, Roles.METRICS, GatewayApi.GROUP);
+    /** The zone's own group, and those that it works without: pod metrics, the Gateway API, and workloads that owners only list. */
+    private static final Set<String> NOT_NEEDED =
+            Set.of(ApiGroup.GROUP, Roles.METRICS, GatewayApi.GROUP, "apps", "batch", "autoscaling");
 
     private ApiNeeds() {}
 

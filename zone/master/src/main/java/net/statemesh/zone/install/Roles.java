@@ -41,9 +41,10 @@ public final class Roles {
 
     private static final String CERTIFICATES = "certificates.k8s.io";
     private static final String COORDINATION = "coordination.k8s.io";
-    private static final String RBAC = "rbac.authorization.k8s.io";
+    static final String RBAC = "rbac.authorization.k8s.io";
     private static final String GROUP = "Group";
     private static final String ACCOUNT = "ServiceAccount";
+    private static final List<String> LIST = List.of("list");
     static final List<String> FOLLOW = List.of("list", "watch");
 
     private Roles() {}
@@ -91,6 +92,14 @@ public final class Roles {
                         List.of("update")),
                 rule(METRICS, "pods", "list"),
                 wall(RBAC, "rolebindings"),
+                // RBAC lets the master grant only what it holds itself: an owner may get a project, and a deploy token
+                // its releases
+                rule(
+                        RBAC,
+                        List.of("clusterroles", "clusterrolebindings"),
+                        List.of("list", "watch", "create", "patch", "delete")),
+                rule(RBAC, "roles", "list", "watch", "update"),
+                rule(ApiGroup.GROUP, List.of("projects", "releases"), List.of("get")),
                 named(rule(RBAC, "clusterroles", "bind"), PROJECT_OWNER));
     }
 
@@ -183,7 +192,7 @@ public final class Roles {
                 PROJECT_OWNER,
                 rule(ApiGroup.GROUP, "applications", "get", "list", "watch", "create", "patch", "delete"),
                 rule(ApiGroup.GROUP, "applications/scale", "patch"),
-                rule(ApiGroup.GROUP, "releases", "list"),
+                rule(ApiGroup.GROUP, "releases", "get", "list"),
                 rule(ApiGroup.GROUP, "customdomains", "list", "watch", "create", "patch", "delete"),
                 rule(ApiGroup.GROUP, "runs", "list", "watch", "create", "patch"),
                 rule(ApiGroup.GROUP, "volumes", "list", "watch", "patch"),
@@ -194,6 +203,15 @@ public final class Roles {
                 rule("", "pods/log", "get"),
                 rule("", List.of("pods/exec", "pods/portforward"), List.of("get", "create")),
                 rule("", "events", "list"),
+                // deploy tokens
+                rule("", "serviceaccounts", "list", "create", "patch", "delete"),
+                rule("", "serviceaccounts/token", "create"),
+                rule(RBAC, List.of("roles", "rolebindings"), List.of("create")),
+                // kubectl get all, and kubectl get endpoints
+                rule("", List.of("services", "endpoints", "replicationcontrollers"), LIST),
+                rule("apps", List.of("deployments", "replicasets", "statefulsets", "daemonsets"), LIST),
+                rule("batch", List.of("jobs", "cronjobs"), LIST),
+                rule("autoscaling", List.of("horizontalpodautoscalers"), LIST),
                 rule(METRICS, "pods", "get", "list"),
                 rule("", "resourcequotas", "list"),
                 named(rule("", "resourcequotas", "get"), ProjectObjects.NAME),
@@ -307,7 +325,7 @@ public final class Roles {
                 .build();
     }
 
-    private static ClusterRoleBindingBuilder clusterBinding(String role) {
+    static ClusterRoleBindingBuilder clusterBinding(String role) {
         return new ClusterRoleBindingBuilder()
                 .withNewMetadata()
                 .withName(role)
@@ -326,7 +344,7 @@ public final class Roles {
                 .build();
     }
 
-    private static ClusterRole clusterRole(String name, PolicyRule... rules) {
+    static ClusterRole clusterRole(String name, PolicyRule... rules) {
         return new ClusterRoleBuilder()
                 .withNewMetadata()
                 .withName(name)

@@ -4,6 +4,7 @@ package net.statemesh.zone.install;
 import io.fabric8.kubernetes.api.model.rbac.PolicyRule;
 import java.util.List;
 import net.statemesh.api.ApiGroup;
+import net.statemesh.api.access.ImageRepository;
 
 /**
  * What the roles have in addition on the own engine. On somebody's Kubernetes they have none of it: that cluster's controllers would make any pod that a
@@ -15,6 +16,7 @@ final class WorkloadRights {
     private static final String POLICY = "policy";
     private static final String AUTOSCALING = "autoscaling";
     private static final List<String> CHANGE = List.of("get", "list", "watch", "create", "update", "patch", "delete");
+    private static final List<String> READ = List.of("get", "list", "watch");
     private static final List<String> SCALE = List.of("get", "update", "patch");
     private static final List<String> PATCH = List.of("patch");
 
@@ -58,12 +60,19 @@ final class WorkloadRights {
                 Roles.rule(AUTOSCALING, "horizontalpodautoscalers/status", "patch"));
     }
 
-    /** No pods: only those that the master makes are confined to the project. */
+    /**
+     * An owner can grant a chart's Role only the permissions listed here. The owner cannot create or change pods, because only the pods that the
+     * master creates are confined to the project, and cannot write endpoints, which could send traffic to another project.
+     */
     private static List<PolicyRule> ofOwner() {
         return List.of(
                 Roles.rule(APPS, List.of("deployments", "replicasets", "statefulsets", "daemonsets"), CHANGE),
                 Roles.rule(APPS, List.of("deployments/scale", "replicasets/scale", "statefulsets/scale"), SCALE),
-                Roles.rule(APPS, "controllerrevisions", "get", "list"),
+                Roles.rule(APPS, List.of("controllerrevisions"), READ),
+                Roles.rule(
+                        APPS,
+                        List.of("deployments/status", "replicasets/status", "statefulsets/status", "daemonsets/status"),
+                        READ),
                 Roles.rule(BATCH, List.of("jobs", "cronjobs"), CHANGE),
                 Roles.rule(POLICY, List.of("poddisruptionbudgets"), CHANGE),
                 Roles.rule(AUTOSCALING, List.of("horizontalpodautoscalers"), CHANGE),
@@ -71,6 +80,26 @@ final class WorkloadRights {
                         "",
                         List.of("services", "serviceaccounts", "secrets", "configmaps", "persistentvolumeclaims"),
                         CHANGE),
-                Roles.rule("networking.k8s.io", List.of("ingresses", "networkpolicies"), CHANGE));
+                Roles.rule("networking.k8s.io", List.of("ingresses", "networkpolicies"), CHANGE),
+                Roles.rule(Roles.RBAC, List.of("roles", "rolebindings"), CHANGE),
+                Roles.rule("coordination.k8s.io", List.of("leases"), CHANGE),
+                Roles.rule("", "events", "get", "watch", "create", "update", "patch"),
+                Roles.rule("events.k8s.io", "events", "get", "list", "watch", "create", "update", "patch"),
+                Roles.rule(
+                        "",
+                        List.of(
+                                "endpoints",
+                                "replicationcontrollers",
+                                "resourcequotas",
+                                "limitranges",
+                                "pods/status",
+                                "pods/log",
+                                "services/status"),
+                        READ),
+                Roles.rule("", "namespaces", "get"),
+                Roles.rule("discovery.k8s.io", List.of("endpointslices"), READ),
+                Roles.rule(ApiGroup.GROUP, List.of("releases", "runs", "customdomains", "volumes", "histories"), READ),
+                Roles.rule(ApiGroup.GROUP, "applications", "update"),
+                Roles.rule(ApiGroup.GROUP, ImageRepository.RESOURCE, ImageRepository.PULL, ImageRepository.PUSH));
     }
 }

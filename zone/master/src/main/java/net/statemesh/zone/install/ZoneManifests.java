@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import net.statemesh.api.Annotations;
 import net.statemesh.api.SystemNames;
 import net.statemesh.api.ZoneSettings;
+import net.statemesh.api.access.UserNames;
 import net.statemesh.api.crd.Definitions;
 import net.statemesh.api.domain.CertificateSecrets;
 import net.statemesh.api.ingress.IngressClasses;
@@ -112,7 +113,12 @@ public final class ZoneManifests {
                 .withName(CertificateSecrets.NAMESPACE)
                 .endMetadata()
                 .build();
-        return Stream.of(List.of(ofCertificates), Roles.ofCertificates(), own(settings))
+        Namespace ofUsers = new NamespaceBuilder()
+                .withNewMetadata()
+                .withName(UserNames.NAMESPACE)
+                .endMetadata()
+                .build();
+        return Stream.of(List.of(ofCertificates, ofUsers), Roles.ofCertificates(), own(settings))
                 .<HasMetadata>flatMap(List::stream)
                 .toList();
     }

@@ -10,9 +10,12 @@ import org.junit.jupiter.api.Test;
 
 class WorkloadRightsTest {
     @Test
-    void nobodyHasRightsToWorkloadsOnSomebodysKubernetes() {
+    void nobodyMayWriteWorkloadsOnAnExistingCluster() {
         assertThat(groups(Roles.master())).doesNotContain("apps", "batch");
-        assertThat(groups(Roles.projectOwner())).doesNotContain("apps", "batch");
+        assertThat(Roles.projectOwner().getRules())
+                .filteredOn(rule -> rule.getApiGroups().contains("apps")
+                        || rule.getApiGroups().contains("batch"))
+                .allSatisfy(rule -> assertThat(rule.getVerbs()).containsExactly("list"));
         assertThat(ZoneManifests.namespace().getMetadata().getAnnotations()).doesNotContainKey(Annotations.ENGINE);
 
         assertThat(groups((ClusterRole) ZoneManifests.onOwnEngine(Roles.master())))

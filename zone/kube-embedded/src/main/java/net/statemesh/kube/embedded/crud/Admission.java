@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import net.statemesh.kube.embedded.crd.Scale;
 import net.statemesh.kube.embedded.object.Meta;
 import net.statemesh.kube.embedded.request.ResourceCall;
@@ -99,6 +100,16 @@ public final class Admission {
         this.allocations = List.copyOf(allocations);
         this.webhooks = webhooks;
         this.bounds = List.copyOf(bounds);
+    }
+
+    /** The same with further steps after the allocations. */
+    public Admission withSteps(List<Step> more) {
+        return new Admission(
+                store,
+                mutations,
+                Stream.concat(allocations.stream(), more.stream()).toList(),
+                webhooks,
+                bounds);
     }
 
     /** Asks webhooks about a call of a subresource that is no part of its object. */

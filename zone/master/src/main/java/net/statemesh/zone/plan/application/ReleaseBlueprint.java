@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.Set;
 import net.statemesh.api.Annotations;
 import net.statemesh.api.FieldManagers;
+import net.statemesh.api.access.UserNames;
 import net.statemesh.api.application.Application;
 import net.statemesh.api.application.Release;
 import net.statemesh.api.application.ReleaseSpec;
@@ -42,6 +43,11 @@ final class ReleaseBlueprint {
 
     /** Whoever last wrote a field of the spec that is part of a release; for the command line, the user it worked for. */
     private static @Nullable String changedBy(ObjectMeta metadata) {
+        String author = Objects.requireNonNullElse(metadata.getAnnotations(), Map.<String, String>of())
+                .get(Annotations.AUTHOR);
+        if (author != null) {
+            return UserNames.display(author);
+        }
         List<ManagedFieldsEntry> entries = Objects.requireNonNullElse(metadata.getManagedFields(), List.of());
         String manager = entries.stream()
                 .filter(ReleaseBlueprint::wroteSpec)

@@ -1,0 +1,99 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.launcher.program;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.file.Files;
+import java.security.SecureRandom;
+import java.time.Clock;
+import java.util.List;
+import net.statemesh.cli.client.ApiClient;
+import net.statemesh.cli.client.Kubeconfig;
+import net.statemesh.identity.CertificateAuthority;
+import net.statemesh.identity.Identity;
+import net.statemesh.identity.Subject;
+import net.statemesh.identity.Usage;
+import net.statemesh.images.Registry;
+import net.statemesh.launcher.folder.ZoneFolder;
+import net.statemesh.launcher.pki.MutualTls;
+import net.statemesh.launcher.pki.ZoneIdentity;
+import net.statemesh.launcher.pki.ZonePki;
+import net.statemesh.launcher.registry.TokenService;
+import net.statemesh.zone.install.RegistryRoles;
+
+/** Connects the registry with its token service, which runs in the master's process. */
+final class RegistryTokens implements AutoCloseable {
+    /** On the zone's underlay address. */
+    static final int PORT = 10_280;
+
+    /** With it the token service calls the API server. */
+    static final ZoneIdentity REVIEWER = new ZoneIdentity(
+            "registry-auth", new Subject(RegistryRoles.TOKEN_SERVICE_USER), Usage.CLIENT, List.of(), List.of());
+
+    private static final String SIGNER = "registry-token";
+
+    private final ApiClient api;
+    private final TokenService service;
+
+    /** @param serverIdentity the name of a server certificate that is valid for {@code address} */
+    RegistryTokens(ZoneFolder folder, String serverIdentity, InetSocketAddress address, String apiUrl, String registry)
+            throws IOException {
+        api = new ApiClient(new Kubeconfig(
+                URI.create(apiUrl),
+                REVIEWER.name(),
+                Files.readString(folder.certificate(ZonePki.ZONE_CA)),
+                Files.readString(folder.certificate(REVIEWER.name())),
+                Files.readString(folder.key(REVIEWER.name())),
+                null));
+        try {
+            service = new TokenService(
+                    address,
+                    MutualTls.of(folder, serverIdentity),
+                    signingKey(folder),
+                    api,
+                    registry,
+                    Clock.systemUTC());
+        } catch (IOException | RuntimeException e) {
+            api.close();
+            throw e;
+        }
+    }
+
+    int port() {
+        return service.port();
+    }
+
+    /** The {@code auth} section of the registry's configuration. Creates the signing key if the zone has none yet. */
+    static String configuration(ZoneFolder folder, String hostAndPort) {
+        signingKey(folder);
+        return """
+                auth:
+                  token:
+                    realm: "https://%s%s"
+                    service: "%s"
+                    issuer: "%s"
+                    rootcertbundle: "%s"
+                """.formatted(
+                hostAndPort, TokenService.PATH, Registry.ZONE_SERVICE, TokenService.ISSUER, folder.certificate(SIGNER));
+    }
+
+    /** It is self-signed: if the registry trusted the zone CA for tokens, every node could sign its own. */
+    private static Identity signingKey(ZoneFolder folder) {
+        return CertificateAuthority.loadOrCreate(
+                        folder.certificate(SIGNER),
+                        folder.key(SIGNER),
+                        "StateMesh registry tokens",
+                        List.of(),
+                        ZonePki.AUTHORITY_VALIDITY,
+                        Clock.systemUTC(),
+                        new SecureRandom())
+                .identity();
+    }
+
+    @Override
+    public void close() {
+        service.close();
+        api.close();
+    }
+}

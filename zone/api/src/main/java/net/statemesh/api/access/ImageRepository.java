@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.api.access;
+
+/**
+ * A repository of the zone's registry. The first path component names the project that owns it: {@code shop/web} belongs to {@code shop}.
+ *
+ * @param path without registry, tag and digest
+ */
+public record ImageRepository(String path) {
+    /** The RBAC resource, in the group {@code statemesh.net}, that stands for repositories. The API server stores no objects of it. */
+    public static final String RESOURCE = "images";
+
+    /** The RBAC verb that allows a pull. */
+    public static final String PULL = "get";
+
+    /** The RBAC verb that allows a push. */
+    public static final String PUSH = "create";
+
+    /**
+     * The user name with which a node pulls on behalf of a pod. The password is {@code NAMESPACE/POD} and is not secret: the node's client
+     * certificate authenticates the request.
+     */
+    public static final String POD_USER = "statemesh-pod";
+
+    private static final String PAUSE = "statemesh/pause";
+
+    /** Whether it belongs to no project, which holds for the sandbox image and for a path with one component. Any user or pod may pull it. */
+    public boolean isShared() {
+        return path.equals(PAUSE) || path.indexOf('/') < 0;
+    }
+
+    /** The project that owns it; empty for a shared repository. */
+    public String project() {
+        return isShared() ? "" : path.substring(0, path.indexOf('/'));
+    }
+
+    /** Its name within the project, as the {@code resourceNames} of an RBAC rule have it. */
+    public String name() {
+        return isShared() ? path : path.substring(path.indexOf('/') + 1);
+    }
+
+    /** Whether pods of this namespace may use it without a role binding. */
+    public boolean isOpenTo(String namespace) {
+        return isShared() || project().equals(namespace);
+    }
+}

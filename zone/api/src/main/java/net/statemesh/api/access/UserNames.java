@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.api.access;
+
+import net.statemesh.api.ApiGroup;
+
+/** How users and deploy tokens are named. Both are service accounts, so that any Kubernetes API server can issue and revoke their tokens. */
+public final class UserNames {
+    /** The namespace with one service account for each user. */
+    public static final String NAMESPACE = "statemesh-users";
+
+    /** The prefix of the service account of a deploy token, which is in the token's project. */
+    public static final String DEPLOY_TOKEN_PREFIX = "deploy-token-";
+
+    /** The label of a Role in which the master lists the releases of one application. Its value is the application's name. */
+    public static final String RELEASES_LABEL = ApiGroup.GROUP + "/releases-of";
+
+    private static final String ACCOUNT = "system:serviceaccount:";
+
+    private UserNames() {}
+
+    /** The short form of a name that the API server reports: {@code alice} for a user, {@code token:ci} for a deploy token. */
+    public static String display(String username) {
+        String[] parts = username.startsWith(ACCOUNT)
+                ? username.substring(ACCOUNT.length()).split(":", 2)
+                : new String[0];
+        if (parts.length != 2) {
+            return username;
+        }
+        if (parts[0].equals(NAMESPACE)) {
+            return parts[1];
+        }
+        return parts[1].startsWith(DEPLOY_TOKEN_PREFIX)
+                ? "token:" + parts[1].substring(DEPLOY_TOKEN_PREFIX.length())
+                : username;
+    }
+}

@@ -1,0 +1,34 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.zone.install;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.util.List;
+import net.statemesh.api.ApiGroup;
+import net.statemesh.api.access.ImageRepository;
+
+/** The roles of a zone that runs its own registry with a token service. */
+public final class RegistryRoles {
+    /** The common name in the token service's client certificate. */
+    public static final String TOKEN_SERVICE_USER = "statemesh:registry-auth";
+
+    /** A project binds it to the users or service accounts of another project to share its images with them. */
+    public static final String IMAGE_PULLER = "statemesh-image-puller";
+
+    private static final String TOKEN_SERVICE = "statemesh-registry-auth";
+
+    private RegistryRoles() {}
+
+    public static List<HasMetadata> all() {
+        return List.of(
+                Roles.clusterRole(
+                        TOKEN_SERVICE,
+                        Roles.rule("authentication.k8s.io", "tokenreviews", "create"),
+                        Roles.rule("authorization.k8s.io", "subjectaccessreviews", "create"),
+                        Roles.rule("", "pods", "get")),
+                Roles.clusterBinding(TOKEN_SERVICE)
+                        .addNewSubject(Roles.RBAC, "User", TOKEN_SERVICE_USER, null)
+                        .build(),
+                Roles.clusterRole(
+                        IMAGE_PULLER, Roles.rule(ApiGroup.GROUP, ImageRepository.RESOURCE, ImageRepository.PULL)));
+    }
+}
