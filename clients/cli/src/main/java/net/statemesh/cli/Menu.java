@@ -53,6 +53,7 @@ import net.statemesh.cli.projects.UseProject;
 import net.statemesh.cli.tokens.CreateToken;
 import net.statemesh.cli.tokens.ListTokens;
 import net.statemesh.cli.tokens.RevokeToken;
+import net.statemesh.cli.users.UserCommands;
 import net.statemesh.cli.vdf.VdfCommands;
 import net.statemesh.cli.volumes.VolumeCommands;
 
@@ -138,6 +139,9 @@ final class Menu {
                 DomainCommands.group(),
                 PROJECTS,
                 TOKENS,
+                UserCommands.group(),
+                UserCommands.login(),
+                UserCommands.logout(),
                 NODES,
                 leaf("towers", "List the Time Towers of the zone and their election status.", ListTowers::new),
                 ChainCommands.group(),

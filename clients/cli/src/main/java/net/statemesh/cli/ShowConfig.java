@@ -17,7 +17,12 @@ final class ShowConfig {
         Table table = new Table("SETTING", "VALUE", "FROM");
         Setting data = context.data().orElse(new Setting("-", "not set; statemesh up creates a zone"));
         table.row("data", data.value(), data.source());
-        if (context.data().isPresent()) {
+        if (context.login().isPresent()) {
+            table.row(
+                    "kubeconfig",
+                    context.credentialsFolder().resolve("kubeconfig").toString(),
+                    "statemesh login");
+        } else if (context.data().isPresent()) {
             Path kubeconfig = context.zoneFolder().resolve("kubeconfig");
             table.row(
                     "kubeconfig",

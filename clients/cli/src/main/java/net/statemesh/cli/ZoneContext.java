@@ -19,8 +19,8 @@ import net.statemesh.machine.AtomicFile;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The zone and project that commands speak to: flag, then environment, then {@code ~/.statemesh/config.json} (
- * <code>{"current": "&lt;zone folder&gt;", "project": "&lt;name&gt;"}</code>).
+ * The zone, credentials and project of a command. A flag takes precedence over the environment, and the environment over {@code
+ * ~/.statemesh/config.json}, which has the fields {@code current} (a zone folder), {@code login} (the folder of a login) and {@code project}.
  */
 public final class ZoneContext {
     /** Environment variable with the zone's folder. */
@@ -28,12 +28,14 @@ public final class ZoneContext {
     /** Environment variable with the project's name. */
     public static final String PROJECT_VARIABLE = "STATEMESH_PROJECT";
 
+    private static final String LOGIN = "login";
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final Path file;
     private final @Nullable Setting data;
     private final Setting project;
     private final @Nullable DeployToken token;
+    private final @Nullable Path login;
 
     /**
      * A value and where it came from.
@@ -42,8 +44,10 @@ public final class ZoneContext {
      */
     public record Setting(String value, String source) {}
 
-    private ZoneContext(Path file, @Nullable Setting data, Setting project, @Nullable DeployToken token) {
+    private ZoneContext(
+            Path file, @Nullable Setting data, Setting project, @Nullable DeployToken token, @Nullable Path login) {
         this.token = token;
+        this.login = login;
         this.file = file;
         this.data = data;
         this.project = project;
@@ -74,7 +78,11 @@ public final class ZoneContext {
         } else {
             project = new Setting(SystemNames.DEFAULT_PROJECT, "default");
         }
-        return new ZoneContext(file, data, project, token);
+        boolean isFolderNamed = data != null && !data.source().equals(file.toString());
+        Path login = stored.hasNonNull(LOGIN) && !isFolderNamed
+                ? Path.of(stored.get(LOGIN).asText())
+                : null;
+        return new ZoneContext(file, data, project, token, login);
     }
 
     /** Where contexts are kept below a home folder. */
@@ -98,9 +106,18 @@ public final class ZoneContext {
                     CliErrors.NO_ZONE,
                     "No zone is chosen.",
                     List.of("no --data, no " + DATA_VARIABLE + ", no current zone in " + file),
-                    List.of("statemesh up", "--data DIR"));
+                    List.of("statemesh up", "statemesh login", "--data DIR"));
         }
         return Path.of(data.value());
+    }
+
+    /** The folder with the kubeconfig in use: that of the current login, otherwise {@link #zoneFolder}. */
+    public Path credentialsFolder() {
+        return login == null ? zoneFolder() : login;
+    }
+
+    Optional<Path> login() {
+        return Optional.ofNullable(login);
     }
 
     /** Who speaks to the zone's API: a deploy token goes before every folder but that of {@code --data}. */
@@ -112,9 +129,16 @@ public final class ZoneContext {
         return Optional.ofNullable(token);
     }
 
-    /** The kubeconfig of {@link #zoneFolder}. */
+    /** The kubeconfig of {@link #credentialsFolder}. */
     public Path kubeconfig() {
-        Path file = zoneFolder().resolve("kubeconfig");
+        Path file = credentialsFolder().resolve("kubeconfig");
+        if (login != null && !Files.isRegularFile(file)) {
+            throw new StateMeshException(
+                    CliErrors.NO_ZONE,
+                    "The credentials of the current login are missing.",
+                    List.of("no " + file),
+                    List.of("statemesh login", "statemesh logout"));
+        }
         if (!Files.isRegularFile(file)) {
             throw new StateMeshException(
                     CliErrors.NO_ZONE,
@@ -130,7 +154,7 @@ public final class ZoneContext {
         if (token != null) {
             return Optional.ofNullable(token.publicAuthority());
         }
-        Path file = zoneFolder().resolve("ca.crt");
+        Path file = credentialsFolder().resolve("ca.crt");
         try {
             return Optional.of(Files.readString(file));
         } catch (NoSuchFileException e) {
@@ -145,6 +169,24 @@ public final class ZoneContext {
         ObjectNode content = JSON.createObjectNode();
         content.put("current", zoneFolder.toAbsolutePath().normalize().toString());
         write(fileIn(home), content);
+    }
+
+    /** Makes a login the current one. The current zone folder stays, for the commands that manage a zone on this machine. */
+    public static void useLogin(Path home, Path folder, String project) {
+        Path file = fileIn(home);
+        ObjectNode content = read(file) instanceof ObjectNode object ? object : JSON.createObjectNode();
+        write(file, content.put(LOGIN, folder.toString()).put("project", project));
+    }
+
+    /** Ends the current login, if there is one, and returns its folder. */
+    public static Optional<Path> forgetLogin(Path home) {
+        Path file = fileIn(home);
+        if (!(read(file) instanceof ObjectNode content) || !content.hasNonNull(LOGIN)) {
+            return Optional.empty();
+        }
+        Path folder = Path.of(content.get(LOGIN).asText());
+        write(file, content.remove(List.of(LOGIN, "project")));
+        return Optional.of(folder);
     }
 
     /** Makes a project the current one. */
@@ -162,7 +204,11 @@ public final class ZoneContext {
         if (content.path("current")
                 .asText()
                 .equals(zoneFolder.toAbsolutePath().normalize().toString())) {
-            write(file, JSON.createObjectNode());
+            write(
+                    file,
+                    content instanceof ObjectNode object && object.has(LOGIN)
+                            ? object.without("current")
+                            : JSON.createObjectNode());
         }
     }
 

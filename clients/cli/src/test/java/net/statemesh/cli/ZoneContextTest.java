@@ -38,7 +38,7 @@ class ZoneContextTest {
         assertThat(run.err()).isEqualTo("""
                 error SM-CLI-002: No zone is chosen.
                   no --data, no STATEMESH_DATA, no current zone in %s
-                  try: statemesh up · --data DIR
+                  try: statemesh up · statemesh login · --data DIR
                 """.formatted(home.resolve(".statemesh/config.json")));
     }
 

@@ -62,7 +62,7 @@ public final class AddRemote implements Callable<Integer> {
         arguments.addAll(flags);
         requireDeployTakes(arguments);
         // the zone of today, and not whichever is the current one when somebody pushes
-        Path zone = session.context().zoneFolder();
+        Path zone = session.context().credentialsFolder();
         List<String> command = new ArrayList<>(List.of(program(), "apps", "deploy", "--data", zone.toString()));
         command.addAll(arguments);
         try {

@@ -32,7 +32,7 @@ record EventView(String time, String about, String reason, String message, Strin
 
     /** Events about objects of certain names, oldest first. */
     static List<EventView> of(ApiClient api, String project, Predicate<String> isWanted) {
-        return api.list(ApiPaths.events(project)).stream()
+        return api.listIfAllowed(ApiPaths.events(project)).stream()
                 .map(EventView::of)
                 .filter(event -> isWanted.test(event.about()))
                 .sorted(Comparator.comparing(EventView::time))

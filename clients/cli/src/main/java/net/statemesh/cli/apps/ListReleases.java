@@ -7,7 +7,7 @@ import java.util.concurrent.Callable;
 import net.statemesh.cli.ProjectOption;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.client.ApiClient;
-import net.statemesh.cli.client.ApiPaths;
+import net.statemesh.cli.client.SelfReviews;
 import net.statemesh.cli.output.Ages;
 import net.statemesh.cli.output.Listing;
 import net.statemesh.cli.output.Listing.Column;
@@ -49,7 +49,7 @@ public final class ListReleases implements Callable<Integer> {
 
     /** Newest first. */
     static List<ReleaseView> of(Applications applications, ApplicationView application) {
-        return ReleaseView.all(applications.api().list(ApiPaths.releases(applications.project(), application.id())));
+        return ReleaseView.all(new SelfReviews(applications.api()).releases(applications.project(), application.id()));
     }
 
     private static Listing<ReleaseView> listing(Instant now) {

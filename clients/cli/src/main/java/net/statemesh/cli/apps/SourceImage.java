@@ -17,6 +17,7 @@ import net.statemesh.images.Registry;
 import net.statemesh.images.SentImage;
 import net.statemesh.images.SiteOptions;
 import net.statemesh.images.StaticSite;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Makes an image and puts it into the zone's registry: a Dockerfile or a recipe is built, web pages are packed.
@@ -43,7 +44,8 @@ record SourceImage(String repository, ApiClient api, Console console) {
     /** Gives the name under which nodes pull the web pages. */
     String pack(Path folder, SiteOptions site) {
         ImageReference reference = new ImageReference(repository, "latest");
-        try (Registry registry = Registry.secure(registry(), ClientTls.context(api.who()))) {
+        try (Registry registry = Registry.secure(
+                registry(), ClientTls.context(api.who()), api.who().token())) {
             SentImage sent =
                     registry.send(StaticSite.describe(folder, site), reference.toString(), new SentParts(console));
             String name = registry.pullName(reference, sent.digest());
@@ -65,7 +67,17 @@ record SourceImage(String repository, ApiClient api, Console console) {
 
     private DockerfileBuild.Credentials credentials() {
         return new DockerfileBuild.Credentials(
-                api.who().authorityPem(), api.who().certificatePem(), api.who().keyPem());
+                api.who().authorityPem(), api.who().certificatePem(), api.who().keyPem(), registryToken());
+    }
+
+    /** buildah would send the token to any token service that a registry names, so it gets the token only for the zone's own registry. */
+    private @Nullable String registryToken() {
+        if (api.who().token() == null) {
+            return null;
+        }
+        try (Registry registry = Registry.secure(registry(), ClientTls.context(api.who()))) {
+            return registry.acceptsApiTokens() ? api.who().token() : null;
+        }
     }
 
     private String registry() {

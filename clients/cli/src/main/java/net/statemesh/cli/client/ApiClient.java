@@ -118,6 +118,18 @@ public final class ApiClient implements AutoCloseable {
         return items;
     }
 
+    /** The same for optional details: empty if the caller lacks the permission to list them. */
+    public List<JsonNode> listIfAllowed(String path) {
+        try {
+            return list(path);
+        } catch (StateMeshException e) {
+            if (e.code().equals(ClientErrors.FORBIDDEN)) {
+                return List.of();
+            }
+            throw e;
+        }
+    }
+
     /** A collection with its resourceVersion, to watch from there. */
     public JsonNode collection(String path) {
         return get(path);

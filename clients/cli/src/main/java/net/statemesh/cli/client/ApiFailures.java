@@ -6,11 +6,15 @@ import java.io.IOException;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLException;
+import net.statemesh.api.SystemNames;
+import net.statemesh.api.access.UserNames;
 import net.statemesh.api.error.ErrorCode;
 import net.statemesh.api.error.StateMeshException;
+import org.jspecify.annotations.Nullable;
 
 /** Makes errors for people of what an API server answers (Kubernetes API conventions, Status). */
 final class ApiFailures {
@@ -18,6 +22,7 @@ final class ApiFailures {
     private static final Pattern FORBIDDEN =
             Pattern.compile("User \"([^\"]*)\" cannot (\\w+) resource \"([^\"]*)\"(?: in API group \"[^\"]*\")?"
                     + "(?: in the namespace \"([^\"]*)\")?");
+    private static final Set<String> SYSTEM_NAMESPACES = Set.of(SystemNames.NAMESPACE, UserNames.NAMESPACE);
     private static final String STATEMESH_GROUP = "/apis/statemesh.net/";
 
     private ApiFailures() {}
@@ -35,9 +40,9 @@ final class ApiFailures {
                 failure(
                         ClientErrors.NOT_AUTHENTICATED,
                         who.server() + " does not accept the credentials of '" + who.user()
-                                + "': they are wrong or expired.",
+                                + "': they are invalid, expired or revoked.",
                         message.isEmpty() || message.equals("Unauthorized") ? List.of() : List.of(message),
-                        "get a new kubeconfig or token from whoever runs the zone");
+                        "ask the zone administrator for new credentials, then run statemesh login");
             case 403 -> forbidden(message, who);
             case 404 -> notFound(message, body, path);
             case 409 ->
@@ -82,13 +87,31 @@ final class ApiFailures {
             return failure(
                     ClientErrors.FORBIDDEN, sentence(message, "'" + who.user() + "' may not do this"), List.of());
         }
-        String where = parts.group(4) == null ? "in this zone" : "in project '" + parts.group(4) + "'";
+        String where = parts.group(4) == null || SYSTEM_NAMESPACES.contains(parts.group(4))
+                ? "in this zone"
+                : "in project '" + parts.group(4) + "'";
         return failure(
                 ClientErrors.FORBIDDEN,
-                "'" + parts.group(1) + "' may not " + parts.group(2) + " " + parts.group(3) + " " + where + ".",
+                "'" + UserNames.display(parts.group(1)) + "' may not " + parts.group(2) + " " + parts.group(3) + " "
+                        + where + ".",
                 List.of("missing: verb " + parts.group(2) + " on " + parts.group(3) + " " + where),
-                "ask the project's owner for access",
-                "statemesh projects list");
+                advice(parts.group(1), parts.group(4)));
+    }
+
+    private static String[] advice(String user, @Nullable String namespace) {
+        if (namespace == null || SYSTEM_NAMESPACES.contains(namespace)) {
+            return new String[] {"ask the zone administrator to do this"};
+        }
+        if (UserNames.display(user).startsWith("token:")) {
+            return new String[] {
+                "a deploy token can only show, deploy and roll back its own application; for anything else use statemesh login",
+                "create the token again if an earlier version of StateMesh created it"
+            };
+        }
+        return new String[] {
+            "statemesh projects list shows your projects; select one with --project",
+            "ask the owner of project '" + namespace + "' or the zone administrator for access"
+        };
     }
 
     private static StateMeshException notFound(String message, JsonNode body, String path) {
@@ -96,9 +119,9 @@ final class ApiFailures {
         if (path.startsWith(STATEMESH_GROUP) && !knowsThePath) {
             return failure(
                     ClientErrors.NOT_INSTALLED,
-                    "This Kubernetes does not know StateMesh.",
+                    "StateMesh is not installed on this cluster.",
                     List.of("no " + path),
-                    "install StateMesh's definitions: statemesh up, or the manifests of the release");
+                    "install StateMesh's CRDs with statemesh zone install");
         }
         String kind = body.at("/details/kind").asText("object");
         if (kind.equals("namespaces")) {

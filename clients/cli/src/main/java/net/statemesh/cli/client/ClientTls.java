@@ -49,7 +49,7 @@ public final class ClientTls {
                     ClientErrors.KUBECONFIG,
                     "The certificates of user '" + kubeconfig.user() + "' cannot be used.",
                     List.of(String.valueOf(e.getMessage())),
-                    List.of("get a new kubeconfig from whoever runs the zone"),
+                    List.of("ask the zone administrator for new credentials"),
                     e);
         }
     }

@@ -61,9 +61,9 @@ public record DeployToken(
     private static StateMeshException unreadable(String why) {
         return new StateMeshException(
                 ClientErrors.TOKEN,
-                VARIABLE + " is no deploy token: " + why + ".",
+                VARIABLE + " is not a deploy token: " + why + ".",
                 List.of(),
-                List.of("copy all that statemesh tokens create prints"));
+                List.of("copy the whole output of statemesh tokens create"));
     }
 
     public String text() {
@@ -77,7 +77,7 @@ public record DeployToken(
         if (now.toString().compareTo(expires) > 0) {
             throw new StateMeshException(
                     ClientErrors.TOKEN,
-                    "The deploy token '" + name + "' has expired at " + expires + ".",
+                    "The deploy token '" + name + "' expired at " + expires + ".",
                     List.of(),
                     List.of("statemesh tokens revoke " + name, "statemesh tokens create " + name + " --app NAME"));
         }

@@ -7,6 +7,7 @@ import java.util.concurrent.Callable;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.client.ApiPaths;
+import net.statemesh.cli.client.SelfReviews;
 import net.statemesh.cli.output.Documents;
 import net.statemesh.cli.output.OutputOption;
 import picocli.CommandLine.Mixin;
@@ -44,7 +45,7 @@ abstract class NodeVerb implements Callable<Integer> {
     public Integer call() {
         try (ApiClient api = session.api()) {
             NodeView before = NodeInfo.find(api, name);
-            ObjectNode patch = patchOf(before, api.who().identity());
+            ObjectNode patch = patchOf(before, new SelfReviews(api).name());
             NodeView after =
                     patch.isEmpty() ? before : NodeView.of(api.mergePatch(ApiPaths.node(before.name()), patch));
             ObjectNode document = finish(api, after, !patch.isEmpty());

@@ -36,13 +36,16 @@ import picocli.CommandLine.Parameters;
 public final class CreateProject implements Callable<Integer> {
     private final Session session;
 
-    @Parameters(paramLabel = "NAME", description = "DNS label: a-z, 0-9 and -, at most 63.")
+    @Parameters(paramLabel = "NAME", description = "Project name: a-z, 0-9 and -, at most 63 characters.")
     private String name = "";
 
-    @Option(names = "--profile", paramLabel = "PROFILE", description = "Kind of nodes: ${COMPLETION-CANDIDATES}.")
+    @Option(
+            names = "--profile",
+            paramLabel = "PROFILE",
+            description = "Node profile for the project's workloads: ${COMPLETION-CANDIDATES}.")
     private @Nullable Profile profile;
 
-    @Option(names = "--owner", paramLabel = "USER", description = "Wallet address or user name of who may work in it.")
+    @Option(names = "--owner", paramLabel = "USER", description = "User name or wallet address of the project's owner.")
     private @Nullable String owner;
 
     @Option(names = "--cpu", paramLabel = "CORES", description = "Quota: sum of CPU requests.")
@@ -60,17 +63,17 @@ public final class CreateProject implements Callable<Integer> {
     @Option(
             names = "--bandwidth",
             paramLabel = "BITS",
-            description = "Quota: bits a second of each pod, each way, as in 100M.")
+            description = "Bandwidth limit of each pod in each direction, in bits per second, such as 100M.")
     private @Nullable String bandwidth;
 
     @Option(
             names = "--highest-priority",
             paramLabel = "PRIORITY",
             description =
-                    "What its applications may ask for: Low, Normal (default) or High, which takes room of others.")
+                    "Highest priority that its applications can request: Low, Normal (default) or High, which can preempt other pods.")
     private @Nullable Priority highestPriority;
 
-    @Option(names = "--new", description = "Fail when the project exists already.")
+    @Option(names = "--new", description = "Fail if the project already exists.")
     private boolean onlyNew;
 
     @Option(names = "--use", description = "Make it the current project.")

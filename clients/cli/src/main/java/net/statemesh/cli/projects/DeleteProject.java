@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
 public final class DeleteProject implements Callable<Integer> {
     private final Session session;
 
-    @Parameters(paramLabel = "NAME", description = "Whole name of the project.")
+    @Parameters(paramLabel = "NAME", description = "Full name of the project.")
     private String name = "";
 
     @Mixin

@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.client.ApiClient;
-import net.statemesh.cli.client.ApiPaths;
 import net.statemesh.cli.output.Ages;
 import net.statemesh.cli.output.Listing;
 import net.statemesh.cli.output.Listing.Column;
@@ -33,7 +32,7 @@ public final class ListProjects implements Callable<Integer> {
     @Override
     public Integer call() {
         try (ApiClient api = session.api()) {
-            List<JsonNode> projects = api.list(ApiPaths.projects()).stream()
+            List<JsonNode> projects = ProjectLookup.visible(api).stream()
                     .sorted(Comparator.comparing(ListProjects::name))
                     .toList();
             listing(session.context().project().value(), Instant.now())
@@ -41,7 +40,7 @@ public final class ListProjects implements Callable<Integer> {
                             projects,
                             output.format(),
                             session.console(),
-                            "No projects. Next: statemesh projects create NAME");
+                            "No projects. The zone administrator creates one with: statemesh projects create NAME --owner USER");
         }
         return 0;
     }

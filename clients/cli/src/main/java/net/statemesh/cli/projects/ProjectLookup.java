@@ -4,10 +4,12 @@ package net.statemesh.cli.projects;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
+import net.statemesh.api.SystemNames;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.client.ApiPaths;
 import net.statemesh.cli.client.ClientErrors;
+import net.statemesh.cli.client.SelfReviews;
 import net.statemesh.cli.text.Nearest;
 
 /** Whether a project is there. */
@@ -21,7 +23,15 @@ public final class ProjectLookup {
         }
     }
 
-    /** Who owns a project may read what is in it, not the projects of the zone. */
+    /** All projects for an administrator; for other users, the projects that they own. */
+    public static List<JsonNode> visible(ApiClient api) {
+        SelfReviews self = new SelfReviews(api);
+        return self.may("list", "projects", "", "")
+                ? api.list(ApiPaths.projects())
+                : self.readable(ApiPaths.projects(), SystemNames.NAMESPACE);
+    }
+
+    /** A user with a role binding in a project can read its applications, but not the Project itself. */
     private static boolean exists(ApiClient api, String name) {
         try {
             return api.find(ApiPaths.project(name)).isPresent();
@@ -36,7 +46,7 @@ public final class ProjectLookup {
 
     static StateMeshException unknown(ApiClient api, String name) {
         List<String> names = new ArrayList<>();
-        for (JsonNode project : api.list(ApiPaths.projects())) {
+        for (JsonNode project : visible(api)) {
             names.add(ListProjects.name(project));
         }
         return new StateMeshException(

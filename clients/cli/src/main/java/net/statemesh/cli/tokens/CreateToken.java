@@ -16,6 +16,7 @@ import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.client.ClientErrors;
 import net.statemesh.cli.client.DeployToken;
 import net.statemesh.cli.client.Kubeconfig;
+import net.statemesh.cli.client.TokenAccounts;
 import net.statemesh.cli.projects.ProjectLookup;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -26,34 +27,29 @@ import picocli.CommandLine.Parameters;
 /** {@code tokens create}: standard output has the token and nothing else. */
 @Command(mixinStandardHelpOptions = true)
 public final class CreateToken implements Callable<Integer> {
-    /** Kubernetes gives none for less. */
-    private static final Duration SHORTEST = Duration.ofMinutes(10);
-
-    private static final Duration LONGEST = Duration.ofDays(5 * 365);
-
     private final Session session;
 
-    @Parameters(paramLabel = "NAME", description = "What the token is called, for example after who uses it.")
+    @Parameters(paramLabel = "NAME", description = "Name of the token, for example that of the CI system that uses it.")
     private String name = "";
 
     @Option(
             names = {"-a", "--app"},
             required = true,
             paramLabel = "NAME",
-            description = "The one application that it may deploy; it need not exist yet.")
+            description = "Application that the token can deploy. It does not have to exist yet.")
     private String application = "";
 
     @Option(
             names = "--valid",
             paramLabel = "TIME",
             converter = WaitOptions.Converter.class,
-            description = "How long it works: 12h, 365d (default: 90d).")
+            description = "Lifetime of the token, such as 12h or 365d (default: 90d).")
     private Duration valid = Duration.ofDays(90);
 
     @Option(
             names = "--server",
             paramLabel = "URL",
-            description = "The zone's API as its user reaches it (default: as you do).")
+            description = "URL at which the token's user reaches the API server (default: the URL that you use).")
     private @Nullable URI server;
 
     @Mixin
@@ -65,17 +61,11 @@ public final class CreateToken implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        require(Hostnames.isDnsLabel(name), "NAME is '" + name + "': accepted is a DNS label (a-z, 0-9 and -).");
+        require(Hostnames.isDnsLabel(name), "NAME is '" + name + "', but must be a DNS label (a-z, 0-9 and -).");
         require(
                 Hostnames.isDnsLabel(application),
-                "--app is '" + application + "': accepted is the name of an application.");
-        require(
-                valid.compareTo(SHORTEST) >= 0 && valid.compareTo(LONGEST) <= 0,
-                "--valid is " + valid.toSeconds() + " s: accepted is " + SHORTEST.toMinutes() + "m to "
-                        + LONGEST.toDays() + "d.");
-        require(
-                server == null || ("https".equals(server.getScheme()) && server.getHost() != null),
-                "--server is '" + server + "': accepted is https://HOST[:PORT].");
+                "--app is '" + application + "', but must be the name of an application.");
+        TokenAccounts.problem(valid, server).ifPresent(problem -> require(false, problem));
         try (ApiClient api = session.api()) {
             Tokens tokens = new Tokens(api, project.name(session));
             ProjectLookup.require(api, tokens.project());
@@ -84,18 +74,18 @@ public final class CreateToken implements Callable<Integer> {
                         ClientErrors.CONFLICT,
                         "Project '" + tokens.project() + "' has a token '" + name + "', which cannot be shown again.",
                         List.of(),
-                        List.of("another name", "statemesh tokens revoke " + name));
+                        List.of("choose another name", "statemesh tokens revoke " + name));
             }
-            Tokens.Issued issued = tokens.create(name, application, valid);
+            TokenAccounts.Issued issued = tokens.create(name, application, valid);
             session.console()
                     .done(name + "  deploys " + application + " in project " + tokens.project() + " until "
-                            + issued.expires() + "; it is shown once, and goes into " + DeployToken.VARIABLE);
+                            + issued.expires() + ". The token is shown only once; store it in " + DeployToken.VARIABLE);
             session.console().result(token(api.who(), tokens.project(), issued).text());
         }
         return 0;
     }
 
-    private DeployToken token(Kubeconfig own, String inProject, Tokens.Issued issued) {
+    private DeployToken token(Kubeconfig own, String inProject, TokenAccounts.Issued issued) {
         return new DeployToken(
                 name,
                 inProject,

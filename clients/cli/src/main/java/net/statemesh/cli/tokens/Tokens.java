@@ -1,78 +1,74 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.tokens;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import net.statemesh.api.ApiGroup;
-import net.statemesh.api.error.StateMeshException;
+import net.statemesh.api.access.ImageRepository;
+import net.statemesh.api.access.UserNames;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.client.ApiPaths;
+import net.statemesh.cli.client.SelfReviews;
+import net.statemesh.cli.client.TokenAccounts;
 
-/** The deploy tokens of a project. Each is a service account that owns its role and the binding to it, so that deleting it ends all three. */
+/** The deploy tokens of a project. Each is a service account that owns its Roles and RoleBindings, so deleting it removes them too. */
 record Tokens(ApiClient api, String project) {
     private static final String LABEL = ApiGroup.GROUP + "/deploys";
-    private static final String EXPIRES = ApiGroup.GROUP + "/expires";
-    private static final String PREFIX = "deploy-token-";
+    private static final String PREFIX = UserNames.DEPLOY_TOKEN_PREFIX;
     private static final String RBAC = "rbac.authorization.k8s.io";
 
-    /** One of them, without its secret. */
+    /** A token without its secret. */
     record Known(String name, String application, String created, String expires) {}
 
-    record Issued(String bearer, String expires) {
-        @Override
-        public String toString() {
-            return "Issued[until " + expires + "]";
-        }
-    }
-
     List<Known> all() {
-        return api.list(accounts() + "?labelSelector=" + ApiPaths.encode(LABEL)).stream()
-                .map(account -> account.path("metadata"))
+        return accounts().withLabel(LABEL).stream()
                 .filter(account -> account.path("name").asText().startsWith(PREFIX))
                 .map(account -> new Known(
                         account.path("name").asText().substring(PREFIX.length()),
                         account.path("labels").path(LABEL).asText(),
                         account.path("creationTimestamp").asText(),
-                        account.path("annotations").path(EXPIRES).asText()))
+                        TokenAccounts.expires(account)))
                 .toList();
     }
 
-    /** A cluster may give less time than is asked for. Nothing stays of one that cannot be made whole. */
-    Issued create(String name, String application, Duration valid) {
-        ObjectNode account = object("v1", "ServiceAccount", PREFIX + name).put("automountServiceAccountToken", false);
-        account.withObject("/metadata/labels").put(LABEL, application);
-        String uid = api.create(accounts(), account).at("/metadata/uid").asText();
-        try {
-            allow(PREFIX + name, uid, application);
-            ObjectNode request = object("authentication.k8s.io/v1", "TokenRequest", PREFIX + name);
-            request.putObject("spec").put("expirationSeconds", valid.toSeconds());
-            JsonNode answer = api.create(account(name) + "/token", request).path("status");
-            Issued issued = new Issued(
-                    answer.path("token").asText(),
-                    answer.path("expirationTimestamp").asText());
-            ObjectNode patch = JsonNodeFactory.instance.objectNode();
-            patch.withObject("/metadata/annotations").put(EXPIRES, issued.expires());
-            api.mergePatch(account(name), patch);
-            return issued;
-        } catch (StateMeshException e) {
-            revoke(name);
-            throw e;
-        }
+    TokenAccounts.Issued create(String name, String application, Duration valid) {
+        return accounts()
+                .create(
+                        PREFIX + name,
+                        Map.of(LABEL, application),
+                        valid,
+                        uid -> allow(PREFIX + name, uid, application));
     }
 
-    /** Under a name of their own: those of a revoked token of the same name may not have gone yet. */
+    /** The names include the account's UID, because the objects of a revoked token of the same name may still exist. */
     private void allow(String account, String uid, String application) {
         String name = account + "-" + uid.substring(0, uid.indexOf('-'));
-        ObjectNode role = owned(object(RBAC + "/v1", "Role", name), account, uid);
-        ObjectNode rule = role.putArray("rules").addObject();
+        ObjectNode deploy = TokenAccounts.object(RBAC + "/v1", "Role", name);
+        addRule(deploy, "applications", application, "get", "list", "watch", "create", "patch");
+        if (new SelfReviews(api).may(ImageRepository.PUSH, ImageRepository.RESOURCE, project, application)) {
+            addRule(deploy, ImageRepository.RESOURCE, application, ImageRepository.PULL, ImageRepository.PUSH);
+        }
+        grant(deploy, account, uid);
+
+        // The master fills in the rules: the names of future releases are not known yet.
+        ObjectNode releases = TokenAccounts.object(RBAC + "/v1", "Role", name + "-releases");
+        releases.withObject("/metadata/labels").put(UserNames.RELEASES_LABEL, application);
+        grant(releases, account, uid);
+    }
+
+    private static void addRule(ObjectNode role, String resource, String name, String... verbs) {
+        ObjectNode rule = role.withArray("/rules").addObject();
         rule.putArray("apiGroups").add(ApiGroup.GROUP);
-        rule.putArray("resources").add("applications");
-        rule.putArray("resourceNames").add(application);
-        List.of("get", "list", "watch", "create", "patch").forEach(rule.putArray("verbs")::add);
-        ObjectNode binding = owned(object(RBAC + "/v1", "RoleBinding", name), account, uid);
+        rule.putArray("resources").add(resource);
+        rule.putArray("resourceNames").add(name);
+        List.of(verbs).forEach(rule.putArray("verbs")::add);
+    }
+
+    private void grant(ObjectNode role, String account, String uid) {
+        String name = role.at("/metadata/name").asText();
+        ObjectNode binding = TokenAccounts.object(RBAC + "/v1", "RoleBinding", name);
         binding.putObject("roleRef").put("apiGroup", RBAC).put("kind", "Role").put("name", name);
         binding.putArray("subjects")
                 .addObject()
@@ -80,19 +76,12 @@ record Tokens(ApiClient api, String project) {
                 .put("namespace", project)
                 .put("name", account);
         String within = "/apis/" + RBAC + "/v1/namespaces/" + ApiPaths.encode(project);
-        api.create(within + "/roles", role);
-        api.create(within + "/rolebindings", binding);
+        api.create(within + "/roles", owned(role, account, uid));
+        api.create(within + "/rolebindings", owned(binding, account, uid));
     }
 
     void revoke(String name) {
-        api.delete(account(name));
-    }
-
-    private static ObjectNode object(String version, String kind, String name) {
-        ObjectNode object =
-                JsonNodeFactory.instance.objectNode().put("apiVersion", version).put("kind", kind);
-        object.putObject("metadata").put("name", name);
-        return object;
+        accounts().delete(PREFIX + name);
     }
 
     private static ObjectNode owned(ObjectNode object, String account, String uid) {
@@ -106,11 +95,7 @@ record Tokens(ApiClient api, String project) {
         return object;
     }
 
-    private String accounts() {
-        return "/api/v1/namespaces/" + ApiPaths.encode(project) + "/serviceaccounts";
-    }
-
-    private String account(String name) {
-        return accounts() + "/" + ApiPaths.encode(PREFIX + name);
+    private TokenAccounts accounts() {
+        return new TokenAccounts(api, project);
     }
 }

@@ -21,8 +21,8 @@ class ApiFailuresTest {
                 {"kind":"Status","status":"Failure","message":"Unauthorized","reason":"Unauthorized","code":401}""");
         assertThat(problem.code().kind().exitCode()).isEqualTo(4);
         assertThat(ErrorPage.text(problem, false)).isEqualTo("""
-                error SM-CLIENT-002: https://127.0.0.1:6440 does not accept the credentials of 'alice': they are wrong or expired.
-                  try: get a new kubeconfig or token from whoever runs the zone
+                error SM-CLIENT-002: https://127.0.0.1:6440 does not accept the credentials of 'alice': they are invalid, expired or revoked.
+                  try: ask the zone administrator for new credentials, then run statemesh login
                 """);
     }
 
@@ -34,6 +34,14 @@ class ApiFailuresTest {
         assertThat(problem.code().kind().exitCode()).isEqualTo(4);
         assertThat(problem.sentence()).isEqualTo("'alice' may not list applications in project 'shop'.");
         assertThat(problem.evidence()).containsExactly("missing: verb list on applications in project 'shop'");
+    }
+
+    @Test
+    void clusterScopedPermissionIsTheAdministratorsToGive() throws IOException {
+        StateMeshException problem = of(403, """
+                {"message":"User \\"system:serviceaccount:statemesh-users:alice\\" cannot create resource \\"projects\\" at the cluster scope"}""");
+        assertThat(problem.sentence()).isEqualTo("'alice' may not create projects in this zone.");
+        assertThat(problem.next()).containsExactly("ask the zone administrator to do this");
     }
 
     @Test

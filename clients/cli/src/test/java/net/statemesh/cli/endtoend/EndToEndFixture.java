@@ -53,12 +53,16 @@ abstract class EndToEndFixture {
     }
 
     static Run run(Map<String, String> variables, Path home, String... arguments) {
+        return run(variables, home, new byte[0], arguments);
+    }
+
+    static Run run(Map<String, String> variables, Path home, byte[] input, String... arguments) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream err = new ByteArrayOutputStream();
         Environment environment = new Environment(
                 variables,
                 home,
-                new ByteArrayInputStream(new byte[0]),
+                new ByteArrayInputStream(input),
                 new PrintStream(out, true, StandardCharsets.UTF_8),
                 new PrintStream(err, true, StandardCharsets.UTF_8),
                 false,

@@ -76,7 +76,7 @@ class TokenCommandsTest extends EndToEndFixture {
         String token = token("cut", "wiki");
         var cut = with(token.substring(0, token.length() / 2), "apps", "info", "wiki");
         assertThat(cut.err())
-                .contains("STATEMESH_TOKEN is no deploy token: it is cut off")
+                .contains("STATEMESH_TOKEN is not a deploy token: it is cut off")
                 .doesNotContain(token.substring(11, 40));
         String old = new DeployToken(
                         "old",
@@ -88,6 +88,6 @@ class TokenCommandsTest extends EndToEndFixture {
                         "2020-01-01T00:00:00Z",
                         "x")
                 .text();
-        assertThat(with(old, "apps", "info", "wiki").err()).contains("'old' has expired at 2020-01-01");
+        assertThat(with(old, "apps", "info", "wiki").err()).contains("'old' expired at 2020-01-01");
     }
 }

@@ -3,6 +3,7 @@ package net.statemesh.contract.roles;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -13,6 +14,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import net.statemesh.api.access.UserNames;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.client.ApiPaths;
@@ -46,6 +48,7 @@ final class CustomerLife {
         volumes();
         configuration();
         walls();
+        tokens();
     }
 
     private void applications() {
@@ -128,6 +131,29 @@ final class CustomerLife {
     /** Why was something refused? */
     private void walls() {
         kubectl("describe", "resourcequotas,networkpolicies");
+    }
+
+    /** The token stays, so that its Role shows which permissions the master has granted. */
+    private void tokens() {
+        assertThat(statemesh.run("projects", "list").out()).contains(MasterLife.PROJECT);
+        type("tokens", "create", "played-ci", "--app", "played-tasks");
+        await().atMost(PATIENCE)
+                .until(() -> zone
+                        .admin()
+                        .rbac()
+                        .roles()
+                        .inNamespace(MasterLife.PROJECT)
+                        .withLabel(UserNames.RELEASES_LABEL)
+                        .list()
+                        .getItems()
+                        .stream()
+                        .anyMatch(role -> !role.getRules().isEmpty()));
+        type("tokens", "create", "played-short", "--app", "played-tasks");
+        type("tokens", "revoke", "played-short");
+        kubectl("get", "all,endpoints");
+        kubectl(
+                "get",
+                kubectl("get", "releases", "-o", "name").lines().findFirst().orElseThrow());
     }
 
     private void type(String... words) {

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import net.statemesh.api.Labels;
+import net.statemesh.api.access.UserNames;
 import net.statemesh.contract.engine.ApiClient;
 import net.statemesh.contract.engine.Call;
 
@@ -30,6 +31,12 @@ final class DemandedRights {
         DemandedRights demanded = new DemandedRights(writer);
         String rbac = "/apis/" + RBAC + "/v1/";
         items(admin, rbac + "roles").forEach(demanded::role);
+        items(admin, rbac + "clusterroles").forEach(demanded::role);
+        admin.get(rbac + "roles?labelSelector=" + ApiClient.query(UserNames.RELEASES_LABEL))
+                .succeeded()
+                .body()
+                .path("items")
+                .forEach(demanded::role);
         items(admin, rbac + "rolebindings").forEach(demanded::binding);
         for (String path : List.of("/api/v1/pods", "/apis/statemesh.net/v1alpha1/releases")) {
             items(admin, path).forEach(demanded::part);

@@ -31,6 +31,7 @@ public final class ProjectController implements AutoCloseable {
     private final ZoneCache cache;
     private final PodView pods;
     private final ProjectWalls walls;
+    private final ProjectAccess access;
     private final ProjectRemoval removal;
     private final String actor;
     private final Clock clock;
@@ -48,6 +49,7 @@ public final class ProjectController implements AutoCloseable {
         this.cache = cache;
         this.pods = pods;
         this.walls = new ProjectWalls(client, cache);
+        this.access = new ProjectAccess(client, cache, walls, queue::add);
         this.removal = new ProjectRemoval(client, cache, pods);
         this.actor = actor;
         this.clock = clock;
@@ -57,6 +59,7 @@ public final class ProjectController implements AutoCloseable {
     @Override
     public void close() {
         workers.close();
+        access.close();
     }
 
     private void reconcile(String name) {
@@ -72,7 +75,9 @@ public final class ProjectController implements AutoCloseable {
         } else if (isSomebodyElses(cache.namespaces().getIndexer().getByKey(name), name)) {
             writeStatus(project, summary.namespaceTaken());
         } else {
-            walls.build(new ProjectObjects(project));
+            ProjectObjects objects = new ProjectObjects(project);
+            walls.build(objects);
+            access.reconcile(name, objects);
             writeStatus(project, summary.ready(pods.ofProject(name), applications(name)));
         }
     }
@@ -96,6 +101,7 @@ public final class ProjectController implements AutoCloseable {
         boolean ours = !isSomebodyElses(cache.namespaces().getIndexer().getByKey(name), name);
         String left = ours ? removal.nextStep(name) : "";
         if (left.isEmpty()) {
+            access.remove(new ProjectObjects(project));
             writeFinalizers(project, false);
         } else {
             writeStatus(project, summary.deleting(left));

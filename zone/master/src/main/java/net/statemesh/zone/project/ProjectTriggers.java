@@ -41,6 +41,7 @@ public final class ProjectTriggers {
                             }
                         },
                         gone -> {}));
+        onAny(cache.releases(), release -> soon.accept(release.getMetadata().getNamespace()));
         onAny(cache.pods(), pod -> soon.accept(pod.getMetadata().getNamespace()));
     }
 

@@ -42,10 +42,21 @@ final class ProjectWalls {
         String key = new ObjectKey(name, ProjectObjects.NAME).toString();
         keep(cache.policies(), Optional.of(objects.networkPolicy(access.build(name))), key, NetworkPolicy::getSpec);
         keep(cache.quotas(), objects.resourceQuota(), key, ResourceQuota::getSpec);
+        RoleBinding bound = cache.roleBindings().getIndexer().getByKey(key);
+        if (bound != null
+                && objects.ownerBinding()
+                        .filter(wanted -> !wanted.getRoleRef().equals(bound.getRoleRef()))
+                        .isPresent()) {
+            // An owner can recreate the binding with another role, and roleRef is immutable. The deletion triggers the
+            // next reconciliation.
+            ExactDeletion.delete(client, bound);
+            return;
+        }
         keep(cache.roleBindings(), objects.ownerBinding(), key, RoleBinding::getSubjects);
     }
 
-    private <T extends HasMetadata> void keep(
+    /** Applies, updates or deletes one object, if it differs from what is wanted. */
+    <T extends HasMetadata> void keep(
             SharedIndexInformer<T> informer, Optional<T> wanted, String key, Function<T, Object> content) {
         T present = informer.getIndexer().getByKey(key);
         if (wanted.isEmpty()) {

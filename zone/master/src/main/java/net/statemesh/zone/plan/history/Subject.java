@@ -3,6 +3,7 @@ package net.statemesh.zone.plan.history;
 
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.ObjectReference;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
@@ -39,8 +40,12 @@ public record Subject(String namespace, String kind, String name) {
         String name = about.getName();
         return switch (Objects.requireNonNullElse(about.getKind(), "")) {
             case APPLICATION -> Optional.of(new Subject(namespace, APPLICATION, name));
-            case NODE -> Optional.of(new Subject(SystemNames.NAMESPACE, NODE, name));
-            case PROJECT -> Optional.of(new Subject(SystemNames.NAMESPACE, PROJECT, name));
+            // Owners can create Events in their projects, which must not reach the history of a node or of another
+            // project.
+            case NODE, PROJECT ->
+                List.of(SystemNames.DEFAULT_PROJECT, SystemNames.NAMESPACE).contains(namespace)
+                        ? Optional.of(new Subject(SystemNames.NAMESPACE, about.getKind(), name))
+                        : Optional.empty();
             case "Pod" ->
                 applicationOfPod
                         .apply(name)

@@ -11,16 +11,24 @@ import io.fabric8.kubernetes.api.model.ResourceQuota;
 import io.fabric8.kubernetes.api.model.ResourceQuotaBuilder;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyBuilder;
+import io.fabric8.kubernetes.api.model.rbac.ClusterRole;
+import io.fabric8.kubernetes.api.model.rbac.ClusterRoleBinding;
+import io.fabric8.kubernetes.api.model.rbac.ClusterRoleBindingBuilder;
+import io.fabric8.kubernetes.api.model.rbac.ClusterRoleBuilder;
 import io.fabric8.kubernetes.api.model.rbac.RoleBinding;
 import io.fabric8.kubernetes.api.model.rbac.RoleBindingBuilder;
+import io.fabric8.kubernetes.api.model.rbac.Subject;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import net.statemesh.api.ApiGroup;
+import net.statemesh.api.Hostnames;
 import net.statemesh.api.Labels;
 import net.statemesh.api.SystemNames;
+import net.statemesh.api.access.UserNames;
 import net.statemesh.api.project.Project;
 import net.statemesh.api.project.ProjectQuota;
 import net.statemesh.api.project.ProjectSpec;
@@ -120,8 +128,52 @@ public final class ProjectObjects {
                 .map(owner -> new RoleBindingBuilder()
                         .withMetadata(metadata())
                         .withNewRoleRef(RBAC, "ClusterRole", OWNER_ROLE)
-                        .addNewSubject(RBAC, "User", owner, null)
+                        .withSubjects(subjects(owner))
                         .build());
+    }
+
+    /** The name of the ClusterRole and the ClusterRoleBinding with which the owner reads the Project. */
+    public String readerName() {
+        return NAME + ":" + name;
+    }
+
+    /** Projects are cluster-scoped, so the owner needs a ClusterRole to read this one. Empty when the project has no owner. */
+    public Optional<ClusterRole> readerRole() {
+        return Optional.ofNullable(spec.owner())
+                .map(_ -> new ClusterRoleBuilder()
+                        .withMetadata(readerMetadata())
+                        .addNewRule()
+                        .withApiGroups(ApiGroup.GROUP)
+                        .withResources("projects")
+                        .withResourceNames(name)
+                        .withVerbs("get")
+                        .endRule()
+                        .build());
+    }
+
+    /** Empty when the project has no owner. */
+    public Optional<ClusterRoleBinding> readerBinding() {
+        return Optional.ofNullable(spec.owner())
+                .map(owner -> new ClusterRoleBindingBuilder()
+                        .withMetadata(readerMetadata())
+                        .withNewRoleRef(RBAC, "ClusterRole", readerName())
+                        .withSubjects(subjects(owner))
+                        .build());
+    }
+
+    /** The owner is a user whom the cluster authenticates by that name, or the user whom {@code statemesh users add} created with it. */
+    private static List<Subject> subjects(String owner) {
+        Subject user = new Subject(RBAC, "User", owner, null);
+        return Hostnames.isDnsLabel(owner)
+                ? List.of(user, new Subject(null, "ServiceAccount", owner, UserNames.NAMESPACE))
+                : List.of(user);
+    }
+
+    private ObjectMeta readerMetadata() {
+        return new ObjectMetaBuilder()
+                .withName(readerName())
+                .withLabels(labels())
+                .build();
     }
 
     private ObjectMeta metadata() {

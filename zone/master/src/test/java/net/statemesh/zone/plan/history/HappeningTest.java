@@ -98,6 +98,15 @@ class HappeningTest {
     @Test
     void nodesAndProjectsHaveTheirHistoryInTheZonesNamespace() {
         assertThat(Subject.of(event("Node", "node-1").build(), pod -> Optional.empty()))
+                .as("written in a project")
+                .isEmpty();
+        assertThat(Subject.of(
+                        event("Node", "node-1")
+                                .editMetadata()
+                                .withNamespace("default")
+                                .endMetadata()
+                                .build(),
+                        pod -> Optional.empty()))
                 .contains(new Subject(SystemNames.NAMESPACE, Subject.NODE, "node-1"));
         assertThat(Subject.of(event("ConfigMap", "x").build(), pod -> Optional.empty()))
                 .isEmpty();

@@ -1,0 +1,125 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.cli.users;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import net.statemesh.api.Hostnames;
+import net.statemesh.api.SystemNames;
+import net.statemesh.api.error.StateMeshException;
+import net.statemesh.cli.CliErrors;
+import net.statemesh.cli.Session;
+import net.statemesh.cli.WaitOptions;
+import net.statemesh.cli.apps.Zone;
+import net.statemesh.cli.client.ApiClient;
+import net.statemesh.cli.client.ClientErrors;
+import net.statemesh.cli.client.Kubeconfig;
+import net.statemesh.cli.client.TokenAccounts;
+import net.statemesh.cli.output.Console;
+import net.statemesh.cli.output.Documents;
+import net.statemesh.cli.output.OutputOption;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code users add}. Standard output has the credentials and nothing else. */
+@Command(
+        mixinStandardHelpOptions = true,
+        footer = {
+            "",
+            "Example:",
+            "  statemesh users add alice > alice.credentials",
+            "  statemesh projects create shop --owner alice"
+        })
+public final class AddUser implements Callable<Integer> {
+    /** Releases show the administrator under this name. */
+    private static final String RESERVED = "admin";
+
+    private final Session session;
+
+    @Parameters(paramLabel = "NAME", description = "User name: a-z, 0-9 and -, at most 63 characters.")
+    private String name = "";
+
+    @Option(
+            names = "--valid",
+            paramLabel = "TIME",
+            converter = WaitOptions.Converter.class,
+            description = "Lifetime of the credentials, such as 12h or 90d (default: 365d).")
+    private Duration valid = Duration.ofDays(365);
+
+    @Option(
+            names = "--server",
+            paramLabel = "URL",
+            description = "URL at which the user reaches the API server (default: the URL that you use).")
+    private @Nullable URI server;
+
+    @Mixin
+    private final OutputOption output = new OutputOption();
+
+    public AddUser(Session session) {
+        this.session = session;
+    }
+
+    @Override
+    public Integer call() {
+        problem().ifPresent(sentence -> {
+            throw new StateMeshException(
+                    CliErrors.USAGE, sentence, List.of(), List.of("statemesh users add alice --valid 90d"));
+        });
+        try (ApiClient api = session.api()) {
+            Users users = new Users(api);
+            if (users.find(name).isPresent()) {
+                throw new StateMeshException(
+                        ClientErrors.CONFLICT,
+                        "User '" + name + "' already exists, and credentials cannot be shown again.",
+                        List.of(),
+                        List.of("to replace them: statemesh users revoke " + name + ", then add the user again"));
+            }
+            String zone = Zone.settings(api).name();
+            String publicAuthority = session.context().publicAuthority().orElse(null);
+            TokenAccounts.Issued issued = users.add(name, valid);
+            Kubeconfig own = api.who();
+            print(new UserCredentials(
+                    name,
+                    zone,
+                    Objects.requireNonNullElse(server, own.server()),
+                    own.authorityPem(),
+                    own.route().tlsName(),
+                    publicAuthority,
+                    issued.expires(),
+                    issued.bearer()));
+        }
+        return 0;
+    }
+
+    private Optional<String> problem() {
+        if (!Hostnames.isDnsLabel(name)) {
+            return Optional.of(
+                    "NAME is '" + name + "', but must be a DNS label (a-z, 0-9 and -; at most 63 characters).");
+        }
+        if (name.equals(RESERVED) || name.equals(SystemNames.DEFAULT_PROJECT)) {
+            return Optional.of("NAME is '" + name + "', which is reserved.");
+        }
+        return TokenAccounts.problem(valid, server);
+    }
+
+    private void print(UserCredentials credentials) {
+        Console console = session.console();
+        console.done("added    user " + name + ", valid until " + credentials.expires());
+        console.progress("  The credentials are shown only once. The user passes them to: statemesh login");
+        console.progress("  Give the user a project: statemesh projects create PROJECT --owner " + name);
+        ObjectNode document = JsonNodeFactory.instance
+                .objectNode()
+                .put("name", name)
+                .put("expires", credentials.expires())
+                .put("credentials", credentials.text());
+        console.result(output.format().isDocument() ? Documents.text(document, output.format()) : credentials.text());
+    }
+}

@@ -1,0 +1,69 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.cli.users;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import net.statemesh.api.ApiGroup;
+import net.statemesh.api.access.UserNames;
+import net.statemesh.api.error.StateMeshException;
+import net.statemesh.cli.client.ApiClient;
+import net.statemesh.cli.client.ApiPaths;
+import net.statemesh.cli.client.ClientErrors;
+import net.statemesh.cli.client.TokenAccounts;
+
+/** The users of a zone. */
+record Users(ApiClient api) {
+    private static final String LABEL = ApiGroup.GROUP + "/user";
+
+    /** @param projects those whose owner has this name */
+    record User(String name, List<String> projects, String created, String expires) {}
+
+    /** Sorted by name. */
+    List<User> all() {
+        List<JsonNode> accounts = accounts().withLabel(LABEL);
+        List<JsonNode> projects = api.list(ApiPaths.projects());
+        return accounts.stream()
+                .map(account -> new User(
+                        account.path("name").asText(),
+                        owned(projects, account.path("name").asText()),
+                        account.path("creationTimestamp").asText(),
+                        TokenAccounts.expires(account)))
+                .sorted(Comparator.comparing(User::name))
+                .toList();
+    }
+
+    Optional<User> find(String name) {
+        return all().stream().filter(user -> user.name().equals(name)).findFirst();
+    }
+
+    TokenAccounts.Issued add(String name, Duration valid) {
+        if (api.find("/api/v1/namespaces/" + UserNames.NAMESPACE).isEmpty()) {
+            throw new StateMeshException(
+                    ClientErrors.NOT_INSTALLED,
+                    "The zone runs an earlier version of StateMesh, which has no users.",
+                    List.of("the namespace " + UserNames.NAMESPACE + " does not exist"),
+                    List.of("upgrade it with statemesh up or statemesh zone install"));
+        }
+        return accounts().create(name, Map.of(LABEL, "true"), valid, uid -> {});
+    }
+
+    void revoke(String name) {
+        accounts().delete(name);
+    }
+
+    private static List<String> owned(List<JsonNode> projects, String user) {
+        return projects.stream()
+                .filter(project -> project.at("/spec/owner").asText().equals(user))
+                .map(project -> project.at("/metadata/name").asText())
+                .sorted()
+                .toList();
+    }
+
+    private TokenAccounts accounts() {
+        return new TokenAccounts(api, UserNames.NAMESPACE);
+    }
+}

@@ -1,0 +1,179 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.cli.endtoend;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import net.statemesh.cli.client.ApiClient;
+import net.statemesh.cli.client.DeployToken;
+import net.statemesh.cli.client.Kubeconfig;
+import net.statemesh.cli.client.SelfReviews;
+import net.statemesh.machine.AtomicFile;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class UserCommandsTest extends EndToEndFixture {
+    private static final int NOT_AUTHORISED = 4;
+    private static final Duration PATIENCE = Duration.ofMinutes(1);
+
+    /** The home folder of the user, on a machine that knows no zone. */
+    @TempDir
+    Path laptop;
+
+    @Test
+    void ownerLogsInAndWorksInTheirOwnProjectsOnly() throws IOException {
+        String credentials = add("alice", "shop", "wiki");
+        ok(run("projects", "create", "private", "--owner", "carol"));
+
+        Run login = login(credentials.substring(0, 70) + "\r\n" + credentials.substring(70));
+
+        assertThat(login.err()).contains("as alice", "project shop").doesNotContain(credentials.substring(20, 60));
+        assertThat(ok(user("projects", "list", "-o", "name")).lines()).containsExactly("shop", "wiki");
+        ok(user("deploy", "web", "--image", "web:1"));
+        assertThat(ok(user("apps", "releases", "web", "-o", "json"))).containsPattern("\"by\" ?: \"alice\"");
+        for (String line : List.of(
+                "apps list --project private",
+                "projects create more",
+                "users add eve",
+                "users list",
+                "users revoke alice")) {
+            assertThat(user(line.split(" ", -1)).code()).as(line).isEqualTo(NOT_AUTHORISED);
+        }
+        assertThat(ok(run("users", "list"))).containsPattern("alice +shop,wiki");
+        try (Stream<Path> files = Files.walk(laptop)) {
+            assertThat(files.filter(Files::isRegularFile))
+                    .allSatisfy(file ->
+                            assertThat(Files.getPosixFilePermissions(file)).isEqualTo(AtomicFile.OWNER_ONLY));
+        }
+
+        ok(run("projects", "create", "wiki", "--owner", "carol"));
+        assertThat(ok(user("projects", "list", "-o", "name")).lines()).containsExactly("shop");
+    }
+
+    @Test
+    void revocationAppliesToTheNextRequestAndOutlastsANewUserOfThatName() {
+        String first = add("bob", "blog");
+        ok(login(first));
+        assertThat(run("users", "add", "bob").err()).contains("already exists");
+        assertThat(run("users", "revoke", "bop").err()).contains("no user 'bop'", "bob");
+
+        ok(run("users", "revoke", "bob"));
+
+        assertThat(user("apps", "list").code()).isEqualTo(NOT_AUTHORISED);
+        String second = add("bob");
+        assertThat(login(first).err()).contains("revoked");
+        ok(login(second));
+        ok(user("apps", "list"));
+        ok(user("logout"));
+        assertThat(user("apps", "list").err()).contains("No zone is chosen");
+    }
+
+    @Test
+    void ownersTokenShowsAndRollsBackItsApplicationAndSeesNoOtherRelease() {
+        ok(login(add("dora", "news")));
+        ok(user("deploy", "other", "--image", "other:1"));
+        Map<String, String> token = Map.of(DeployToken.VARIABLE, ok(user("tokens", "create", "ci", "--app", "web")));
+        ok(run(token, laptop, "deploy", "web", "--image", "web:1"));
+        ok(run(token, laptop, "deploy", "web", "--image", "web:2"));
+
+        ok(run(token, laptop, "apps", "info", "web"));
+        await().atMost(PATIENCE)
+                .untilAsserted(() -> assertThat(ok(run(token, laptop, "apps", "releases", "web")))
+                        .contains("web:1", "web:2"));
+        ok(run(token, laptop, "apps", "rollback", "web"));
+
+        assertThat(ok(user("apps", "info", "web"))).containsPattern("image +web:1");
+        try (ApiClient api =
+                new ApiClient(DeployToken.read(token.values().iterator().next()).identity(Instant.now()))) {
+            String releases = "/apis/statemesh.net/v1alpha1/namespaces/news/releases";
+            assertThatThrownBy(() -> api.list(releases)).hasMessageContaining("may not list");
+            assertThat(new SelfReviews(api).readable(releases, "news"))
+                    .isNotEmpty()
+                    .allSatisfy(release ->
+                            assertThat(release.at("/metadata/name").asText()).startsWith("web-"));
+        }
+    }
+
+    @Test
+    void ownerGrantsAChartsRoleButNothingBeyondTheirOwnPermissions() throws IOException {
+        Path folder = laptop.resolve("erin");
+        ok(login(add("erin", "charts"), "--data", folder.toString()));
+        String roles = "/apis/rbac.authorization.k8s.io/v1/namespaces/charts/roles";
+
+        try (ApiClient api = new ApiClient(Kubeconfig.read(folder.resolve("kubeconfig")))) {
+            api.create(roles, role("rabbitmq", "endpoints", "get"));
+            api.create(roles, role("recorder", "events", "create"));
+            api.create(roles, role("grafana", "secrets", "watch"));
+            for (JsonNode tooMuch : List.of(
+                    role("a", "pods", "create"),
+                    role("b", "resourcequotas", "delete"),
+                    role("c", "endpoints", "update"))) {
+                assertThatThrownBy(() -> api.create(roles, tooMuch)).hasMessageContaining("not currently held");
+            }
+        }
+    }
+
+    @Test
+    void mistakesChangeNothingAndRepeatNoSecret() throws IOException {
+        String credentials = add("fred");
+        String secret = credentials.substring(20, 60);
+        Path zoneFolder = Files.createDirectories(laptop.resolve("zone"));
+        Files.writeString(zoneFolder.resolve("kubeconfig"), "the administrator's");
+
+        assertThat(login("", credentials.strip()).err())
+                .contains("takes no arguments")
+                .doesNotContain(secret);
+        assertThat(login(credentials.substring(0, 200)).err())
+                .contains("truncated")
+                .doesNotContain(secret);
+        assertThat(login("statemesh1_abc").err()).contains("deploy token");
+        assertThat(login(credentials, "--data", zoneFolder.toString()).err()).contains("already holds other files");
+        assertThat(run("users", "add", "Fred Smith").err()).contains("DNS label");
+
+        assertThat(zoneFolder.resolve("kubeconfig")).hasContent("the administrator's");
+        assertThat(laptop.resolve(".statemesh")).doesNotExist();
+    }
+
+    private static JsonNode role(String name, String resource, String verb) throws IOException {
+        return new ObjectMapper().readTree("""
+                {"apiVersion": "rbac.authorization.k8s.io/v1", "kind": "Role", "metadata": {"name": "%s"},
+                 "rules": [{"apiGroups": [""], "resources": ["%s"], "verbs": ["%s"]}]}""".formatted(name, resource, verb));
+    }
+
+    private String add(String name, String... projects) {
+        String credentials = ok(run("users", "add", name));
+        for (String project : projects) {
+            ok(run("projects", "create", project, "--owner", name));
+        }
+        return credentials;
+    }
+
+    private Run login(String input, String... options) {
+        return run(
+                Map.of(),
+                laptop,
+                input.getBytes(StandardCharsets.UTF_8),
+                Stream.concat(Stream.of("login"), Stream.of(options)).toArray(String[]::new));
+    }
+
+    private Run user(String... arguments) {
+        return run(Map.of(), laptop, arguments);
+    }
+
+    private static String ok(Run run) {
+        assertThat(run.code()).as(run.err()).isZero();
+        return run.out();
+    }
+}

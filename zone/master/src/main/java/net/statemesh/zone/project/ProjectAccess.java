@@ -1,0 +1,102 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.zone.project;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.rbac.ClusterRole;
+import io.fabric8.kubernetes.api.model.rbac.ClusterRoleBinding;
+import io.fabric8.kubernetes.api.model.rbac.PolicyRule;
+import io.fabric8.kubernetes.api.model.rbac.PolicyRuleBuilder;
+import io.fabric8.kubernetes.api.model.rbac.Role;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.Informable;
+import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import net.statemesh.api.ApiGroup;
+import net.statemesh.api.Labels;
+import net.statemesh.api.access.UserNames;
+import net.statemesh.zone.cache.ChangeHandler;
+import net.statemesh.zone.cache.ObjectKey;
+import net.statemesh.zone.cache.ZoneCache;
+import net.statemesh.zone.plan.project.ProjectObjects;
+
+/**
+ * Maintains the RBAC rules that must list objects by name: an owner can read only their own Projects, and a deploy token only the releases of
+ * its application.
+ */
+final class ProjectAccess implements AutoCloseable {
+    private static final long NO_RESYNC = 0;
+
+    private final KubernetesClient client;
+    private final ZoneCache cache;
+    private final ProjectWalls objects;
+    private final SharedIndexInformer<ClusterRole> readerRoles;
+    private final SharedIndexInformer<ClusterRoleBinding> readerBindings;
+    private final SharedIndexInformer<Role> releaseRoles;
+
+    /** @param changed is given the name of a project that must be reconciled */
+    ProjectAccess(KubernetesClient client, ZoneCache cache, ProjectWalls objects, Consumer<String> changed) {
+        this.client = client;
+        this.cache = cache;
+        this.objects = objects;
+        Consumer<HasMetadata> ofLabel =
+                object -> changed.accept(object.getMetadata().getLabels().getOrDefault(Labels.PROJECT, ""));
+        readerRoles = watch(client.rbac().clusterRoles().withLabel(Labels.PROJECT), ofLabel);
+        readerBindings = watch(client.rbac().clusterRoleBindings().withLabel(Labels.PROJECT), ofLabel);
+        releaseRoles = watch(
+                client.rbac().roles().inAnyNamespace().withLabel(UserNames.RELEASES_LABEL),
+                role -> changed.accept(role.getMetadata().getNamespace()));
+    }
+
+    private static <T extends HasMetadata> SharedIndexInformer<T> watch(
+            Informable<T> resources, Consumer<HasMetadata> changed) {
+        SharedIndexInformer<T> informer = resources.runnableInformer(NO_RESYNC);
+        informer.exceptionHandler((started, problem) -> true);
+        informer.addEventHandler(ChangeHandler.<T>of(changed::accept, changed::accept));
+        CompletionStage<?> _ = informer.start();
+        return informer;
+    }
+
+    void reconcile(String project, ProjectObjects wanted) {
+        objects.keep(readerRoles, wanted.readerRole(), wanted.readerName(), ClusterRole::getRules);
+        objects.keep(readerBindings, wanted.readerBinding(), wanted.readerName(), ClusterRoleBinding::getSubjects);
+        for (Role role : releaseRoles.getIndexer().list()) {
+            if (project.equals(role.getMetadata().getNamespace())) {
+                List<PolicyRule> rules = releaseRules(new ObjectKey(
+                        project, role.getMetadata().getLabels().getOrDefault(UserNames.RELEASES_LABEL, "")));
+                if (!rules.equals(Objects.requireNonNullElse(role.getRules(), List.of()))) {
+                    client.resource(role.edit().withRules(rules).build()).update();
+                }
+            }
+        }
+    }
+
+    /** Deletes by name, because the informers may not have seen the objects yet. */
+    void remove(ProjectObjects project) {
+        client.rbac().clusterRoleBindings().withName(project.readerName()).delete();
+        client.rbac().clusterRoles().withName(project.readerName()).delete();
+    }
+
+    /** A rule without {@code resourceNames} would match every release, so an application without releases gets no rule. */
+    private List<PolicyRule> releaseRules(ObjectKey application) {
+        List<String> names = cache.releasesOfApplication(application).stream()
+                .map(release -> release.getMetadata().getName())
+                .sorted()
+                .toList();
+        return names.isEmpty()
+                ? List.of()
+                : List.of(new PolicyRuleBuilder()
+                        .withApiGroups(ApiGroup.GROUP)
+                        .withResources("releases")
+                        .withResourceNames(names)
+                        .withVerbs("get")
+                        .build());
+    }
+
+    @Override
+    public void close() {
+        List.of(readerRoles, readerBindings, releaseRoles).forEach(SharedIndexInformer::stop);
+    }
+}
