@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 # As Fluent Bit's chart without its folders of the node: a DaemonSet that tolerates everything and knows where it is.
+become_administrator # the sample lists nodes
 chart agent
 file agent/templates/agent.yaml <<'END'
 apiVersion: apps/v1

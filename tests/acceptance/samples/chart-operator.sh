@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 # As cert-manager's: a definition in crds/, an object of it in the same release, and a controller that writes that object's status.
+become_administrator # the chart has a CRD
 chart operator
 file operator/crds/issuers.yaml <<'END'
 apiVersion: apiextensions.k8s.io/v1

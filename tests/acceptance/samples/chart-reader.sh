@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 # As kube-state-metrics: a pod reads the API with its account's token, as far as its role goes.
+become_administrator # the chart has a ClusterRole
 chart reader
 file reader/templates/reader.yaml <<'END'
 apiVersion: v1

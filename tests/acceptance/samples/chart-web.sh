@@ -62,7 +62,7 @@ helm install web ./web --wait
 says first through_ingress web /
 says 2 kubectl get deployment web -o 'jsonpath={.status.readyReplicas}'
 says 1 kubectl get poddisruptionbudget web -o 'jsonpath={.status.disruptionsAllowed}'
-helm test web --logs | grep -F first
+(become_administrator; helm test web --logs) | grep -F first
 helm upgrade web ./web --set message=second --wait
 says second through_ingress web /
 helm rollback web --wait

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 # As Istio's bookinfo without the mesh: two versions behind one Service, and a page whose init container and second container share a folder.
+become_administrator # the manifests have a bare pod
 for version in v1 v2; do
   file "reviews-$version.yaml" <<END
 apiVersion: apps/v1

@@ -151,19 +151,22 @@ abstract class BadDeployments extends ZoneSubject<Zone> {
         Shell.Result application = zone.statemesh("apps", "deploy", "hello", "--new", "--image", "other:1");
         assertRefused(application, 1, "SM-CLIENT-005");
         assertThat(application.err()).contains("'hello' is taken").contains(image);
-        Shell.Result project = zone.statemesh("projects", "create", "default", "--new");
+        Shell.Result project = zone.admin().statemesh("projects", "create", "default", "--new");
         assertThat(project.exitCode()).as(project.all()).isEqualTo(1);
         assertThat(project.err()).contains("default").contains("already exists");
-        assertThat(zone.kubectl("create", "namespace", "somebodys").exitCode()).isZero();
-        Shell.Result namespace = zone.statemesh("projects", "create", "somebodys", "--timeout", "20s");
+        assertThat(zone.admin().kubectl("create", "namespace", "somebodys").exitCode())
+                .isZero();
+        Shell.Result namespace = zone.admin().statemesh("projects", "create", "somebodys", "--timeout", "20s");
         assertRefused(namespace, 1, "SM-PROJECT-001");
         assertThat(namespace.err()).contains("somebodys");
-        assertThat(zone.statemesh("projects", "delete", "somebodys", "--yes").exitCode())
+        assertThat(zone.admin()
+                        .statemesh("projects", "delete", "somebodys", "--yes")
+                        .exitCode())
                 .isZero();
-        assertThat(zone.kubectl("get", "namespace", "somebodys").exitCode())
+        assertThat(zone.admin().kubectl("get", "namespace", "somebodys").exitCode())
                 .as("the namespace of somebody else stays")
                 .isZero();
-        zone.kubectl("delete", "namespace", "somebodys", "--wait=false").succeeded();
+        zone.admin().kubectl("delete", "namespace", "somebodys", "--wait=false").succeeded();
     }
 
     @Test
@@ -172,7 +175,8 @@ abstract class BadDeployments extends ZoneSubject<Zone> {
         String host = example.getHost().replaceFirst("^[^.]+", "shop");
         String entrypoint = "  entrypoints: [{host: " + host + ", port: 8080}]\n";
         Path first = Files.writeString(folder.resolve("first.yaml"), manifestText("first", entrypoint));
-        assertThat(zone.statemesh("projects", "create", "rivals").exitCode()).isZero();
+        zone.createProject("rivals");
+        zone.shareImagesWith("rivals");
         Shell.Result owner = zone.statemesh("apps", "deploy", "-f", first.toString(), "--project", "rivals", "--wait");
         assertThat(owner.exitCode()).as(owner.all()).isZero();
 
@@ -181,7 +185,9 @@ abstract class BadDeployments extends ZoneSubject<Zone> {
         assertThat(result.err()).contains(host).contains("rivals");
         assertThat(podsOf(name)).isEmpty();
         assertServes("https://" + host + ":" + example.getPort());
-        assertThat(zone.statemesh("projects", "delete", "rivals", "--yes").exitCode())
+        assertThat(zone.admin()
+                        .statemesh("projects", "delete", "rivals", "--yes")
+                        .exitCode())
                 .isZero();
     }
 

@@ -50,7 +50,7 @@ class BadInputTest {
         try (EmbeddedZone zone = new EmbeddedZone();
                 ServerSocket holder = new ServerSocket(0)) {
             String port = Integer.toString(holder.getLocalPort());
-            Shell.Result result = zone.statemesh("up", "--detach", "--https-port", port);
+            Shell.Result result = zone.admin().statemesh("up", "--detach", "--https-port", port);
             assertRefused(zone, result, 1, "SM-UP-003");
             assertThat(result.err()).contains("port " + port).contains("pid ").contains("--https-port");
         }
@@ -60,7 +60,7 @@ class BadInputTest {
     void occupiedDefaultPortIsNamedWithItsHolder() throws IOException {
         try (EmbeddedZone zone = new EmbeddedZone();
                 ServerSocket _ = new ServerSocket(DEFAULT_HTTPS_PORT)) {
-            Shell.Result result = zone.statemesh("up", "--detach");
+            Shell.Result result = zone.admin().statemesh("up", "--detach");
             assertRefused(zone, result, 1, "SM-UP-003");
             assertThat(result.err())
                     .contains("port " + DEFAULT_HTTPS_PORT)
@@ -94,7 +94,8 @@ class BadInputTest {
         try (EmbeddedZone zone = new EmbeddedZone()) {
             Path programs = Files.createDirectory(folder.resolve("bin"));
             linkAllProgramsBut(programs, "containerd");
-            Shell.Result result = zone.shell()
+            Shell.Result result = zone.admin()
+                    .shell()
                     .with("PATH", programs.toString())
                     .run(Shell.statemesh(), "up", "--detach", "--no-install", "-o", "json");
             assertRefused(zone, result, 1, "SM-UP-002");
@@ -109,7 +110,7 @@ class BadInputTest {
     void numberOfNodesOutOfRangeIsRefusedWithWhatIsAccepted() throws IOException {
         try (EmbeddedZone zone = new EmbeddedZone()) {
             for (String nodes : List.of("0", "-1", "21")) {
-                Shell.Result result = zone.statemesh("up", "--detach", "--nodes", nodes);
+                Shell.Result result = zone.admin().statemesh("up", "--detach", "--nodes", nodes);
                 assertRefused(zone, result, 1, "SM-UP-005");
                 assertThat(result.err()).contains("--nodes").contains("1 to 20");
             }
@@ -119,7 +120,7 @@ class BadInputTest {
     @Test
     void wordThatIsNoNumberIsRefusedByName() throws IOException {
         try (EmbeddedZone zone = new EmbeddedZone()) {
-            Shell.Result result = zone.statemesh("up", "--https-port", "https");
+            Shell.Result result = zone.admin().statemesh("up", "--https-port", "https");
             assertRefused(zone, result, 1, "SM-CLI-001");
             assertThat(result.err()).contains("--https-port").contains("https");
         }
@@ -139,10 +140,10 @@ class BadInputTest {
     @Test
     void statusAndDoctorWorkWithoutAZone() {
         try (EmbeddedZone zone = new EmbeddedZone()) {
-            Shell.Result status = zone.statemesh("status");
+            Shell.Result status = zone.admin().statemesh("status");
             assertThat(status.exitCode()).isEqualTo(1);
             assertThat(status.err()).contains("SM-ZONE-002").contains("statemesh up");
-            Shell.Result doctor = zone.statemesh("doctor", "-o", "json");
+            Shell.Result doctor = zone.admin().statemesh("doctor", "-o", "json");
             assertThat(doctor.exitCode()).as(doctor.all()).isZero();
             assertThat(Shell.json(doctor.out()))
                     .extracting(finding -> finding.path("subject").asText())

@@ -46,7 +46,7 @@ abstract class BadRequests extends ZoneSubject<Zone> {
     @BeforeAll
     final void makeProjects() {
         for (String project : List.of("mine", "theirs")) {
-            ok("projects", "create", project);
+            zone.createProject(project);
         }
         zone.kubectl("-n", "mine", "create", "serviceaccount", "worker").succeeded();
         zone.kubectl(
@@ -63,7 +63,7 @@ abstract class BadRequests extends ZoneSubject<Zone> {
     @AfterAll
     final void deleteProjects() {
         for (String project : List.of("mine", "theirs")) {
-            ok("projects", "delete", project, "--yes");
+            zone.admin().ok("projects", "delete", project, "--yes");
         }
     }
 

@@ -24,7 +24,8 @@ class CertificatesTest {
             String host = URI.create(zone.url(Zone.EXAMPLE)).getHost();
             assertThat(internet.resolve(host, "A")).isEqualTo("127.0.0.1\n");
 
-            zone.kubectl(
+            zone.admin()
+                    .kubectl(
                             "create",
                             "secret",
                             "generic",
@@ -79,8 +80,8 @@ class CertificatesTest {
     }
 
     private static String kept(Zone zone, String domain, String key) {
-        return zone.kubectl(
-                        "get", "secret", "-n", "statemesh-certificates", domain, "-o", "jsonpath={.data." + key + "}")
+        return zone.admin()
+                .kubectl("get", "secret", "-n", "statemesh-certificates", domain, "-o", "jsonpath={.data." + key + "}")
                 .out();
     }
 

@@ -21,14 +21,16 @@ abstract class ChainDeath extends ZoneSubject<EmbeddedZone> {
     void paymentsThatWereFinalOutliveTheValidator() {
         List<JsonNode> payments = new ArrayList<>();
         for (int death = 0; death < DEATHS; death++) {
-            payments.add(zone.statemesh("chain", "send", SOMEBODY, "1wei", "-o", "json")
+            payments.add(zone.admin()
+                    .statemesh("chain", "send", SOMEBODY, "1wei", "-o", "json")
                     .json());
             zone.kill("validator-1");
-            await().until(() -> zone.statemesh("chain", "status").exitCode() == 0);
+            await().until(() -> zone.admin().statemesh("chain", "status").exitCode() == 0);
         }
         for (JsonNode payment : payments) {
             String hash = payment.at("/transaction/hash").asText();
-            assertThat(zone.statemesh("chain", "tx", hash, "-o", "json").json()).isEqualTo(payment);
+            assertThat(zone.admin().statemesh("chain", "tx", hash, "-o", "json").json())
+                    .isEqualTo(payment);
         }
         assertThat(payments)
                 .extracting(payment -> payment.at("/receipt/blockHash").asText())

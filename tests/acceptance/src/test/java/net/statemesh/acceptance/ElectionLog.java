@@ -18,7 +18,11 @@ final class ElectionLog {
 
     ElectionLog(Zone zone) {
         this.zone = zone;
-        rpc = zone.statemesh("chain", "status", "-o", "json").json().path("rpc").asText();
+        rpc = zone.admin()
+                .statemesh("chain", "status", "-o", "json")
+                .json()
+                .path("rpc")
+                .asText();
     }
 
     /** The first epoch at whose end so many nodes were elected. */

@@ -15,6 +15,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
@@ -41,6 +44,7 @@ final class EmbeddedZone implements Zone {
     private final Companion purge;
     private final int httpsPort;
     private final int httpPort;
+    private final Set<Long> endedByTest = ConcurrentHashMap.newKeySet();
 
     EmbeddedZone() {
         try {
@@ -64,6 +68,7 @@ final class EmbeddedZone implements Zone {
         EmbeddedZone zone = new EmbeddedZone();
         try {
             zone.up(options);
+            zone.addOwner();
             return zone;
         } catch (AssertionError e) {
             zone.close();
@@ -101,19 +106,42 @@ final class EmbeddedZone implements Zone {
                 "--http-port",
                 Integer.toString(httpPort)));
         arguments.addAll(List.of(more));
-        return statemesh(arguments.toArray(String[]::new)).json();
+        return admin().statemesh(arguments.toArray(String[]::new)).json();
     }
 
     @Override
     public Instant killNode(String name) {
-        JsonNode killed = statemesh("dev", "node", "kill", name, "-o", "json").json();
+        expectExits(component -> component.endsWith("-" + name));
+        JsonNode killed =
+                admin().statemesh("dev", "node", "kill", name, "-o", "json").json();
         assertThat(killed.path("power").asBoolean()).isFalse();
         return Instant.parse(killed.path("since").asText());
     }
 
     @Override
     public void startNode(String name) {
-        statemesh("dev", "node", "start", name).succeeded();
+        admin().ok("dev", "node", "start", name);
+    }
+
+    void stopTower(String node) {
+        expectExits(("tower-" + node)::equals);
+        admin().ok("dev", "node", "stop-tower", node);
+    }
+
+    @Override
+    public Actor chartInstaller() {
+        return owner();
+    }
+
+    @Override
+    public void shareImagesWith(String namespace) {
+        kubectl(
+                        "create",
+                        "rolebinding",
+                        "images-for-" + namespace,
+                        "--clusterrole=statemesh-image-puller",
+                        "--group=system:serviceaccounts:" + namespace)
+                .succeeded();
     }
 
     /** The API server goes with it: they are one process here. */
@@ -149,22 +177,40 @@ final class EmbeddedZone implements Zone {
 
     /** Until its owner is told that all of it works. Looking costs as much as a hundred requests, so it is not done all the time. */
     void awaitWorking() {
-        await().atMost(ZoneSubject.LIMIT)
-                .pollInterval(LOOK)
-                .untilAsserted(() -> statemesh("status").succeeded());
+        await().atMost(ZoneSubject.LIMIT).pollInterval(LOOK).untilAsserted(() -> admin().ok("status"));
     }
 
     void signal(String component, String signal) {
+        if (!List.of("-STOP", "-CONT").contains(signal)) {
+            expectExits(component::equals);
+        }
         shell().run("kill", signal, Long.toString(pid(component))).succeeded();
+    }
+
+    /** Ends every process with SIGKILL, the supervisor first, so that it starts none of them again. */
+    void killAll() {
+        signal("supervisor", "-KILL");
+        expectExits(component -> true);
+        recordedPids().forEach(pid -> shell().run("kill", "-KILL", Long.toString(pid)));
+    }
+
+    /** Declares that the test is about to end the current processes of these components. Any other exit fails the test. */
+    void expectExits(Predicate<String> components) {
+        records().stream()
+                .filter(record -> components.test(record.path("name").asText()))
+                .forEach(record -> endedByTest.add(record.path("pid").asLong()));
     }
 
     /** Pids that the zone recorded, the supervisor's included. */
     List<Long> recordedPids() {
+        return records().stream().map(record -> record.path("pid").asLong()).toList();
+    }
+
+    private List<JsonNode> records() {
         try (Stream<Path> records = Files.list(folder.resolve("run"))) {
             return records.filter(file -> file.toString().endsWith(".json"))
                     .map(EmbeddedZone::read)
-                    .map(record -> record.path("pid").asLong())
-                    .filter(pid -> pid > 0)
+                    .filter(record -> record.path("pid").asLong() > 0)
                     .toList();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -191,11 +237,27 @@ final class EmbeddedZone implements Zone {
         }
     }
 
+    /** Removes the zone. Fails if anything is left of it, or if a process crashed before or during the shutdown. */
+    void purge(String names) throws IOException {
+        List<String> crashes = new ArrayList<>();
+        for (JsonNode record : Files.isDirectory(folder.resolve("run")) ? records() : List.<JsonNode>of()) {
+            long pid = record.path("pid").asLong();
+            if (!endedByTest.contains(pid) && ProcessHandle.of(pid).isEmpty()) {
+                crashes.add(record.path("name").asText() + " is not running");
+            }
+        }
+        try (ZoneLogs logs = new ZoneLogs(folder.resolve("logs"))) {
+            MachineState.assertPurged(this, folder, names);
+            crashes.addAll(logs.crashes(endedByTest));
+        }
+        assertThat(crashes).as("crashes of the zone's processes").isEmpty();
+    }
+
     @Override
     public void close() {
         try {
             if (Files.exists(folder)) {
-                MachineState.assertPurged(this, folder, names());
+                purge(names());
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -36,6 +36,14 @@ class EmbeddedZoneTest extends ZonePromises<EmbeddedZone> {
 
     @Nested
     @Execution(CONCURRENT)
+    class AddingUsers extends SecondUser {
+        AddingUsers() {
+            super(zone());
+        }
+    }
+
+    @Nested
+    @Execution(CONCURRENT)
     class BringingPods extends PlainPods {
         BringingPods() {
             super(zone());

@@ -25,7 +25,7 @@ abstract class HugeObject extends ZoneSubject<EmbeddedZone> {
         assertTooLarge();
         assertTooLarge("-H", "Transfer-Encoding: chunked");
         assertThat(configMaps()).isEqualTo(before);
-        ok("status");
+        zone.admin().ok("status");
     }
 
     private String configMaps() {

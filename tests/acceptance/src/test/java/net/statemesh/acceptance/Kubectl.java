@@ -24,8 +24,12 @@ abstract class Kubectl extends ZoneSubject<Zone> {
 
     @Test
     void nodesAreReadyAndDescribed() {
-        assertThat(kubectl("get", "nodes")).contains(zone.nodes()).doesNotContain("NotReady");
-        assertThat(kubectl("describe", "node", zone.nodes().getFirst()))
+        assertThat(zone.admin().kubectl("get", "nodes").succeeded())
+                .contains(zone.nodes())
+                .doesNotContain("NotReady");
+        assertThat(zone.admin()
+                        .kubectl("describe", "node", zone.nodes().getFirst())
+                        .succeeded())
                 .contains("statemesh")
                 .contains("Capacity");
     }
@@ -73,11 +77,7 @@ abstract class Kubectl extends ZoneSubject<Zone> {
     /** Goes on until it is ended. */
     private Process start(Path output, String... arguments) throws IOException {
         List<String> command = new ArrayList<>(List.of(
-                "kubectl",
-                "--kubeconfig",
-                zone.folder().resolve("kubeconfig").toString(),
-                "--cache-dir",
-                folder.toString()));
+                "kubectl", "--kubeconfig", zone.owner().kubeconfig().toString(), "--cache-dir", folder.toString()));
         command.addAll(List.of(arguments));
         return new ProcessBuilder(command)
                 .redirectOutput(output.toFile())

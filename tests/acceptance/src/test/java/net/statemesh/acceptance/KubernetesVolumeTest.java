@@ -54,12 +54,14 @@ class KubernetesVolumeTest extends ZoneSubjects<KubernetesZone> {
             assertThat(zone.install().err()).contains("volume default/ledger-data", "give --storage again");
 
             List<String> containers = Replicas.containers(zone, "ledger");
-            zone.kubectl("rollout", "restart", "-n", "statemesh-system", "daemonset/statemesh-storage")
+            zone.admin()
+                    .kubectl("rollout", "restart", "-n", "statemesh-system", "daemonset/statemesh-storage")
                     .succeeded();
             int pages = 0;
             do {
                 shell("busybox dd if=/dev/urandom of=/data/page-" + pages++ + " bs=64k count=4 conv=fsync");
-            } while (zone.kubectl(
+            } while (zone.admin()
+                            .kubectl(
                                     "rollout",
                                     "status",
                                     "-n",

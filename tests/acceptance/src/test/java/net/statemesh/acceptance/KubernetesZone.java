@@ -12,6 +12,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import net.statemesh.machine.FreePorts;
@@ -41,6 +43,8 @@ final class KubernetesZone implements Zone {
     private final Process cluster;
     private final Path administrator;
     private final List<Integer> ports = FreePorts.several(2);
+    private final Set<String> killedContainers = ConcurrentHashMap.newKeySet();
+    private final Set<String> killedNodes = ConcurrentHashMap.newKeySet();
     private @Nullable Companion router;
 
     private KubernetesZone(Path home, Process cluster, Path administrator) {
@@ -71,6 +75,8 @@ final class KubernetesZone implements Zone {
             try {
                 zone.install(options).succeeded();
                 zone.startRouter();
+                zone.addOwner();
+                zone.certifyOwner();
                 zone.deployExample();
                 return zone;
             } catch (RuntimeException | AssertionError e) {
@@ -99,11 +105,11 @@ final class KubernetesZone implements Zone {
                 ports.getLast().toString(),
                 "--registry",
                 api().getHost() + ":5000");
-        return statemesh(Stream.concat(usual, Stream.of(options)).toArray(String[]::new));
+        return admin().statemesh(Stream.concat(usual, Stream.of(options)).toArray(String[]::new));
     }
 
     private void startRouter() {
-        statemesh("zone", "folder", folder().toString(), "--kubeconfig", administrator.toString())
+        admin().statemesh("zone", "folder", folder().toString(), "--kubeconfig", administrator.toString())
                 .succeeded();
         router = Companion.process(
                 home.resolve("ingress.log"),
@@ -114,11 +120,57 @@ final class KubernetesZone implements Zone {
                 folder().resolve("ingress/ingress.json").toString());
     }
 
+    /** The cluster's registry has no token service and accepts only client certificates, so the owner gets one too. */
+    private void certifyOwner() {
+        String script = """
+                set -e
+                cd "$1"
+                openssl req -new -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -keyout user.key -subj "/CN=$2" -out user.csr
+                printf 'keyUsage=digitalSignature\\nextendedKeyUsage=clientAuth\\n' > user.ext
+                openssl x509 -req -in user.csr -CA "$0/ca.crt" -CAkey "$0/ca.key" -set_serial 1 -days 30 -extfile user.ext -out user.crt
+                kubectl config set-credentials "$2" --client-certificate user.crt --client-key user.key --embed-certs
+                """;
+        shell().run(
+                        "sh",
+                        "-c",
+                        script,
+                        home.resolve("cluster/pki").toString(),
+                        owner().folder().toString(),
+                        OWNER)
+                .succeeded();
+    }
+
+    @Override
+    public Actor chartInstaller() {
+        return admin();
+    }
+
+    /** Its registry lets every node pull every image. */
+    @Override
+    public void shareImagesWith(String namespace) {}
+
+    /** Containers of the zone's own pods that have exited, although no test killed them or their node. */
+    private List<String> crashes() {
+        return admin().kubectl("get", "pods", "-n", "statemesh-system", "-o", "json")
+                .json()
+                .path("items")
+                .valueStream()
+                .filter(pod -> !killedNodes.contains(pod.at("/spec/nodeName").asText()))
+                .flatMap(pod -> pod.at("/status/containerStatuses")
+                        .valueStream()
+                        .map(container -> container.at("/lastState/terminated"))
+                        .filter(exit -> exit.isObject()
+                                && !killedContainers.contains(
+                                        exit.path("containerID").asText()))
+                        .map(exit -> pod.at("/metadata/name").asText() + ": " + exit))
+                .toList();
+    }
+
     /** As `up` does for a zone on one machine: nodes of two operators in turn, and an application. */
     private void deployExample() {
         for (int i = 0; i < nodes().size(); i++) {
             String operator = i % 2 == 0 ? "alice" : "bob";
-            kubectl("label", "node", nodes().get(i), "statemesh.net/operator=" + operator)
+            admin().kubectl("label", "node", nodes().get(i), "statemesh.net/operator=" + operator)
                     .succeeded();
         }
         Path pages = Path.of(Shell.statemesh()).resolveSibling("examples/hello");
@@ -146,6 +198,7 @@ final class KubernetesZone implements Zone {
 
     @Override
     public Instant killNode(String name) {
+        killedNodes.add(name);
         return Instant.parse(cluster("kill-node", name).strip());
     }
 
@@ -169,10 +222,11 @@ final class KubernetesZone implements Zone {
     @Override
     public void killLeadingMaster() {
         String leader = leadingMaster();
-        JsonNode pod = kubectl(
+        JsonNode pod = admin().kubectl(
                         "get", "pod", "-n", "statemesh-system", leader.substring(0, leader.indexOf('_')), "-o", "json")
                 .json();
         String container = pod.at("/status/containerStatuses/0/containerID").asText();
+        killedContainers.add(container);
         Path socket = home.resolve("cluster/nodes")
                 .resolve(pod.at("/spec/nodeName").asText())
                 .resolve("containerd/socket");
@@ -197,7 +251,8 @@ final class KubernetesZone implements Zone {
     }
 
     String address(String node) {
-        return kubectl("get", "node", node, "-o", "jsonpath={.status.addresses[?(@.type==\"InternalIP\")].address}")
+        return admin().kubectl(
+                        "get", "node", node, "-o", "jsonpath={.status.addresses[?(@.type==\"InternalIP\")].address}")
                 .succeeded()
                 .strip();
     }
@@ -229,8 +284,11 @@ final class KubernetesZone implements Zone {
     public void close() {
         try {
             if (router != null) {
-                statemesh("zone", "uninstall", "--kubeconfig", administrator.toString(), "--with-projects", "--yes")
-                        .succeeded();
+                List<String> crashes = crashes();
+                boolean routerRuns = router.isRunning();
+                admin().ok("zone", "uninstall", "--kubeconfig", administrator.toString(), "--with-projects", "--yes");
+                assertThat(crashes).as("crashes of the zone's pods").isEmpty();
+                assertThat(routerRuns).as("the router outside the cluster runs").isTrue();
             }
         } finally {
             if (router != null) {

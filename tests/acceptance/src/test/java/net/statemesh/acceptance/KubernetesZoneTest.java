@@ -36,11 +36,13 @@ class KubernetesZoneTest extends ZonePromises<KubernetesZone> {
     void whoKnowsAllNodesIsAnsweredWhileRoutersAreReplaced() {
         URI url = URI.create(zone().url(Zone.EXAMPLE));
         List<String> addresses = zone().nodes().stream().map(zone()::address).toList();
-        zone().kubectl("rollout", "restart", "-n", "statemesh-system", "daemonset/statemesh-ingress")
+        zone().admin()
+                .kubectl("rollout", "restart", "-n", "statemesh-system", "daemonset/statemesh-ingress")
                 .succeeded();
         // not in the common pool: on two processors it has one thread, which every HTTP client of this process needs
         CompletableFuture<Shell.Result> replaced = CompletableFuture.supplyAsync(
-                () -> zone().kubectl(
+                () -> zone().admin()
+                        .kubectl(
                                 "rollout",
                                 "status",
                                 "-n",

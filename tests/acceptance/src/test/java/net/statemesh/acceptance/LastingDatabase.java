@@ -50,13 +50,14 @@ abstract class LastingDatabase extends ZoneSubject<EmbeddedZone> {
         checkAndAddRow();
         assertThat(shell(SUMS)).isEqualTo(sums);
         awaitPhase("Degraded");
-        assertThat(zone.statemesh("doctor").out()).contains("2/3 copies", "the copy on " + first + " is missing");
+        assertThat(zone.admin().statemesh("doctor").out())
+                .contains("2/3 copies", "the copy on " + first + " is missing");
         zone.startNode(first);
         awaitPhase("Healthy");
 
         // longhorn/longhorn#6277: a node that was cut off came back, and wrote on
         String second = awaitReady("db", 1).getFirst();
-        ok("dev", "node", "isolate", second);
+        zone.admin().ok("dev", "node", "isolate", second);
         await().untilAsserted(() ->
                 assertThat(Replicas.readyOn(zone, "db")).hasSize(1).doesNotContain(second));
         checkAndAddRow();
@@ -66,7 +67,7 @@ abstract class LastingDatabase extends ZoneSubject<EmbeddedZone> {
                 .isEmptyDirectory());
 
         shell("echo unsynced >/data/note");
-        ok("down");
+        zone.admin().ok("down");
         zone.up();
         checkAndAddRow();
         assertThat(shell("busybox cat /data/note")).isEqualTo("unsynced\n");

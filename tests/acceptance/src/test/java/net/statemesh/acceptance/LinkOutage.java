@@ -39,7 +39,7 @@ abstract class LinkOutage extends ZoneSubject<EmbeddedZone> {
         String deaths = Replicas.events(zone, "NodeDead", NODE);
         try (SteadyRequests requests = zone.requests(zone.url(Zone.EXAMPLE))) {
             awaitAnswers(requests);
-            ok("dev", "node", "isolate", NODE, "--from", "master");
+            zone.admin().ok("dev", "node", "isolate", NODE, "--from", "master");
             await().until(() -> readiness().equals("NodeLinkCut"));
             long cut = requests.answered();
             await().pollInterval(Duration.ofSeconds(1))
@@ -51,7 +51,12 @@ abstract class LinkOutage extends ZoneSubject<EmbeddedZone> {
             assertThat(serving()).isEqualTo(zone.nodes());
 
             zone.startNode(NODE);
-            zone.kubectl("wait", "node/" + NODE, "--for=condition=Ready=true", "--timeout=" + LIMIT.toSeconds() + "s")
+            zone.admin()
+                    .kubectl(
+                            "wait",
+                            "node/" + NODE,
+                            "--for=condition=Ready=true",
+                            "--timeout=" + LIMIT.toSeconds() + "s")
                     .succeeded();
             awaitAnswers(requests);
             System.out.println("link to the master cut for " + CUT_SECONDS + " s, requests "
@@ -68,7 +73,8 @@ abstract class LinkOutage extends ZoneSubject<EmbeddedZone> {
     }
 
     private String readiness() {
-        return zone.kubectl("get", "node", NODE, "-o", "jsonpath={.status.conditions[?(@.type=='Ready')].reason}")
+        return zone.admin()
+                .kubectl("get", "node", NODE, "-o", "jsonpath={.status.conditions[?(@.type=='Ready')].reason}")
                 .succeeded();
     }
 }

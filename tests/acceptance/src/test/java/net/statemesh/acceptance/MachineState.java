@@ -51,7 +51,7 @@ record MachineState(
     static void assertPurged(Zone zone, Path folder, String names) throws IOException {
         Path bridge = Path.of("/sys/class/net", names.replace("-", ""), "ifindex");
         String before = read(bridge);
-        zone.statemesh("down", "--purge", "--yes").succeeded();
+        zone.admin().statemesh("down", "--purge", "--yes").succeeded();
         try {
             assertGone(folder, names);
         } catch (AssertionError left) {

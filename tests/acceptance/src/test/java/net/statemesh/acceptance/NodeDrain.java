@@ -19,9 +19,10 @@ abstract class NodeDrain extends ZoneSubject<Zone> {
         try (SteadyRequests requests = zone.requests(zone.url(Zone.EXAMPLE))) {
             awaitAnswers(requests);
             JsonNode drained =
-                    zone.statemesh("node", "drain", node, "-o", "json").json();
+                    zone.admin().statemesh("node", "drain", node, "-o", "json").json();
             assertThat(drained.path("moved").toString()).contains(Zone.EXAMPLE + "-");
-            assertThat(zone.kubectl(
+            assertThat(zone.admin()
+                            .kubectl(
                                     "get",
                                     "pods",
                                     "-l",
@@ -35,7 +36,7 @@ abstract class NodeDrain extends ZoneSubject<Zone> {
             requests.finish();
             assertThat(requests.failures()).isEmpty();
         } finally {
-            ok("node", "uncordon", node);
+            zone.admin().ok("node", "uncordon", node);
         }
     }
 }

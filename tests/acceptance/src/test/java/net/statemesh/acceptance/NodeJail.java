@@ -22,12 +22,12 @@ abstract class NodeJail extends ZoneSubject<EmbeddedZone> {
     @Timeout(900)
     void nodeWithoutProofsIsJailedLosesItsWorkWithoutAFailedRequestAndComesBack() throws InterruptedException {
         epochs().until(
-                        () -> zone.statemesh("towers", "-o", "json").json(),
+                        () -> zone.admin().statemesh("towers", "-o", "json").json(),
                         all -> all.findValuesAsText("elected").equals(List.of("true", "true", "true")));
         assertThat(new ElectionLog(zone).firstEpochWithNodes(3)).isBetween(1L, 2L);
         String node = awaitReady(Zone.EXAMPLE, 2).getFirst();
         long epoch = awaitNewEpoch(node);
-        ok("dev", "node", "stop-tower", node);
+        zone.stopTower(node);
 
         try (SteadyRequests requests = zone.requests(zone.url(Zone.EXAMPLE))) {
             JsonNode jailed = epochs().until(
@@ -39,19 +39,19 @@ abstract class NodeJail extends ZoneSubject<EmbeddedZone> {
             requests.finish();
             assertThat(requests.failures()).isEmpty();
         }
-        assertThat(ok("node", "status", node)).contains("Jailed", "are needed", "start its Tower Service");
-        assertThat(ok("node", "list")).contains("Ready,jailed");
+        assertThat(zone.admin().ok("node", "status", node)).contains("Jailed", "are needed", "start its Tower Service");
+        assertThat(zone.admin().ok("node", "list")).contains("Ready,jailed");
         assertThat(Replicas.events(zone, "NodeDrained", Zone.EXAMPLE)).contains("the chain: it is jailed");
         placementFollowsTheLastSetWhileTheChainIsAway(node);
 
         zone.startNode(node);
         epochs().until(() -> status(node).path("elected").asBoolean());
-        await().untilAsserted(() -> assertThat(ok("node", "list")).doesNotContain("jailed", "unelected"));
+        await().untilAsserted(() -> assertThat(zone.admin().ok("node", "list")).doesNotContain("jailed", "unelected"));
         ok("apps", "scale", Zone.EXAMPLE, "5");
         assertThat(awaitReady(Zone.EXAMPLE, 5)).contains(node);
-        assertThat(ok("node", "history", node)).contains("NodeJailed", "NodeElected");
+        assertThat(zone.admin().ok("node", "history", node)).contains("NodeJailed", "NodeElected");
         JsonNode earnings =
-                zone.statemesh("node", "earnings", node, "-o", "json").json();
+                zone.admin().statemesh("node", "earnings", node, "-o", "json").json();
         assertThat(earnings.path("earnedWei").asText())
                 .isEqualTo(earnings.path("proofs").asText() + "0".repeat(16));
     }
@@ -83,7 +83,7 @@ abstract class NodeJail extends ZoneSubject<EmbeddedZone> {
     }
 
     private JsonNode status(String node) {
-        return zone.statemesh("node", "status", node, "-o", "json").json();
+        return zone.admin().statemesh("node", "status", node, "-o", "json").json();
     }
 
     private static ConditionFactory epochs() {

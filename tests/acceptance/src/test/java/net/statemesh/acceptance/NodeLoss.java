@@ -57,7 +57,8 @@ abstract class NodeLoss extends ZoneSubject<Zone> {
         await().untilAsserted(() -> assertThat(events("NodeDead", node)).contains("reached nothing"));
 
         zone.startNode(node);
-        zone.kubectl("wait", "node/" + node, "--for=condition=Ready=true", "--timeout=" + LIMIT.toSeconds() + "s")
+        zone.admin()
+                .kubectl("wait", "node/" + node, "--for=condition=Ready=true", "--timeout=" + LIMIT.toSeconds() + "s")
                 .succeeded();
         await().until(() -> !events("NodeReturned", node).isEmpty());
         await().untilAsserted(() ->
@@ -72,7 +73,8 @@ abstract class NodeLoss extends ZoneSubject<Zone> {
 
     /** Their reasons: which condition tells of a death depends on who runs the node. */
     private String conditions(String node) {
-        return zone.kubectl("get", "node", node, "-o", "jsonpath={.status.conditions[*].reason}")
+        return zone.admin()
+                .kubectl("get", "node", node, "-o", "jsonpath={.status.conditions[*].reason}")
                 .succeeded();
     }
 

@@ -36,7 +36,8 @@ class OrdinaryUserTest {
     }
 
     private static void up(EmbeddedZone zone) {
-        zone.shell()
+        zone.admin()
+                .shell()
                 .with("SUDO_UID", Integer.toString(NUMBER))
                 .run(
                         Shell.statemesh(),
@@ -52,6 +53,6 @@ class OrdinaryUserTest {
     private static String asHim(EmbeddedZone zone, String... command) {
         String line = "cd \"$STATEMESH_DATA\" && exec setpriv --reuid=%d --clear-groups %s"
                 .formatted(NUMBER, String.join(" ", command));
-        return zone.shell().run("sh", "-c", line).succeeded();
+        return zone.admin().shell().run("sh", "-c", line).succeeded();
     }
 }

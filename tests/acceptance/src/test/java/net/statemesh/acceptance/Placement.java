@@ -28,7 +28,8 @@ abstract class Placement extends ZoneSubject<Zone> {
         super(zone);
         image = image();
         nodes = zone.nodes();
-        String cores = zone.kubectl("get", "node", nodes.getFirst(), "-o", "jsonpath={.status.allocatable.cpu}")
+        String cores = zone.admin()
+                .kubectl("get", "node", nodes.getFirst(), "-o", "jsonpath={.status.allocatable.cpu}")
                 .succeeded();
         int millis = cores.endsWith("m")
                 ? Integer.parseInt(cores.substring(0, cores.length() - 1))
@@ -38,12 +39,13 @@ abstract class Placement extends ZoneSubject<Zone> {
 
     @BeforeAll
     final void makeProject() {
-        ok("projects", "create", URGENT, "--highest-priority", "High");
+        zone.createProject(URGENT, "--highest-priority", "High");
+        zone.shareImagesWith(URGENT);
     }
 
     @AfterAll
     final void deleteProject() {
-        ok("projects", "delete", URGENT, "--yes");
+        zone.admin().ok("projects", "delete", URGENT, "--yes");
     }
 
     @AfterEach
@@ -124,7 +126,7 @@ abstract class Placement extends ZoneSubject<Zone> {
                 .sorted()
                 .toList();
         assertThat(operators).containsExactly("alice", "alice", "alice", "bob", "bob", "bob");
-        assertThat(ok("node", "list", "-o", "wide")).contains("OPERATOR", "alice", "bob");
+        assertThat(zone.admin().ok("node", "list", "-o", "wide")).contains("OPERATOR", "alice", "bob");
 
         ok("deploy", "beside", "--image", image, "--near", "alone", "--no-wait");
         ok("deploy", "alone", "--image", image, "--apart", "wide:operator:preferred");
@@ -148,7 +150,8 @@ abstract class Placement extends ZoneSubject<Zone> {
     }
 
     private String operator(String node) {
-        return zone.kubectl("get", "node", node, "-o", "jsonpath={.metadata.labels.statemesh\\.net/operator}")
+        return zone.admin()
+                .kubectl("get", "node", node, "-o", "jsonpath={.metadata.labels.statemesh\\.net/operator}")
                 .succeeded();
     }
 
@@ -172,6 +175,6 @@ abstract class Placement extends ZoneSubject<Zone> {
         String[] command = new String[which.length + 4];
         System.arraycopy(new String[] {"get", "pods", "-o", "json"}, 0, command, 0, 4);
         System.arraycopy(which, 0, command, 4, which.length);
-        return zone.kubectl(command).json().path("items").valueStream().toList();
+        return zone.admin().kubectl(command).json().path("items").valueStream().toList();
     }
 }

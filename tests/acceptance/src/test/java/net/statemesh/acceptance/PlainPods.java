@@ -13,7 +13,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a pod of a chart finds on the own engine, in a real container. */
+/** What a pod of a chart finds on the own engine, in a real container. Only the administrator may create namespaces and pods. */
 abstract class PlainPods extends ZoneSubject<Zone> {
     private static final String NAMESPACE = "plain-pods";
 
@@ -47,6 +47,7 @@ abstract class PlainPods extends ZoneSubject<Zone> {
                     volumeMounts: [{name: pages, mountPath: /pages, subPathExpr: $(POD)}, {name: pages, mountPath: /all}]
                 """.formatted(image()));
         kubectl("create", "namespace", NAMESPACE);
+        zone.shareImagesWith(NAMESPACE);
         kubectl("apply", "-f", manifest.toString());
         await().until(() ->
                 !kubectl("get", "endpoints", "-o", "jsonpath={..addresses}").isBlank());
@@ -91,7 +92,8 @@ abstract class PlainPods extends ZoneSubject<Zone> {
     }
 
     private String kubectl(String... arguments) {
-        return zone.kubectl(Stream.concat(Stream.of("-n", NAMESPACE), Stream.of(arguments))
+        return zone.admin()
+                .kubectl(Stream.concat(Stream.of("-n", NAMESPACE), Stream.of(arguments))
                         .toArray(String[]::new))
                 .succeeded();
     }

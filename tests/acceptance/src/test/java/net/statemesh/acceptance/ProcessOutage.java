@@ -129,13 +129,14 @@ abstract class ProcessOutage extends ZoneSubject<EmbeddedZone> {
 
     private String readiness(String node) {
         String ready = "{.status.conditions[?(@.type=='Ready')]";
-        return zone.kubectl("get", "node", node, "-o", "jsonpath=" + ready + ".status} " + ready + ".reason}")
+        return zone.admin()
+                .kubectl("get", "node", node, "-o", "jsonpath=" + ready + ".status} " + ready + ".reason}")
                 .out();
     }
 
     /** Kind, name, uid and resource version of these: the same list means that nothing was written. */
     private List<String> objects(String kinds) {
-        JsonNode list = zone.kubectl("get", kinds, "-A", "-o", "json").json();
+        JsonNode list = zone.admin().kubectl("get", kinds, "-A", "-o", "json").json();
         return list.path("items")
                 .valueStream()
                 .map(object -> object.path("kind").asText() + " "

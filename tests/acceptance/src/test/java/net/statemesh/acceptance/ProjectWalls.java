@@ -31,7 +31,7 @@ abstract class ProjectWalls extends ZoneSubject<EmbeddedZone> {
 
     @BeforeAll
     final void deployBoth(@TempDir Path folder) {
-        ok("projects", "create", PROJECT);
+        zone.createProject(PROJECT);
         ok("apps", "deploy", "vault", "-p", PROJECT, "--path", site(folder.resolve("vault"), "<h1>vault</h1>"));
         ok("apps", "deploy", "visitor", "--path", site(folder.resolve("visitor"), "<h1>visitor</h1>"));
     }
@@ -39,7 +39,7 @@ abstract class ProjectWalls extends ZoneSubject<EmbeddedZone> {
     @AfterAll
     final void deleteBoth() {
         delete("visitor");
-        ok("projects", "delete", PROJECT, "--yes");
+        zone.admin().ok("projects", "delete", PROJECT, "--yes");
     }
 
     @Test
@@ -76,7 +76,8 @@ abstract class ProjectWalls extends ZoneSubject<EmbeddedZone> {
     /** Neither the agents of the nodes, nor the zone's registry and API. */
     @Test
     void ofTheZonesOwnProgramsPodsReachNothingButNames() {
-        String nodes = zone.kubectl("get", "nodes", "-o", "jsonpath={.items[*].status.addresses[0].address}")
+        String nodes = zone.admin()
+                .kubectl("get", "nodes", "-o", "jsonpath={.items[*].status.addresses[0].address}")
                 .succeeded();
         String registry = image().replaceFirst("/.*", "");
         String api = zone.kubectl("config", "view", "-o", "jsonpath={.clusters[0].cluster.server}")

@@ -11,12 +11,12 @@ final class Replicas {
 
     /** Container ids and restart counts of all replicas: the same list means that nothing was touched. */
     static List<String> containers(Zone zone) {
-        return containers(pods(zone, "-A", "-l", "statemesh.net/application"));
+        return containers(pods(zone.admin(), "-A", "-l", "statemesh.net/application"));
     }
 
     /** The same of one application. */
     static List<String> containers(Zone zone, String application) {
-        return containers(pods(zone, "-n", "default", "-l", "statemesh.net/application=" + application));
+        return containers(pods(zone.owner(), "-n", "default", "-l", "statemesh.net/application=" + application));
     }
 
     private static List<String> containers(Stream<JsonNode> pods) {
@@ -38,7 +38,7 @@ final class Replicas {
 
     /** Nodes of the ready replicas of an application, one for each. */
     static List<String> readyOn(Zone zone, String application) {
-        return pods(zone, "-n", "default", "-l", "statemesh.net/application=" + application)
+        return pods(zone.owner(), "-n", "default", "-l", "statemesh.net/application=" + application)
                 .filter(Replicas::isReady)
                 .map(pod -> pod.path("spec").path("nodeName").asText())
                 .sorted()
@@ -46,7 +46,7 @@ final class Replicas {
     }
 
     static List<String> names(Zone zone, String application) {
-        return pods(zone, "-n", "default", "-l", "statemesh.net/application=" + application)
+        return pods(zone.owner(), "-n", "default", "-l", "statemesh.net/application=" + application)
                 .map(Replicas::name)
                 .sorted()
                 .toList();
@@ -54,7 +54,8 @@ final class Replicas {
 
     /** Messages of the events that an object has with this reason. */
     static String events(Zone zone, String reason, String object) {
-        return zone.kubectl(
+        return zone.admin()
+                .kubectl(
                         "get",
                         "events",
                         "-A",
@@ -78,9 +79,9 @@ final class Replicas {
         return pod.path("metadata").path("name").asText();
     }
 
-    private static Stream<JsonNode> pods(Zone zone, String... which) {
+    private static Stream<JsonNode> pods(Actor actor, String... which) {
         String[] command = Stream.concat(Stream.of("get", "pods", "-o", "json"), Stream.of(which))
                 .toArray(String[]::new);
-        return zone.kubectl(command).json().path("items").valueStream();
+        return actor.kubectl(command).json().path("items").valueStream();
     }
 }

@@ -53,6 +53,9 @@ abstract class Samples<Z extends Zone> extends ZoneSubjects<Z> {
 
     private static void run(Zone zone, String name) {
         zone.shell()
+                .with("ADMINISTRATOR_DATA", zone.admin().folder().toString())
+                .with("CHARTS_DATA", zone.chartInstaller().folder().toString())
+                .with("OWNER", Zone.OWNER)
                 .with(
                         "XDG_CACHE_HOME",
                         Path.of(System.getProperty("user.home"), ".cache").toString())

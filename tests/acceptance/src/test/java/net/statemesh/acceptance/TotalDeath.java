@@ -19,7 +19,7 @@ abstract class TotalDeath extends ZoneSubject<EmbeddedZone> {
     void upAfterEveryProcessWasKilledEndsReady() {
         String url = zone.url(Zone.EXAMPLE);
         List<Long> before = zone.recordedPids();
-        before.forEach(pid -> zone.shell().run("kill", "-9", Long.toString(pid)));
+        zone.killAll();
 
         JsonNode up = zone.up();
         assertThat(up.path("example").path("url").asText()).isEqualTo(url);
@@ -32,9 +32,9 @@ abstract class TotalDeath extends ZoneSubject<EmbeddedZone> {
         String url = zone.url(Zone.EXAMPLE);
         long supervisor = zone.pid("supervisor");
         long master = zone.pid("master");
-        zone.shell().run("kill", "-9", Long.toString(supervisor));
+        zone.signal("supervisor", "-KILL");
 
-        Shell.Result status = zone.statemesh("status");
+        Shell.Result status = zone.admin().statemesh("status");
         assertThat(status.exitCode()).isEqualTo(2);
         assertThat(status.out()).contains("supervisor does not run").contains("statemesh up");
         assertServes(url);
@@ -42,14 +42,15 @@ abstract class TotalDeath extends ZoneSubject<EmbeddedZone> {
         zone.up();
         assertThat(zone.pid("supervisor")).isNotEqualTo(supervisor);
         assertThat(zone.pid("master")).isEqualTo(master);
-        assertThat(zone.statemesh("status").exitCode()).isZero();
+        assertThat(zone.admin().statemesh("status").exitCode()).isZero();
     }
 
     @Test
     void whatDiesIsStartedAgainWithTheReasonKept() {
         zone.kill("registry");
 
-        JsonNode status = Shell.json(zone.statemesh("status", "-o", "json").out());
+        JsonNode status =
+                Shell.json(zone.admin().statemesh("status", "-o", "json").out());
         JsonNode component = status.path("components")
                 .valueStream()
                 .filter(one -> one.path("name").asText().equals("registry"))

@@ -43,10 +43,11 @@ abstract class Traffic extends ZoneSubject<Zone> {
                   - host: chart-example.local
                 """.formatted(image()))
                 .toString();
-        zone.kubectl("apply", "-f", chart).succeeded();
+        zone.chartInstaller().kubectl("apply", "-f", chart).succeeded();
 
         String host = await().until(
-                        () -> zone.kubectl(
+                        () -> zone.chartInstaller()
+                                .kubectl(
                                         "get",
                                         "ingress",
                                         "chart",
@@ -59,7 +60,7 @@ abstract class Traffic extends ZoneSubject<Zone> {
         await().untilAsserted(() ->
                 assertThat(Replicas.events(zone, "IngressNotServed", "chart")).contains("chart-example.local"));
 
-        zone.kubectl("delete", "-f", chart).succeeded();
+        zone.chartInstaller().kubectl("delete", "-f", chart).succeeded();
         await().untilAsserted(() -> assertThat(zone.curl(url).out()).contains("SM-INGRESS-101"));
     }
 

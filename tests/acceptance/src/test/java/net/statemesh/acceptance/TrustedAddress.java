@@ -21,23 +21,23 @@ abstract class TrustedAddress extends ZoneSubject<Zone> {
 
     @AfterEach
     final void trustNobody() {
-        ok("trust", "--remove");
+        zone.admin().ok("trust", "--remove");
     }
 
     @Test
     void browserShowsThePageOnceTheZoneIsTrusted() {
         String url = zone.url(Zone.EXAMPLE);
         assertThat(chromium(url).out()).doesNotContain(PAGE);
-        ok("trust");
+        zone.admin().ok("trust");
         assertThat(chromium(url).succeeded()).contains(PAGE);
     }
 
     @Test
     void otherProgramsTrustTheZoneUntilThatIsTakenBack() {
         String url = zone.url(Zone.EXAMPLE);
-        ok("trust");
+        zone.admin().ok("trust");
         assertThat(zone.shell().run("curl", "-sS", url).succeeded()).contains(PAGE);
-        ok("trust", "--remove");
+        zone.admin().ok("trust", "--remove");
         assertThat(zone.shell().run("curl", "-sS", url).err()).contains("certificate");
     }
 

@@ -143,11 +143,15 @@ abstract class VolumeClaims extends ZoneSubject<Zone> {
                 """.formatted(pod, zone.nodes().get(node), claim, image(), script));
     }
 
+    /** Only the administrator may create pods. */
     private void apply(String manifest) throws IOException {
-        kubectl(
-                "apply",
-                "-f",
-                Files.writeString(folder.resolve("object.yaml"), manifest).toString());
+        zone.admin()
+                .kubectl(
+                        "apply",
+                        "-f",
+                        Files.writeString(folder.resolve("object.yaml"), manifest)
+                                .toString())
+                .succeeded();
     }
 
     private void awaitWords(String pod, String words) {

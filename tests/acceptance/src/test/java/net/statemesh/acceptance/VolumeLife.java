@@ -84,11 +84,13 @@ abstract class VolumeLife extends ZoneSubject<Zone> {
         List<String> others = new ArrayList<>(zone.nodes());
         others.removeAll(awaitReady("kept", 1));
         try {
-            ok("node", "drain", others.getFirst());
-            await().untilAsserted(() -> assertThat(zone.statemesh("node", "drain", others.getLast(), "--timeout", "3s")
+            zone.admin().ok("node", "drain", others.getFirst());
+            await().untilAsserted(() -> assertThat(zone.admin()
+                            .statemesh("node", "drain", others.getLast(), "--timeout", "3s")
                             .err())
                     .contains("is not drained", "need another node for their copy"));
-            await().untilAsserted(() -> assertThat(zone.kubectl(
+            await().untilAsserted(() -> assertThat(zone.admin()
+                            .kubectl(
                                     "get",
                                     "node",
                                     others.getLast(),
@@ -96,10 +98,10 @@ abstract class VolumeLife extends ZoneSubject<Zone> {
                                     "jsonpath={.status.conditions[?(@.type==\"Drained\")]}")
                             .succeeded())
                     .contains("False", "need another node"));
-            ok("node", "uncordon", others.getFirst());
-            ok("node", "drain", others.getLast());
+            zone.admin().ok("node", "uncordon", others.getFirst());
+            zone.admin().ok("node", "drain", others.getLast());
         } finally {
-            others.forEach(node -> ok("node", "uncordon", node));
+            others.forEach(node -> zone.admin().ok("node", "uncordon", node));
         }
         delete("kept");
     }
@@ -131,7 +133,7 @@ abstract class VolumeLife extends ZoneSubject<Zone> {
                 .toString();
 
         for (String starts : List.of("xx", "xxx")) {
-            zone.kubectl("apply", "-f", manifest).succeeded();
+            zone.admin().kubectl("apply", "-f", manifest).succeeded();
             await().untilAsserted(() ->
                     assertThat(zone.kubectl("logs", "parts").succeeded()).isEqualTo(starts));
             zone.kubectl("delete", "pod", "parts").succeeded();
@@ -170,7 +172,7 @@ abstract class VolumeLife extends ZoneSubject<Zone> {
             withKeys(KEY, "words", "backup", "diary-data", "--to", url).succeeded();
             assertThat(zone.kubectl("get", "volumes", "-o", "json").succeeded()).containsPattern("\"provenAt\": \"2");
             if (zone instanceof EmbeddedZone) { // a cluster has no `status`
-                assertThat(ok("status")).contains("default/diary-data", "restore proven 2");
+                assertThat(zone.admin().ok("status")).contains("default/diary-data", "restore proven 2");
             }
             delete("diary");
             ok("volumes", "delete", "diary-data", "--purge", "--yes");

@@ -91,7 +91,9 @@ abstract class Workloads extends ZoneSubject<Zone> {
         } finally {
             zone.startNode(node);
         }
-        kubectl("wait", "node/" + node, "--for=condition=Ready=true", WAIT);
+        zone.admin()
+                .kubectl("wait", "node/" + node, "--for=condition=Ready=true", WAIT)
+                .succeeded();
         kubectl("delete", "statefulset/kept", "--cascade=foreground", WAIT);
     }
 

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import net.statemesh.load.SteadyRequests;
 
@@ -17,13 +18,16 @@ interface Zone extends AutoCloseable {
     /** The application that is there from the beginning. */
     String EXAMPLE = "hello";
 
+    /** The name of the user who runs a customer's commands. */
+    String OWNER = "owner";
+
     /**
      * Said by the system property {@code statemesh.requests.second}; 50, by which a gap of 20 ms shows, unless it is given: busybox
      * starts a process for each request, and several zones share the machine.
      */
     int REQUESTS_PER_SECOND = Integer.getInteger("statemesh.requests.second", 50);
 
-    /** With {@code kubeconfig} and {@code ca.crt}. */
+    /** With the administrator's {@code kubeconfig} and {@code ca.crt}. */
     Path folder();
 
     Path home();
@@ -45,7 +49,7 @@ interface Zone extends AutoCloseable {
 
     /** Whoever holds the Lease of the masters; empty when nobody does. */
     default String leadingMaster() {
-        return kubectl(
+        return admin().kubectl(
                         "get",
                         "lease",
                         "-n",
@@ -57,7 +61,7 @@ interface Zone extends AutoCloseable {
     }
 
     default List<String> nodes() {
-        String names = kubectl("get", "nodes", "-o", "jsonpath={.items[*].metadata.name}")
+        String names = admin().kubectl("get", "nodes", "-o", "jsonpath={.items[*].metadata.name}")
                 .succeeded();
         return List.of(names.strip().split(" ", -1));
     }
@@ -70,23 +74,53 @@ interface Zone extends AutoCloseable {
                 .asText();
     }
 
+    /** The zone's administrator. A test names this actor for every operation that a customer may not do. */
+    default Actor admin() {
+        return new Actor(home(), folder());
+    }
+
+    /** The user {@value #OWNER}, who owns the project {@code default}. Commands run as this user unless a test says otherwise. */
+    default Actor owner() {
+        return new Actor(home(), home().resolve(OWNER));
+    }
+
+    /** Who may create Deployments and the like in a project: the owner on the embedded API server, the administrator on a cluster. */
+    Actor chartInstaller();
+
+    /** Adds the owner and logs in, as the manual says. */
+    default void addOwner() {
+        String script = "set -o pipefail; \"$0\" users add \"$1\" | \"$0\" login --data \"$2\"";
+        admin().shell()
+                .run(
+                        "bash",
+                        "-c",
+                        script,
+                        Shell.statemesh(),
+                        OWNER,
+                        owner().folder().toString())
+                .succeeded();
+        createProject("default");
+    }
+
+    /** The administrator creates a project for the owner. */
+    default void createProject(String name, String... options) {
+        admin().ok(Stream.concat(Stream.of("projects", "create", name, "--owner", OWNER), Stream.of(options))
+                .toArray(String[]::new));
+    }
+
+    /** Lets the pods of a namespace pull the images of the project {@code default}. */
+    void shareImagesWith(String namespace);
+
     default Shell shell() {
-        return new Shell()
-                .with("HOME", home().toString())
-                .with("STATEMESH_DATA", folder().toString())
-                .with("KUBECONFIG", folder().resolve("kubeconfig").toString());
+        return owner().shell();
     }
 
     default Shell.Result statemesh(String... arguments) {
-        List<String> command = new ArrayList<>(List.of(Shell.statemesh()));
-        command.addAll(List.of(arguments));
-        return shell().run(command);
+        return owner().statemesh(arguments);
     }
 
     default Shell.Result kubectl(String... arguments) {
-        List<String> command = new ArrayList<>(List.of("kubectl"));
-        command.addAll(List.of(arguments));
-        return shell().run(command);
+        return owner().kubectl(arguments);
     }
 
     /** What curl gets from a URL, trusting this zone's public CA. */
@@ -113,6 +147,7 @@ interface Zone extends AutoCloseable {
         return new SteadyRequests(URI.create(url), folder().resolve("ca.crt"), REQUESTS_PER_SECOND);
     }
 
+    /** Fails if a process of the zone has crashed. */
     @Override
     void close();
 }

@@ -34,7 +34,7 @@ class ZoneLifecycleTest {
             JsonNode again = zone.up();
             assertThat(again).isEqualTo(up);
 
-            assertThat(zone.statemesh("down").exitCode()).isZero();
+            assertThat(zone.admin().statemesh("down").exitCode()).isZero();
             MachineState stopped = MachineState.of(zone.folder(), names);
             assertThat(stopped.processes()).isEmpty();
             assertThat(stopped.mounts()).isEmpty();
@@ -43,7 +43,7 @@ class ZoneLifecycleTest {
             assertThat(zone.up().path("example").path("url").asText()).isEqualTo(url);
             assertServes(zone, url);
 
-            MachineState.assertPurged(zone, zone.folder(), names);
+            zone.purge(names);
         }
     }
 
@@ -52,10 +52,10 @@ class ZoneLifecycleTest {
         try (EmbeddedZone zone = new EmbeddedZone()) {
             zone.up("--nodes", "1");
             String names = zone.names();
-            zone.recordedPids().forEach(pid -> zone.shell().run("kill", "-9", Long.toString(pid)));
+            zone.killAll();
             Files.writeString(zone.folder().resolve("zone.json"), "{ half a file");
 
-            MachineState.assertPurged(zone, zone.folder(), names);
+            zone.purge(names);
         }
     }
 
@@ -72,7 +72,7 @@ class ZoneLifecycleTest {
             assertThat(second).contains(".local-2.");
             assertServes(one, first);
             assertServes(other, second);
-            assertThat(one.statemesh("down", "--purge", "--yes").exitCode()).isZero();
+            one.purge(one.names());
             assertServes(other, second);
         }
     }

@@ -45,7 +45,7 @@ abstract class ZoneSubject<Z extends Zone> {
         await().until(() -> requests.answered() >= wanted);
     }
 
-    /** What a command printed that has to succeed. */
+    /** The output of an owner's command that must succeed. */
     final String ok(String... arguments) {
         return zone.statemesh(arguments).succeeded();
     }

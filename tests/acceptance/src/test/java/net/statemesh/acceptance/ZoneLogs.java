@@ -1,0 +1,78 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.acceptance;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** The logs of a zone's processes. The files stay open, so they can still be read after a purge has stopped the zone and deleted them. */
+final class ZoneLogs implements AutoCloseable {
+    /** What a JVM prints before it writes its crash file or exits for lack of memory, and what a Go program prints when it panics. */
+    private static final Pattern CRASH = Pattern.compile(
+            "^(# A fatal error has been detected by the Java Runtime Environment|# There is insufficient memory for the Java"
+                    + "|Terminating due to java.lang.OutOfMemoryError|panic: |fatal error: )");
+
+    private static final Pattern STARTED = Pattern.compile("component=(\\S+) event=(?:started|adopted) pid=(\\d+)");
+    private static final Pattern ENDED = Pattern.compile("component=(\\S+) event=ended ");
+    private static final int EVIDENCE_LINES = 12;
+
+    /** In descending order of name, which puts rotated parts before the newer ones. */
+    private final Map<String, InputStream> files = new TreeMap<>(Comparator.reverseOrder());
+
+    ZoneLogs(Path folder) throws IOException {
+        if (Files.isDirectory(folder)) {
+            try (Stream<Path> entries = Files.list(folder)) {
+                for (Path file : entries.filter(Files::isRegularFile).toList()) {
+                    files.put(file.getFileName().toString(), Files.newInputStream(file));
+                }
+            }
+        }
+    }
+
+    /**
+     * Describes each crash, and each exit that the supervisor saw.
+     *
+     * @param endedByTest the pids of processes whose exit is expected
+     */
+    List<String> crashes(Set<Long> endedByTest) throws IOException {
+        List<String> found = new ArrayList<>();
+        Map<String, Long> pids = new HashMap<>();
+        for (Map.Entry<String, InputStream> file : files.entrySet()) {
+            List<String> lines = new String(file.getValue().readAllBytes(), StandardCharsets.UTF_8)
+                    .lines()
+                    .toList();
+            for (int i = 0; i < lines.size(); i++) {
+                Matcher started = STARTED.matcher(lines.get(i));
+                Matcher ended = ENDED.matcher(lines.get(i));
+                if (started.find()) {
+                    pids.put(started.group(1), Long.valueOf(started.group(2)));
+                } else if (ended.find() && !endedByTest.contains(pids.getOrDefault(ended.group(1), 0L))) {
+                    found.add(file.getKey() + ": " + lines.get(i));
+                } else if (CRASH.matcher(lines.get(i)).find()) {
+                    found.add(file.getKey() + ": "
+                            + String.join("\n", lines.subList(i, Math.min(lines.size(), i + EVIDENCE_LINES))));
+                }
+            }
+        }
+        return found;
+    }
+
+    @Override
+    public void close() throws IOException {
+        for (InputStream file : files.values()) {
+            file.close();
+        }
+    }
+}

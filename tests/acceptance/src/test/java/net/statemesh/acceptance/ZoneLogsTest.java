@@ -1,0 +1,47 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.acceptance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The check for crashes must itself be able to fail. */
+class ZoneLogsTest {
+    @TempDir
+    Path logs;
+
+    @Test
+    void exitThatTheTestDidNotCauseIsACrash() throws IOException {
+        Files.writeString(logs.resolve("supervisor.log"), """
+                component=master event=started pid=10
+                component=master event=ended reason="ended by signal SIGKILL" restart_in_ms=0
+                component=master event=started pid=11
+                component=master event=ended reason="exit code 1" restart_in_ms=0
+                """);
+
+        try (ZoneLogs opened = new ZoneLogs(logs)) {
+            assertThat(opened.crashes(Set.of(10L))).singleElement().asString().contains("exit code 1");
+        }
+    }
+
+    @Test
+    void jvmCrashDuringShutdownIsFoundAfterThePurge() throws IOException {
+        Path log = Files.writeString(logs.resolve("validator-1.log"), "event=stopping\n");
+
+        try (ZoneLogs opened = new ZoneLogs(logs)) {
+            Files.writeString(
+                    log,
+                    "#\n# A fatal error has been detected by the Java Runtime Environment:\n#  SIGSEGV\n",
+                    StandardOpenOption.APPEND);
+            Files.delete(log);
+
+            assertThat(opened.crashes(Set.of())).singleElement().asString().contains("validator-1.log", "SIGSEGV");
+        }
+    }
+}
