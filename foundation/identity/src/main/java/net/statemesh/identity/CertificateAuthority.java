@@ -76,7 +76,7 @@ public final class CertificateAuthority {
             return new CertificateAuthority(
                     new Identity(List.of(signed(builder, keys, random)), keys.getPrivate()), clock, random);
         } catch (IOException | GeneralSecurityException | OperatorCreationException e) {
-            throw IdentityErrors.notSigned("the authority '%s' could not be made".formatted(commonName), e);
+            throw IdentityErrors.notSigned("the CA '%s' could not be created".formatted(commonName), e);
         }
     }
 

@@ -40,7 +40,7 @@ public record Identity(List<X509Certificate> chain, PrivateKey key) {
                     IdentityErrors.MISMATCH,
                     "%s is not the certificate of the key %s".formatted(certificateFile, keyFile),
                     List.of("subject " + identity.certificate().getSubjectX500Principal()),
-                    List.of("remove both files so that they are issued anew"));
+                    List.of("remove both files so that they are issued again"));
         }
         return identity;
     }

@@ -30,7 +30,8 @@ public final class IdentityErrors {
                 UNREADABLE,
                 "%s is not readable as %s".formatted(file, expected),
                 evidence(cause),
-                List.of("restore the file from a backup, or remove it together with its pair so that it is made anew"),
+                List.of(
+                        "restore the file from a backup, or remove it together with its pair so that it is created again"),
                 cause);
     }
 

@@ -27,7 +27,7 @@ public record BuildOptions(Path dockerfile, @Nullable String target, Map<String,
             if (!NAME.matcher(name).matches() || value.indexOf(0) >= 0) {
                 throw new StateMeshException(
                         ImageErrors.INVALID,
-                        "Build argument '" + name + "': accepted is a name of letters, digits, '_', '.' and '-' that"
+                        "Build argument '" + name + "' must have a name of letters, digits, '_', '.' and '-' that"
                                 + " begins with a letter or '_', and a value without NUL.",
                         List.of(),
                         List.of("write it as NAME=VALUE"));

@@ -16,7 +16,7 @@ public record Digest(String value) {
         if (!SHAPE.matcher(value).matches()) {
             throw new StateMeshException(
                     ImageErrors.INVALID,
-                    "'" + value + "' is no digest: sha256: and 64 hex digits are accepted.",
+                    "'" + value + "' is not a digest, which is sha256: followed by 64 hexadecimal digits.",
                     List.of(),
                     List.of());
         }

@@ -67,7 +67,7 @@ public final class DockerfileBuild {
         if (!Files.isRegularFile(dockerfile)) {
             throw new StateMeshException(
                     ImageErrors.FOLDER,
-                    "The Dockerfile '" + options.dockerfile() + "' is no file of '" + folder + "'.",
+                    "The Dockerfile '" + options.dockerfile() + "' is not a file in '" + folder + "'.",
                     List.of(),
                     List.of("name it relative to that folder"));
         }

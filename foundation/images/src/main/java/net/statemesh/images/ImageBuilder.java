@@ -144,7 +144,7 @@ public final class ImageBuilder {
                     ImageErrors.FOLDER,
                     "Cannot make a temporary folder below '" + System.getProperty("java.io.tmpdir") + "'.",
                     List.of(String.valueOf(e)),
-                    List.of("make room there, or set -Djava.io.tmpdir"),
+                    List.of("free some space there, or set -Djava.io.tmpdir"),
                     e);
         }
     }

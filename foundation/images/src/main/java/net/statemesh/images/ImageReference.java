@@ -37,7 +37,7 @@ public record ImageReference(String repository, String tag) {
     private static StateMeshException invalid(String text) {
         return new StateMeshException(
                 ImageErrors.INVALID,
-                "'" + text + "' is no image reference: repository:tag is accepted, lower case, for example web/shop:1.",
+                "'" + text + "' is not an image reference. Write repository:tag in lower case, for example web/shop:1.",
                 List.of(),
                 List.of());
     }

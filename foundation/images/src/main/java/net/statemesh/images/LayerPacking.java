@@ -41,7 +41,7 @@ final class LayerPacking {
                 ImageErrors.FOLDER,
                 "Cannot pack the image: " + cause.getMessage() + ".",
                 List.of(what),
-                List.of("check that the files do not change meanwhile and that the disk has room"),
+                List.of("check that the files do not change meanwhile and that the disk has free space"),
                 cause);
     }
 

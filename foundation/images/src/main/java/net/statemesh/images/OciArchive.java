@@ -29,7 +29,7 @@ public final class OciArchive {
                     ImageErrors.FOLDER,
                     "Cannot write the image to '" + file + "'.",
                     List.of(String.valueOf(e)),
-                    List.of("check that the folder exists and has room"),
+                    List.of("check that the folder exists and has free space"),
                     e);
         }
     }

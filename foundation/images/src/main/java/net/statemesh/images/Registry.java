@@ -186,7 +186,11 @@ public final class Registry implements AutoCloseable {
             return BodyPublishers.ofFile(file);
         } catch (FileNotFoundException e) {
             throw new StateMeshException(
-                    ImageErrors.FOLDER, "The packed layer '" + file + "' is gone.", List.of(), List.of("try again"), e);
+                    ImageErrors.FOLDER,
+                    "The packed layer '" + file + "' no longer exists.",
+                    List.of(),
+                    List.of("try again"),
+                    e);
         }
     }
 

@@ -89,7 +89,8 @@ final class RegistryExchange {
         evidence.add(evidence(answer.body()));
         throw new StateMeshException(
                 denied ? ImageErrors.REGISTRY_DENIED : ImageErrors.REGISTRY_REFUSED,
-                "Registry " + registry + " answered " + answer.statusCode() + " for " + target.repository() + ".",
+                "Registry " + registry + " returned status " + answer.statusCode() + " for " + target.repository()
+                        + ".",
                 evidence,
                 denied ? DENIED_ADVICE : List.of("statemesh logs registry"));
     }
@@ -105,7 +106,7 @@ final class RegistryExchange {
         } catch (IOException e) {
             throw new StateMeshException(
                     ImageErrors.REGISTRY_REFUSED,
-                    "The registry's answer is not JSON.",
+                    "The registry's response is not JSON.",
                     List.of(evidence(body)),
                     List.of(),
                     e);
@@ -138,7 +139,7 @@ final class RegistryExchange {
     private StateMeshException unreachable(ImageReference target, int attempts, IOException cause) {
         return new StateMeshException(
                 ImageErrors.REGISTRY_UNREACHABLE,
-                "Registry " + registry + " does not answer (" + target.repository() + ", " + attempts + " attempts).",
+                "Registry " + registry + " is unreachable (" + target.repository() + ", " + attempts + " attempts).",
                 List.of(cause.getMessage() == null ? cause.getClass().getSimpleName() : String.valueOf(cause)),
                 UNREACHABLE_ADVICE,
                 cause);

@@ -144,7 +144,7 @@ class ImageBuilderTest {
     @ValueSource(strings = {"Web:1", "web", "web:", ":1", "/web:1", "web//x:1", "web:a b", "we b:1"})
     void refusesMalformedReferences(String text) {
         assertThatThrownBy(() -> ImageReference.parse(text))
-                .hasMessageContaining("'" + text + "' is no image reference");
+                .hasMessageContaining("'" + text + "' is not an image reference");
     }
 
     private static List<Path> spools() throws IOException {

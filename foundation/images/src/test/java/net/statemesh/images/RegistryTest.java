@@ -113,7 +113,7 @@ class RegistryTest {
     @Test
     void doesNotWaitForAnHour() {
         server.first = request -> refuse(request, 429, "3600");
-        assertThatThrownBy(this::push).hasMessageContaining("answered 429");
+        assertThatThrownBy(this::push).hasMessageContaining("returned status 429");
         assertThat(pauses).isEmpty();
     }
 

@@ -55,7 +55,7 @@ final class ApiFailures {
             default ->
                 failure(
                         codeFor(status),
-                        who.server() + " answered " + status + " for " + path + ".",
+                        who.server() + " returned status " + status + " for " + path + ".",
                         message.isEmpty() ? List.of() : List.of(message),
                         "statemesh status",
                         "statemesh logs master");

@@ -52,7 +52,7 @@ record CredentialProgram(Path kubeconfig, JsonNode exec, JsonNode cluster) {
                 throw failed("it did not end within " + LIMIT.toMinutes() + " minutes", null);
             }
             if (!ended.succeeded()) {
-                throw failed("it ended with " + ended.exitCode(), null);
+                throw failed("it exited with code " + ended.exitCode(), null);
             }
             return credentials(JSON.readTree(ended.output()).path("status"));
         } catch (InterruptedException e) {

@@ -31,7 +31,7 @@ record KubeconfigFile(Path file, JsonNode root) {
             }
             text = Encodings.text(Files.readAllBytes(file));
         } catch (NoSuchFileException e) {
-            throw unusable(file, "the file is not there", e);
+            throw unusable(file, "the file does not exist", e);
         } catch (IOException e) {
             throw unusable(
                     file, String.valueOf(e.getMessage()).lines().findFirst().orElse("unreadable"), e);
@@ -101,7 +101,7 @@ record KubeconfigFile(Path file, JsonNode root) {
             // no address at all
         }
         String scheme = schemes.contains("https") ? "https" : "http";
-        throw unusable(field + " is '" + text + "': accepted is " + scheme + "://HOST:PORT");
+        throw unusable(field + " is '" + text + "', but must have the form " + scheme + "://HOST:PORT");
     }
 
     private JsonNode named(String list, String name) {
@@ -120,7 +120,7 @@ record KubeconfigFile(Path file, JsonNode root) {
             try {
                 return new String(Base64.getDecoder().decode(inline.replaceAll("\\s", "")), StandardCharsets.US_ASCII);
             } catch (IllegalArgumentException e) {
-                throw unusable(file, field + "-data is no base64", e);
+                throw unusable(file, field + "-data is not valid base64", e);
             }
         }
         String path = text(node, field);

@@ -136,7 +136,7 @@ public final class RemoteCommand implements AutoCloseable {
             }
             throw failed(message, null);
         } catch (IOException | NumberFormatException e) {
-            throw failed("the node's answer cannot be read", e);
+            throw failed("the node's response cannot be read", e);
         }
     }
 

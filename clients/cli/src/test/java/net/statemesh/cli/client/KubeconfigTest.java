@@ -53,7 +53,8 @@ class KubeconfigTest {
     void sayWhatIsMissing() throws IOException {
         Path file = Files.writeString(folder.resolve("kubeconfig"), "current-context: x\ncontexts: []\n");
         assertThatThrownBy(() -> Kubeconfig.read(file)).hasMessageContaining("it has no entry 'x' in contexts");
-        assertThatThrownBy(() -> Kubeconfig.read(folder.resolve("none"))).hasMessageContaining("the file is not there");
+        assertThatThrownBy(() -> Kubeconfig.read(folder.resolve("none")))
+                .hasMessageContaining("the file does not exist");
     }
 
     @Test
@@ -96,7 +97,7 @@ class KubeconfigTest {
                         .route())
                 .isEqualTo(new Kubeconfig.Route(false, "api.example", URI.create("http://proxy:3128")));
         assertThatThrownBy(() -> read(", proxy-url: 'socks5://proxy:1080'", "token: a"))
-                .hasMessageContaining("proxy-url is 'socks5://proxy:1080': accepted is http://HOST:PORT");
+                .hasMessageContaining("proxy-url is 'socks5://proxy:1080', but must have the form http://HOST:PORT");
         assertThatThrownBy(() -> read(", insecure-skip-tls-verify: true, certificate-authority: ca.crt", "token: a"))
                 .hasMessageContaining("contradict each other");
     }
@@ -121,7 +122,7 @@ class KubeconfigTest {
         assertThatThrownBy(() -> read("", exec.formatted("false")))
                 .isInstanceOfSatisfying(
                         StateMeshException.class,
-                        problem -> assertThat(problem.evidence()).containsExactly("it ended with 3"));
+                        problem -> assertThat(problem.evidence()).containsExactly("it exited with code 3"));
     }
 
     private Kubeconfig read(String cluster, String user) throws IOException {

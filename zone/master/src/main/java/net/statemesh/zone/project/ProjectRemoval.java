@@ -44,7 +44,7 @@ final class ProjectRemoval {
                     .filter(ProjectRemoval::isPresent)
                     .filter(ProjectRemoval::isNobodys)
                     .forEach(pod -> ExactDeletion.delete(client, pod));
-            return "ending " + applications.size() + " applications and " + left.size() + " pods";
+            return "terminating " + applications.size() + " applications and " + left.size() + " pods";
         }
         if (project.equals(SystemNames.DEFAULT_PROJECT)) {
             return removeWalls(project);
