@@ -225,7 +225,7 @@ public final class Roles {
         return List.of(
                 clusterRole(
                         name,
-                        rule(ApiGroup.GROUP, "volumes", "list", "watch", "create", "delete"),
+                        rule(ApiGroup.GROUP, "volumes", "list", "watch", "create", "update", "delete"),
                         rule(ApiGroup.GROUP, "volumes/status", "update"),
                         rule("", "persistentvolumeclaims", "list", "watch", "update"),
                         rule("", "persistentvolumes", "list", "watch", "create", "update", "delete"),
