@@ -23,28 +23,28 @@ import net.statemesh.cli.manifest.Manifests;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** Mixin: what {@code deploy} takes about the way from the router to the replicas. It holds for all entrypoints of the application. */
+/** The routing options of {@code deploy}. They apply to all entrypoints of the application. */
 final class RouteFlags {
     @Option(
             names = "--protocol",
             paramLabel = "PROTOCOL",
             description =
-                    "What clients speak: http; tcp, inside TLS that the router ends; passthrough, TLS that the replica ends; udp.")
+                    "Protocol of the entrypoints: http, tcp (the router terminates TLS), passthrough (the replica terminates TLS) or udp.")
     Entrypoint.@Nullable Protocol protocol;
 
     @Option(
             names = "--rule",
             paramLabel = "NAME=VALUE",
             description =
-                    "A rule of the router: limits.perSecond=100, compress=true, allowFrom=[192.0.2.0/24], pages.404=@FILE."
-                            + " Without a value it is taken away. Repeatable.")
+                    "Set a routing rule, such as limits.perSecond=100, compress=true, allowFrom=[192.0.2.0/24], pages.404=@FILE."
+                            + " An empty value removes the rule. Repeatable.")
     private Map<String, String> rules = new LinkedHashMap<>();
 
     @Option(
             names = "--canary",
             paramLabel = "PERCENT",
             description =
-                    "Run the new release beside the one that serves, with this share of the requests, until apps promote or apps rollback.")
+                    "Run the new release next to the current one and send it this percentage of requests, until apps promote or apps rollback.")
     private @Nullable Integer canaryPercent;
 
     boolean isEmpty() {
@@ -53,7 +53,7 @@ final class RouteFlags {
 
     ApplicationSpec change(ApplicationSpec spec) {
         if (spec.entrypoints().isEmpty() && (protocol != null || !rules.isEmpty())) {
-            throw wrong("--protocol and --rule are for an application with an entrypoint", "--port PORT");
+            throw wrong("--protocol and --rule require an application with an entrypoint", "--port PORT");
         }
         return spec.toBuilder()
                 .entrypoints(spec.entrypoints().stream().map(this::change).toList())
@@ -81,7 +81,7 @@ final class RouteFlags {
             rules.forEach((name, value) -> set(tree, List.of(name.split("\\.", 3)), name, value));
             return tree.isEmpty() ? null : RulesJson.read(tree.toString());
         } catch (IllegalArgumentException e) {
-            throw wrong("--rule is not accepted: " + e.getMessage(), "docs/internals/ingress.md lists the rules");
+            throw wrong("--rule is not accepted: " + e.getMessage(), "docs/apps/rules.md lists the rules");
         }
     }
 
@@ -106,6 +106,9 @@ final class RouteFlags {
                 ? Manifests.text(Path.of(typed.substring(1)), InputStream.nullInputStream(), RuleValidation.MAX_CHARS)
                 : typed;
         if (!name.matches("allowFrom|basicAuth|cors\\.(origins|methods|headers|exposeHeaders)|\\w+Headers\\.remove")) {
+            if (isFile && text.isBlank()) {
+                throw empty(name, typed);
+            }
             return TextNode.valueOf(text);
         }
         ArrayNode items = JsonNodeFactory.instance.arrayNode();
@@ -113,7 +116,17 @@ final class RouteFlags {
                 .map(String::strip)
                 .filter(item -> !item.isEmpty() && !item.startsWith("#"))
                 .forEach(items::add);
+        if (items.isEmpty() && (isFile || name.matches("allowFrom|basicAuth"))) {
+            throw empty(name, typed);
+        }
         return items;
+    }
+
+    /** An empty list of users or addresses admits everyone, and an empty file is usually a secret that CI did not get. */
+    private static StateMeshException empty(String name, String typed) {
+        return wrong(
+                "--rule " + name + "=" + typed + " has no entries",
+                "provide at least one entry, or remove the rule with --rule " + name + "=");
     }
 
     private static StateMeshException wrong(String sentence, String next) {

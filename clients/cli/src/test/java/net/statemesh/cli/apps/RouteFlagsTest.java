@@ -60,4 +60,17 @@ class RouteFlagsTest {
     void whatIsNoRuleIsNamed(String rule, String named) {
         assertThatThrownBy(() -> deploy("--rule=" + rule)).hasMessageContaining(named);
     }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"basicAuth", "allowFrom", "clientAuthority"})
+    void emptyFileDoesNotRemoveAGuard(String rule, @TempDir Path folder) throws IOException {
+        Path file = Files.writeString(folder.resolve("secret"), " \n");
+
+        assertThatThrownBy(() -> deploy("--rule=" + rule + "=@" + file)).hasMessageContaining("has no entries");
+    }
+
+    @Test
+    void emptyListDoesNotRemoveAGuard() {
+        assertThatThrownBy(() -> deploy("--rule=allowFrom=[]")).hasMessageContaining("has no entries");
+    }
 }
