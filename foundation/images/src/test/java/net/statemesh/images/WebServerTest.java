@@ -85,6 +85,7 @@ class WebServerTest {
         write("100% wool/index.html", "sheep");
         write("menu/this & more?.txt", "bread");
         write("empty/picture.png", "p");
+        write("what? c#/index.html", "language");
         try (ServedSite served = serve(first)) {
             assertThat(text(served.get("/100%25%20wool/"))).isEqualTo("sheep");
             HttpResponse<byte[]> redirect = served.get("/100%25%20wool?a=b%20c", "X-Forwarded-Proto", "https");
@@ -93,6 +94,8 @@ class WebServerTest {
                     .isEqualTo("https://127.0.0.1:" + served.port() + "/100%25%20wool/?a=b%20c");
             assertThat(header(served.get("//empty"), "Location"))
                     .isEqualTo("http://127.0.0.1:" + served.port() + "/empty/");
+            assertThat(header(served.get("/what%3F%20c%23?q=%3F"), "Location"))
+                    .isEqualTo("http://127.0.0.1:" + served.port() + "/what%3F%20c%23/?q=%3F");
             assertThat(text(served.get("/about"))).isEqualTo("about");
             assertThat(text(served.get("/menu/this%20&%20more%3F.txt"))).isEqualTo("bread");
             // a URI names the bytes of a file, which a string cannot do in every locale
