@@ -32,6 +32,7 @@ import org.jspecify.annotations.Nullable;
  * @param proxyFrom ranges of balancers before the routers, whose connections begin with a PROXY header
  * @param acmeContact email address of the zone's ACME accounts; empty: none
  * @param acmeProfile certificate profile to request, such as {@code shortlived}; empty: the CA's default
+ * @param trustedProxies address ranges of CDNs and HTTP proxies whose X-Forwarded-For header names the client
  */
 @JsonInclude(JsonInclude.Include.NON_DEFAULT)
 @JsonIgnoreProperties(ignoreUnknown = true)
@@ -46,7 +47,8 @@ public record EdgeSettings(
         String resolver,
         List<String> proxyFrom,
         String acmeContact,
-        String acmeProfile) {
+        String acmeProfile,
+        List<String> trustedProxies) {
     /** On Kubernetes each is an entry of the routers' pods. */
     public static final int MAX_UDP_PORTS = 1000;
 
@@ -70,6 +72,11 @@ public record EdgeSettings(
         proxyFrom = checked(
                 "proxyFrom",
                 proxyFrom,
+                "addresses or ranges",
+                range -> AddressRange.parse(range).isPresent());
+        trustedProxies = checked(
+                "trustedProxies",
+                trustedProxies,
                 "addresses or ranges",
                 range -> AddressRange.parse(range).isPresent());
         require(
@@ -107,7 +114,7 @@ public record EdgeSettings(
             List<String> caa,
             String resolver,
             List<String> proxyFrom) {
-        this(udpPorts, dnsPort, addresses, nameServers, acme, acmeRoots, caa, resolver, proxyFrom, "", "");
+        this(udpPorts, dnsPort, addresses, nameServers, acme, acmeRoots, caa, resolver, proxyFrom, "", "", List.of());
     }
 
     /** Of the keys of the zone's ConfigMap. */
@@ -125,7 +132,8 @@ public record EdgeSettings(
                 data.getOrDefault("resolver", ""),
                 items(data, "proxyFrom"),
                 data.getOrDefault("acmeContact", ""),
-                data.getOrDefault("acmeProfile", ""));
+                data.getOrDefault("acmeProfile", ""),
+                items(data, "trustedProxies"));
     }
 
     /** Without what is not set. */
@@ -142,6 +150,7 @@ public record EdgeSettings(
         data.put("proxyFrom", String.join(",", proxyFrom));
         data.put("acmeContact", acmeContact);
         data.put("acmeProfile", acmeProfile);
+        data.put("trustedProxies", String.join(",", trustedProxies));
         data.values().removeIf(String::isEmpty);
         return data;
     }

@@ -91,6 +91,7 @@ public final class Reason {
     // Ingresses
     public static final String INGRESS_SERVED = "IngressServed";
     public static final String INGRESS_NOT_SERVED = "IngressNotServed";
+    public static final String GUARD_INCOMPLETE = "GuardIncomplete";
 
     // releases
     public static final String RELEASED = "Released";

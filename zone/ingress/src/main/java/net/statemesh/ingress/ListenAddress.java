@@ -32,7 +32,7 @@ final class ListenAddress {
     private static StateMeshException wrong(String text) {
         return new StateMeshException(
                 IngressErrors.BAD_CONFIG,
-                "'%s' is no address to listen on; accepted is a literal address and a port, for example 0.0.0.0:8443 or [::]:8443"
+                "'%s' is not a listen address; use a literal address and a port, for example 0.0.0.0:8443 or [::]:8443"
                         .formatted(text),
                 List.of(),
                 List.of("correct the router's configuration"));

@@ -158,7 +158,7 @@ public record RouterConfig(
     private static StateMeshException unreadable(Path file, String evidence, Exception cause) {
         return new StateMeshException(
                 IngressErrors.BAD_CONFIG,
-                file + " is no configuration of a router",
+                file + " is not a valid router configuration",
                 List.of(evidence),
                 List.of("correct the file"),
                 cause);

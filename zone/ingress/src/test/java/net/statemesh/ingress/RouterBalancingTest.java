@@ -30,7 +30,7 @@ class RouterBalancingTest extends RoutedTest {
         RawClient.Answer answer = fixture.connect().get("/").read();
 
         assertThat(answer.status()).isEqualTo(502);
-        assertThat(answer.body()).contains("nobody listens on its port " + port);
+        assertThat(answer.body()).contains("nothing listens on its port " + port);
     }
 
     @Test

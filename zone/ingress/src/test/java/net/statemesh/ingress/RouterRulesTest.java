@@ -318,7 +318,7 @@ class RouterRulesTest extends RoutedTest {
             assertThat(new GZIPInputStream(new ByteArrayInputStream(packed.body())))
                     .hasContent(TEXT);
             assertThat(packed.headers().map())
-                    .containsEntry("etag", List.of("W/\"1\""))
+                    .containsEntry("etag", List.of("\"1-sm-gzip\""))
                     .containsEntry("vary", List.of("Accept-Encoding"));
         }
         assertThat(fixture.connect()
@@ -437,7 +437,7 @@ class RouterRulesTest extends RoutedTest {
         RawClient waiting = fixture.connect().get("/");
         await().until(() -> silent.requests.get() == 1);
         fixture.pass(3);
-        assertThat(waiting.read().body()).contains("did not answer in 2 s");
+        assertThat(waiting.read().body()).contains("did not respond within 2 s");
         String chunks = "POST / HTTP/1.1\r\nHost: " + RouterFixture.SHOP
                 + "\r\nTransfer-Encoding: chunked\r\n\r\n5\r\n12345\r\n";
         assertThat(fixture.connect().send(chunks).read().status()).isEqualTo(413);

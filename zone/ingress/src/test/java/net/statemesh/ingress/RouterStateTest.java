@@ -26,6 +26,7 @@ import net.statemesh.api.error.StateMeshException;
 import net.statemesh.ingress.route.ApplicationRoutes;
 import net.statemesh.ingress.route.Balancing;
 import net.statemesh.ingress.route.Endpoint;
+import net.statemesh.ingress.route.Handling;
 import org.junit.jupiter.api.Test;
 
 /** Certificates, redirects, health, limits of connections, and what survives a restart. */
@@ -89,6 +90,11 @@ class RouterStateTest extends RoutedTest {
 
     @Test
     void plainHttpIsSentToHttps() {
+        fixture.serve(RouterFixture.claim("shop.example", "/", Handling.PLAIN));
+        assertThat(RawClient.plain(fixture.httpPort()).get("/").read().head())
+                .as("a host that the zone does not serve")
+                .contains(" 404 ")
+                .doesNotContain("Location");
         RawClient client = RawClient.plain(fixture.httpPort());
 
         RawClient.Answer answer = client.send(

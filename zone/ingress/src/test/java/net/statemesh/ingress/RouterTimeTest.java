@@ -95,7 +95,7 @@ class RouterTimeTest extends RoutedTest {
         RawClient.Answer answer = client.read();
 
         assertThat(answer.status()).isEqualTo(504);
-        assertThat(answer.body()).contains("did not answer in " + LIMITS.responseSeconds() + " s");
+        assertThat(answer.body()).contains("did not respond within " + LIMITS.responseSeconds() + " s");
         await().until(() -> end.getCount() == 0);
         assertThat(client.get("/").socket.isClosed())
                 .as("the client's connection lives on")

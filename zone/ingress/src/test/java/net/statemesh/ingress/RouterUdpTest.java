@@ -176,4 +176,15 @@ class RouterUdpTest extends RoutedTest {
 
         assertThatThrownBy(() -> ask(client, "a")).isInstanceOf(PortUnreachableException.class);
     }
+
+    @Test
+    void emptyDatagramsPassInBothDirections() throws IOException {
+        route(null, "{}", replica((text, _) -> List.of(text, "of " + text.length() + " bytes")));
+        DatagramSocket client = socket();
+        client.setSoTimeout(20_000);
+
+        send(client, "", port);
+
+        assertThat(List.of(text(receive(client)), text(receive(client)))).containsExactly("", "of 0 bytes");
+    }
 }

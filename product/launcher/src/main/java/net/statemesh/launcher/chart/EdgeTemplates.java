@@ -11,26 +11,28 @@ import net.statemesh.zone.install.RouterPods;
 /** What the chart has of the {@link EdgeSettings}. They add entries and ports, so no replacement of a value will do. */
 final class EdgeTemplates {
     static final String VALUES = """
-            # How the zone meets the public, as the options of `statemesh zone install` of these names. All are optional.
+            # Public access to the zone. These optional values match the flags of `statemesh zone install`.
             # Ports for UDP entrypoints, FIRST-LAST.
             udpPorts: ""
-            # Where routers answer for the zone's names; 0: they do not.
+            # Port on which routers serve the zone's DNS records. 0 disables the name server.
             dnsPort: 0
             # IP addresses of the routers, and of the zone's name servers.
             addresses: []
             nameServers: []
-            # Directories of certificate authorities, to whose terms you agree, and the PEM by which they are trusted (--set-file).
+            # ACME directory URLs, whose terms of service you accept, and CA certificates for reaching them (use --set-file).
             acme: []
             acmeRoots: ""
             # Email address of the ACME account, and the certificate profile to request, such as shortlived.
             acmeContact: ""
             acmeProfile: ""
-            # Domains of the authorities that alone may certify the zone's names.
+            # CAA record values: the only CAs that may issue certificates for the zone.
             caa: []
-            # IP:PORT that is asked about customers' domains.
+            # DNS resolver (IP:PORT) for verifying custom domains.
             resolver: ""
-            # Ranges of balancers whose connections begin with a PROXY header.
+            # Address ranges of load balancers that send the PROXY protocol.
             proxyFrom: []
+            # Address ranges of CDNs and HTTP proxies whose X-Forwarded-For header names the client.
+            trustedProxies: []
             """;
 
     /** For the end of a line of the data of the zone's ConfigMap. */

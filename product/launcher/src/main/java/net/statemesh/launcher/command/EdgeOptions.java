@@ -7,14 +7,14 @@ import java.util.Map;
 import net.statemesh.identity.PemFiles;
 import picocli.CommandLine.Option;
 
-/** Mixin: how a zone meets the public. An empty value takes a setting away. */
+/** Options for public access to a zone. An empty value removes a setting. */
 final class EdgeOptions {
     private final Map<String, String> given = new LinkedHashMap<>();
 
     @Option(
             names = "--udp-ports",
             paramLabel = "FIRST-LAST",
-            description = "Ports that UDP entrypoints get theirs from.")
+            description = "Port range from which UDP entrypoints are allocated.")
     void udpPorts(String range) {
         given.put("udpPorts", range);
     }
@@ -22,7 +22,7 @@ final class EdgeOptions {
     @Option(
             names = "--dns-port",
             paramLabel = "PORT",
-            description = "Where routers answer for the zone's names; the public asks at 53.")
+            description = "Port on which routers serve the zone's DNS records. Public resolvers use port 53.")
     void dnsPort(String port) {
         given.put("dnsPort", port.isEmpty() ? "0" : port);
     }
@@ -31,7 +31,7 @@ final class EdgeOptions {
             names = "--addresses",
             paramLabel = "IP,…",
             description =
-                    "At which the public reaches the routers (default on a cluster: those of nodes with a healthy one).")
+                    "Public IP addresses of the routers (default on a cluster: the addresses of nodes with a healthy router).")
     void addresses(String addresses) {
         given.put("addresses", addresses);
     }
@@ -39,7 +39,7 @@ final class EdgeOptions {
     @Option(
             names = "--name-servers",
             paramLabel = "IP,…",
-            description = "Addresses of ns1, ns2 and so on of the zone (default: --addresses).")
+            description = "IP addresses of the zone's name servers ns1, ns2 and so on (default: --addresses).")
     void nameServers(String addresses) {
         given.put("nameServers", addresses);
     }
@@ -47,8 +47,7 @@ final class EdgeOptions {
     @Option(
             names = "--acme",
             paramLabel = "URL,…",
-            description =
-                    "Directories of certificate authorities, to whose terms you agree; the next is asked when one fails.")
+            description = "ACME directory URLs, tried in order. Setting this accepts the terms of service of each CA.")
     void acme(String directories) {
         given.put("acme", directories);
     }
@@ -56,7 +55,7 @@ final class EdgeOptions {
     @Option(
             names = "--acme-roots",
             paramLabel = "FILE",
-            description = "Certificates by which these URLs are trusted (default: Java's).")
+            description = "CA certificates for connecting to the ACME directories (default: Java's trust store).")
     void acmeRoots(String file) {
         given.put("acmeRoots", file);
     }
@@ -80,7 +79,8 @@ final class EdgeOptions {
     @Option(
             names = "--caa",
             paramLabel = "DOMAIN,…",
-            description = "The authorities that alone may certify the zone's names: letsencrypt.org.")
+            description =
+                    "CAA record values: the only CAs that may issue certificates for the zone, such as letsencrypt.org.")
     void caa(String domains) {
         given.put("caa", domains);
     }
@@ -88,7 +88,7 @@ final class EdgeOptions {
     @Option(
             names = "--resolver",
             paramLabel = "IP:PORT",
-            description = "Is asked about customers' domains (default: the system's).")
+            description = "DNS resolver for verifying custom domains (default: system resolver).")
     void resolver(String address) {
         given.put("resolver", address);
     }
@@ -96,9 +96,18 @@ final class EdgeOptions {
     @Option(
             names = "--proxy-from",
             paramLabel = "RANGE,…",
-            description = "Balancers before the routers, whose connections begin with a PROXY header.")
+            description = "Address ranges of load balancers that send the PROXY protocol.")
     void proxyFrom(String ranges) {
         given.put("proxyFrom", ranges);
+    }
+
+    @Option(
+            names = "--trusted-proxies",
+            paramLabel = "RANGE,…",
+            description =
+                    "Address ranges of CDNs and HTTP proxies. Routers take the client address for rules and logs from their X-Forwarded-For header.")
+    void trustedProxies(String ranges) {
+        given.put("trustedProxies", ranges);
     }
 
     /** By the keys of {@link EdgeSettings}. */

@@ -12,6 +12,7 @@ import io.fabric8.generator.annotation.Pattern;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 import java.util.Objects;
+import net.statemesh.api.route.RoutePath;
 import net.statemesh.api.route.RouteRules;
 import org.jspecify.annotations.Nullable;
 
@@ -61,6 +62,11 @@ public record Entrypoint(
 
     public Protocol speaks() {
         return Absent.or(protocol, Protocol.HTTP);
+    }
+
+    /** The path as routers match it. */
+    public RoutePath routePath() {
+        return RoutePath.ofLiteral(path, pathType == PathType.EXACT, rules != null && rules.restrictsAccess());
     }
 
     public Entrypoint withPort(int other) {

@@ -7,7 +7,11 @@ import io.fabric8.kubernetes.api.model.ServicePort;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import net.statemesh.api.route.Precedence;
+import net.statemesh.api.route.Refused;
 import net.statemesh.api.route.RequestMatch;
+import net.statemesh.api.route.RoutePath;
+import net.statemesh.api.route.RouteRules;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +21,8 @@ import org.jspecify.annotations.Nullable;
  * @param service of the Ingress's namespace; empty where the backend is something else, so that the path leads nowhere
  * @param port of the Service, by its number or its name
  * @param branch where it comes from one, which names the Services instead
+ * @param rules the rules of the Ingress combined with those of the branch
+ * @param refused set if the path is kept but returns an error
  */
 public record IngressPath(
         String host,
@@ -24,7 +30,15 @@ public record IngressPath(
         boolean exact,
         String service,
         IntOrString port,
-        @Nullable Branch branch) {
+        @Nullable Branch branch,
+        @Nullable RouteRules rules,
+        @Nullable Refused refused) {
+
+    /** A path without rules. */
+    public IngressPath(
+            String host, String path, boolean exact, String service, IntOrString port, @Nullable Branch branch) {
+        this(host, path, exact, service, port, branch, null, null);
+    }
 
     /** As an Ingress's own fields have it. */
     public IngressPath(String host, String path, boolean exact, String service, IntOrString port) {
@@ -41,6 +55,10 @@ public record IngressPath(
         return branch == null
                 ? List.of(this)
                 : branch.backends().stream().map(this::to).toList();
+    }
+
+    public Precedence precedence() {
+        return Precedence.of(rules, refused == null ? null : refused.extent());
     }
 
     /** What its requests must have beside the path. */
@@ -64,11 +82,9 @@ public record IngressPath(
 
     /** Whether another path of its host would get the same requests. */
     public boolean isAt(String otherPath, boolean otherExact) {
-        return exact == otherExact && place(path).equals(place(otherPath));
-    }
-
-    private String place(String written) {
-        return exact || written.isEmpty() || written.endsWith("/") ? written : written + "/";
+        return exact == otherExact
+                && path.isEmpty() == otherPath.isEmpty()
+                && RoutePath.onTheWire(path, exact).equals(RoutePath.onTheWire(otherPath, exact));
     }
 
     /** For people. */

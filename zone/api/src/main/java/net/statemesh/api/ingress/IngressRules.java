@@ -12,77 +12,46 @@ import io.fabric8.kubernetes.api.model.networking.v1.ServiceBackendPort;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import net.statemesh.api.Annotations;
 import net.statemesh.api.Hostnames;
 import net.statemesh.api.ZoneSettings;
 import net.statemesh.api.application.Entrypoint;
+import net.statemesh.api.route.Refused;
+import net.statemesh.api.route.RoutePath;
 import net.statemesh.api.route.RouteRules;
 import net.statemesh.api.route.RulesJson;
 import net.statemesh.api.validation.RuleValidation;
+import org.jspecify.annotations.Nullable;
 
 /**
- * What an Ingress asks for, as far as routers can do it.
+ * The paths of an Ingress as routers serve them. A path whose configuration cannot be applied stays in the list and is marked as {@link Refused}.
  *
  * @param paths in the order in which they are written, default backends last
- * @param leftOut a sentence for each thing that is not served
+ * @param leftOut a sentence for each thing that is not served as written
  */
 public record IngressRules(List<IngressPath> paths, List<String> leftOut) {
     /** Of one Ingress: a router compares a request with the paths of its host one by one. */
     public static final int MAX_PATHS = 256;
 
-    private static final Pattern EXPRESSION = Pattern.compile("[*()|^$\\[\\]?{}\\\\]");
-    /** Annotations of other controllers. */
-    private static final Pattern FOREIGN =
-            Pattern.compile("(.*\\.)?(ingress\\.kubernetes\\.io|nginx\\.org|haproxy\\.org|konghq\\.com)/.*");
-    /** Those among them that keep visitors out: without them, what they guard would be open to everybody. */
-    private static final Pattern GUARD = Pattern.compile(
-            ".*/(.*auth-.*|.*(white|allow|black|deny)-?list.*|.*-snippets?|router\\.middlewares|plugins|inbound-cidrs)");
-
+    /** For a project without verified domains. */
     public static IngressRules of(Ingress ingress, ZoneSettings zone) {
-        List<String> foreign =
-                Objects.requireNonNullElse(ingress.getMetadata().getAnnotations(), Map.<String, String>of())
-                        .keySet()
-                        .stream()
-                        .filter(FOREIGN.asMatchPredicate())
-                        .sorted()
-                        .toList();
-        List<String> guards = foreign.stream().filter(GUARD.asMatchPredicate()).toList();
-        if (!guards.isEmpty()) {
-            return new IngressRules(
-                    List.of(),
-                    List.of("nothing is served, because the router cannot keep visitors out as "
-                            + String.join(", ", guards) + " may ask; remove that to serve everybody, or say it in "
-                            + Annotations.RULES));
-        }
-        try {
-            rulesOf(ingress);
-        } catch (IllegalArgumentException e) {
-            return new IngressRules(
-                    List.of(),
-                    List.of("nothing is served until " + Annotations.RULES + " is mended: " + e.getMessage()));
-        }
-        List<Branch> branches;
-        try {
-            branches = branchesOf(ingress);
-        } catch (IllegalArgumentException e) {
-            return new IngressRules(
-                    List.of(),
-                    List.of("nothing is served until " + Annotations.BRANCHES + " is mended: " + e.getMessage()));
-        }
-        Reader reader = new Reader(ingress, zone);
-        if (ingress.getSpec() != null) {
-            reader.read(branches);
-            reader.read(ingress.getSpec());
-        }
-        if (!foreign.isEmpty()) {
-            reader.leftOut.add("annotations of other controllers have no effect: " + String.join(", ", foreign));
-        }
+        return of(ingress, zone, _ -> false);
+    }
+
+    /** {@code isVerified} tells whether the project of the Ingress has proven that it controls a domain outside the zone */
+    public static IngressRules of(Ingress ingress, ZoneSettings zone, Predicate<String> isVerified) {
+        Reader reader = new Reader(ingress, zone, isVerified);
+        reader.read();
         return new IngressRules(List.copyOf(reader.paths), List.copyOf(reader.leftOut));
+    }
+
+    /** Whether an annotation such as {@code backend-protocol: HTTPS} says that the backends expect TLS. */
+    public static boolean backendsSpeakTls(Ingress ingress) {
+        return new ForeignAnnotations(ingress).backendsSpeakTls();
     }
 
     /** Those of {@link Annotations#RULES}; IllegalArgumentException says what is wrong with them. */
@@ -90,7 +59,7 @@ public record IngressRules(List<IngressPath> paths, List<String> leftOut) {
         Optional<String> text = Optional.ofNullable(ingress.getMetadata().getAnnotations())
                 .map(annotations -> annotations.get(Annotations.RULES));
         if (text.filter(json -> json.length() > RuleValidation.MAX_CHARS).isPresent()) {
-            throw new IllegalArgumentException("accepted are " + RuleValidation.MAX_CHARS + " characters at most");
+            throw new IllegalArgumentException("it is longer than " + RuleValidation.MAX_CHARS + " characters");
         }
         Optional<RouteRules> rules = text.map(RulesJson::read);
         rules.ifPresent(each -> RuleValidation.require(each, Entrypoint.Protocol.HTTP));
@@ -111,44 +80,98 @@ public record IngressRules(List<IngressPath> paths, List<String> leftOut) {
     }
 
     private static final class Reader {
+        private static final IntOrString NO_PORT = new IntOrString(0);
+
         private final Ingress ingress;
         private final ZoneSettings zone;
+        private final Predicate<String> isVerified;
         private final List<IngressPath> paths = new ArrayList<>();
         private final Set<String> leftOut = new LinkedHashSet<>();
+        private @Nullable RouteRules common;
+        /** Applies to every path. */
+        private @Nullable Refused refusal;
 
-        Reader(Ingress ingress, ZoneSettings zone) {
+        Reader(Ingress ingress, ZoneSettings zone, Predicate<String> isVerified) {
             this.ingress = ingress;
             this.zone = zone;
+            this.isVerified = isVerified;
         }
 
-        void read(List<Branch> branches) {
-            for (Branch branch : branches) {
-                for (String host : IngressNames.wanted(ingress, zone)) {
-                    if (accepts(host) && hasRoom()) {
-                        paths.add(new IngressPath(host, branch.path(), branch.exact(), "", new IntOrString(0), branch));
-                    }
-                }
+        void read() {
+            ForeignAnnotations foreign = new ForeignAnnotations(ingress);
+            List<String> guards = foreign.guards();
+            if (!guards.isEmpty()) {
+                refuseAll("the router cannot enforce " + String.join(", ", guards) + "; express the restriction in "
+                        + Annotations.RULES + ", or remove the annotation to serve all clients");
+            } else if (foreign.isCanary()) {
+                leftOut.add(
+                        "this canary Ingress is not served, so the main Ingress keeps all requests; to split traffic, use"
+                                + " statemesh deploy --canary or the weights of an HTTPRoute");
+                return;
+            } else if (!foreign.ignored().isEmpty()) {
+                leftOut.add("annotations of other controllers have no effect: " + String.join(", ", foreign.ignored()));
+            }
+            try {
+                common = rulesOf(ingress).orElse(null);
+            } catch (IllegalArgumentException e) {
+                refuseAll(Annotations.RULES + " is invalid: " + e.getMessage());
+            }
+            if (ingress.getSpec() != null) {
+                branches().forEach(branch -> hosts().forEach(host -> read(host, branch)));
+                read(ingress.getSpec());
+                limit();
             }
         }
 
-        private boolean hasRoom() {
-            if (paths.size() == MAX_PATHS) {
-                leftOut.add("only the first " + MAX_PATHS + " paths are served; put the others into a second Ingress");
-            }
-            return paths.size() < MAX_PATHS;
+        private void refuseAll(String reason) {
+            refusal = new Refused(reason, Refused.Extent.PATH);
+            leftOut.add("all paths of this Ingress return 500: " + reason);
         }
 
-        void read(IngressSpec spec) {
+        private List<Branch> branches() {
+            try {
+                return branchesOf(ingress);
+            } catch (IllegalArgumentException e) {
+                return List.of(Branch.refusedBelow("/", Annotations.BRANCHES + " is invalid: " + e.getMessage()));
+            }
+        }
+
+        private Stream<String> hosts() {
+            return IngressNames.wanted(ingress, zone).stream().filter(this::accepts);
+        }
+
+        private void read(String host, Branch branch) {
+            RouteRules rules = branch.rulesOver(common);
+            Refused refused = branch.refused() == null ? invalid(rules) : branch.refused();
+            RoutePath place = RoutePath.ofLiteral(branch.path(), branch.exact(), refused != null || guards(rules));
+            if (place.refused() == null) {
+                place = new RoutePath(place.path(), place.exact(), refused);
+            }
+            add(host, place, "", NO_PORT, branch, rules);
+        }
+
+        /** Two valid sets of rules can exceed a limit together. */
+        private static @Nullable Refused invalid(@Nullable RouteRules rules) {
+            return Stream.ofNullable(rules)
+                    .flatMap(each -> RuleValidation.check("rules", each, Entrypoint.Protocol.HTTP).stream())
+                    .findFirst()
+                    .map(violation -> new Refused(violation.sentence(), Refused.Extent.PATH))
+                    .orElse(null);
+        }
+
+        private boolean guards(@Nullable RouteRules rules) {
+            return refusal != null || (rules != null && rules.restrictsAccess());
+        }
+
+        private void read(IngressSpec spec) {
             for (IngressRule rule : spec.getRules()) {
                 String host = IngressNames.of(rule, ingress, zone);
                 if (accepts(host) && rule.getHttp() != null) {
-                    rule.getHttp().getPaths().forEach(path -> read(host, path));
+                    rule.getHttp().getPaths().forEach(path -> read(host, placeOf(path), path.getBackend()));
                 }
             }
             if (spec.getDefaultBackend() != null) {
-                IngressNames.wanted(ingress, zone).stream()
-                        .filter(this::accepts)
-                        .forEach(host -> add(host, "", false, spec.getDefaultBackend()));
+                hosts().forEach(host -> read(host, new RoutePath("", false, null), spec.getDefaultBackend()));
             }
             spec.getTls().stream()
                     .map(IngressTLS::getSecretName)
@@ -156,51 +179,73 @@ public record IngressRules(List<IngressPath> paths, List<String> leftOut) {
                     .forEach(
                             secret -> leftOut.add(
                                     "Secret '" + secret
-                                            + "' of spec.tls is not used, because routers may read no project's Secrets; the hosts have certificates of the zone's public CA"));
+                                            + "' of spec.tls is not used, because routers cannot read a project's Secrets; the zone provides the certificates"));
         }
 
         private boolean accepts(String host) {
-            boolean accepted = Hostnames.isDnsName(host) && Hostnames.isInZone(host, zone);
+            boolean accepted = Hostnames.isDnsName(host) && (Hostnames.isInZone(host, zone) || isVerified.test(host));
             if (!accepted) {
-                leftOut.add("host '" + host + "' is not served: accepted is a name without * that ends with ."
-                        + Hostnames.suffix(zone) + ", or no host for a generated name");
+                leftOut.add(
+                        "host '" + host + "' is not served: use a name without * that ends with ."
+                                + Hostnames.suffix(zone)
+                                + ", a domain that this project has verified with statemesh domains add, or no host for a generated name");
             }
             return accepted;
         }
 
-        private void read(String host, HTTPIngressPath written) {
+        private RoutePath placeOf(HTTPIngressPath written) {
             String path = written.getPath() == null || written.getPath().isEmpty() ? "/" : written.getPath();
             boolean exact = "Exact".equals(written.getPathType());
-            if (!exact && !"Prefix".equals(written.getPathType())) {
-                // as the load balancers of the large clouds write a prefix
-                path = path.endsWith("/*") ? path.substring(0, path.length() - 1) : path;
-                if (EXPRESSION.matcher(path).find()) {
-                    leftOut.add("path '" + path + "' of " + host
-                            + " is not served: accepted is a prefix or an exact path, and no regular expression");
-                    return;
-                }
-            }
-            add(host, path, exact, written.getBackend());
+            return exact || "Prefix".equals(written.getPathType())
+                    ? RoutePath.ofLiteral(path, exact, guards(common))
+                    : RoutePath.ofUntyped(path, guards(common));
         }
 
-        private void add(String host, String path, boolean exact, IngressBackend backend) {
-            if (!hasRoom()) {
+        private void read(String host, RoutePath place, IngressBackend backend) {
+            if (backend.getService() == null || backend.getService().getPort() == null) {
+                add(host, place, "", NO_PORT, null, common);
+                leftOut.add(paths.getLast().describe() + " has no backend: only the port of a Service is supported");
                 return;
             }
-            if (backend.getService() == null || backend.getService().getPort() == null) {
-                paths.add(new IngressPath(host, path, exact, "", new IntOrString(0)));
-                leftOut.add(
-                        paths.getLast().describe() + " leads nowhere: accepted as a backend is the port of a Service");
-            } else {
-                ServiceBackendPort port = backend.getService().getPort();
-                boolean named = port.getName() != null && !port.getName().isEmpty();
-                paths.add(new IngressPath(
-                        host,
-                        path,
-                        exact,
-                        backend.getService().getName(),
-                        named ? new IntOrString(port.getName()) : new IntOrString(port.getNumber())));
+            ServiceBackendPort port = backend.getService().getPort();
+            boolean named = port.getName() != null && !port.getName().isEmpty();
+            IntOrString target = named ? new IntOrString(port.getName()) : new IntOrString(port.getNumber());
+            add(host, place, backend.getService().getName(), target, null, common);
+        }
+
+        private void add(
+                String host,
+                RoutePath place,
+                String service,
+                IntOrString port,
+                @Nullable Branch branch,
+                @Nullable RouteRules rules) {
+            Refused own = place.refused();
+            Refused refused = own == null ? refusal : own;
+            paths.add(new IngressPath(
+                    host, place.path(), place.exact(), service, port, branch, refused == null ? rules : null, refused));
+            if (own != null) {
+                String below =
+                        own.extent() == Refused.Extent.SUBTREE ? ", and so does every unguarded path below it" : "";
+                leftOut.add(paths.getLast().describe() + " returns 500" + below + ": " + own.reason());
             }
+        }
+
+        /** Paths beyond the limit cannot be kept one by one, so one refusal for each host stands for them. */
+        private void limit() {
+            if (paths.size() <= MAX_PATHS) {
+                return;
+            }
+            List<IngressPath> excess = List.copyOf(paths.subList(MAX_PATHS, paths.size()));
+            paths.subList(MAX_PATHS, paths.size()).clear();
+            String reason = "only the first " + MAX_PATHS + " paths are served; move the others to a second Ingress";
+            leftOut.add(reason);
+            RoutePath closed = new RoutePath("/", false, new Refused(reason, Refused.Extent.SUBTREE));
+            excess.stream()
+                    .filter(path -> path.precedence().restricts())
+                    .map(IngressPath::host)
+                    .distinct()
+                    .forEach(host -> add(host, closed, "", NO_PORT, null, null));
         }
     }
 }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** How a zone reads Kubernetes' Ingresses: the master, which grants their hosts, and the routers, which serve them, read them alike. */
+/** Interprets Kubernetes Ingresses. The master, which grants hosts, and the routers, which serve them, share this code. Start with {@code IngressRules}. */
 @NullMarked
 package net.statemesh.api.ingress;
 

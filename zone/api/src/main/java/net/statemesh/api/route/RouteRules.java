@@ -83,4 +83,9 @@ public record RouteRules(
         basicAuth = Absent.list(basicAuth);
         pages = Absent.map(pages);
     }
+
+    /** Whether clients need a password, a certificate or an allowed address. */
+    public boolean restrictsAccess() {
+        return !allowFrom.isEmpty() || !basicAuth.isEmpty() || clientAuthority != null;
+    }
 }

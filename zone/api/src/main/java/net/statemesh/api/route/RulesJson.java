@@ -16,9 +16,13 @@ import com.fasterxml.jackson.databind.introspect.Annotated;
 import com.fasterxml.jackson.databind.introspect.JacksonAnnotationIntrospector;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Rules as the text of an annotation. */
 public final class RulesJson {
@@ -81,9 +85,41 @@ public final class RulesJson {
         return STRICT.valueToTree(holder).toString();
     }
 
-    /** Each rule of {@code own}, and those of {@code common} that it does not have. */
+    /**
+     * Combines the rules of a whole route with those of one branch. Header rules and pages are merged name by name. For any other rule, {@code own}
+     * replaces {@code common}.
+     */
     public static RouteRules over(RouteRules common, RouteRules own) {
-        return STRICT.convertValue(tree(common).setAll(tree(own)), RouteRules.class);
+        ObjectNode merged = tree(common).setAll(tree(own));
+        merged.set("requestHeaders", STRICT.valueToTree(over(common.requestHeaders(), own.requestHeaders())));
+        merged.set("responseHeaders", STRICT.valueToTree(over(common.responseHeaders(), own.responseHeaders())));
+        common.pages()
+                .forEach((key, page) ->
+                        merged.withObjectProperty("pages").put(key, own.pages().getOrDefault(key, page)));
+        return STRICT.convertValue(merged, RouteRules.class);
+    }
+
+    /** The effect of applying {@code common} first and {@code own} second. */
+    private static @Nullable HeaderRules over(@Nullable HeaderRules common, @Nullable HeaderRules own) {
+        if (common == null || own == null) {
+            return own == null ? common : own;
+        }
+        Map<String, String> set = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        Map<String, String> add = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        set.putAll(common.set());
+        add.putAll(common.add());
+        Stream.concat(own.remove().stream(), own.set().keySet().stream()).forEach(name -> {
+            set.remove(name);
+            add.remove(name);
+        });
+        set.putAll(own.set());
+        own.add().forEach((name, value) -> add.merge(name, value, (first, second) -> first + ", " + second));
+        return new HeaderRules(
+                set,
+                add,
+                Stream.concat(common.remove().stream(), own.remove().stream())
+                        .distinct()
+                        .toList());
     }
 
     public static ObjectNode tree(RouteRules rules) {

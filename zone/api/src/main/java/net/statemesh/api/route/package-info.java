@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** What the router does for an entrypoint, beyond passing things on. */
+/** The rules that a router applies to a route, and how configured paths are interpreted. Start with {@code RouteRules}. */
 @NullMarked
 package net.statemesh.api.route;
 

@@ -36,6 +36,11 @@ record EntrypointValidation(Violations violations, ApplicationSpec spec, ZoneSet
             if (entrypoint.rules() != null) {
                 RuleValidation.check(field + ".rules", entrypoint.rules(), entrypoint.speaks())
                         .forEach(violations::add);
+                violations.require(
+                        entrypoint.routePath().refused() == null,
+                        field + ".path",
+                        entrypoint.path(),
+                        "a prefix or an exact path; a pattern is not matched, so its guard would protect nothing");
                 ruleChars += RulesJson.tree(entrypoint.rules()).toString().length();
             }
         }

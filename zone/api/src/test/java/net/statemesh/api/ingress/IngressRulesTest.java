@@ -8,13 +8,19 @@ import io.fabric8.kubernetes.api.model.networking.v1.Ingress;
 import io.fabric8.kubernetes.api.model.networking.v1.IngressClass;
 import io.fabric8.kubernetes.api.model.networking.v1.IngressTLS;
 import io.fabric8.kubernetes.client.utils.Serialization;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import net.statemesh.api.Annotations;
 import net.statemesh.api.Hostnames;
 import net.statemesh.api.ZoneSettings;
+import net.statemesh.api.route.Precedence;
+import net.statemesh.api.route.Refused;
+import net.statemesh.api.route.RulesJson;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class IngressRulesTest {
@@ -61,9 +67,9 @@ class IngressRulesTest {
     }
 
     @Test
-    void regularExpressionIsLeftOut() {
+    void regularExpressionKeepsItsPrefixClosed() {
         IngressRules rules = IngressRules.of(ingress("a.z.test", "ImplementationSpecific", "/api(/|$)(.*)"), ZONE);
-        assertThat(rules.paths()).isEmpty();
+        assertThat(rules.paths()).singleElement().matches(path -> path.path().equals("/api") && path.refused() != null);
         assertThat(rules.leftOut()).singleElement().asString().contains("no regular expression");
     }
 
@@ -73,13 +79,23 @@ class IngressRulesTest {
                 "nginx.ingress.kubernetes.io/auth-url",
                 "nginx.ingress.kubernetes.io/whitelist-source-range",
                 "traefik.ingress.kubernetes.io/router.middlewares",
-                "haproxy.org/allow-list"
+                "haproxy.org/allow-list",
+                "haproxy-ingress.github.io/auth-secret",
+                "haproxy-ingress.github.io/oauth",
+                "k8s.apisix.apache.org/allowlist-source-range",
+                "nginx.com/jwt-key",
+                "nginx.org/policies",
+                "alb.ingress.kubernetes.io/wafv2-acl-arn",
+                "ingress.pomerium.io/allowed_users",
+                "ingress.pomerium.io/policy",
+                "zalando.org/skipper-filter",
+                "statemesh.net/rule"
             })
     void whatAnotherControllerWouldGuardIsNotOpened(String annotation) {
         Ingress ingress = ingress("a.z.test", "Prefix", "/");
         ingress.getMetadata().getAnnotations().put(annotation, "x");
         IngressRules rules = IngressRules.of(ingress, ZONE);
-        assertThat(rules.paths()).isEmpty();
+        assertThat(rules.paths()).map(IngressPath::precedence).containsExactly(Precedence.CLOSED);
         assertThat(rules.leftOut()).singleElement().asString().contains(annotation);
     }
 
@@ -116,5 +132,72 @@ class IngressRulesTest {
         ingress.getMetadata().getAnnotations().put("kubernetes.io/ingress.class", "nginx");
         assertThat(IngressClasses.isOurs(ingress, List.of(IngressClasses.own(true))))
                 .isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "nginx.ingress.kubernetes.io/cors-allow-credentials, true",
+        "nginx.ingress.kubernetes.io/enable-global-auth, false",
+        "nginx.ingress.kubernetes.io/enable-access-log, true",
+        "alb.ingress.kubernetes.io/ssl-policy, strict",
+        "alb.ingress.kubernetes.io/scheme, internet-facing",
+        "cert-manager.io/private-key-algorithm, RSA",
+        "example.com/author, team"
+    })
+    void annotationThatGuardsNothingDoesNotCloseThePath(String key, String value) {
+        Ingress ingress = ingress("a.z.test", "Prefix", "/");
+        ingress.getMetadata().getAnnotations().put(key, value);
+        assertThat(IngressRules.of(ingress, ZONE).paths())
+                .map(IngressPath::precedence)
+                .containsExactly(Precedence.OPEN);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "/admin*, /",
+        "/a/*/b, /a/",
+        "/a/{id}, /a/",
+        "/a/:id, /a/",
+        "/a/b/?(.*), /a/",
+        "/a/b|/c, /",
+        "^/a/b$, /a/b"
+    })
+    void guardedPatternClosesEverythingThatItMightMatch(String pattern, String closed) {
+        Ingress ingress = ingress("a.z.test", "Prefix", pattern);
+        ingress.getMetadata().getAnnotations().put(Annotations.RULES, "{allowFrom: ['192.0.2.1']}");
+        assertThat(IngressRules.of(ingress, ZONE).paths())
+                .map(path -> path.path() + " " + path.refused().extent())
+                .containsExactly(closed + " SUBTREE");
+    }
+
+    @Test
+    void guardedPathsBeyondTheLimitCloseTheHost() {
+        Ingress ingress = ingress("a.z.test", "Prefix", "/a");
+        ingress.getMetadata().getAnnotations().put(Annotations.RULES, "{allowFrom: ['192.0.2.1']}");
+        ingress.getSpec()
+                .setRules(Collections.nCopies(
+                        IngressRules.MAX_PATHS + 9, ingress.getSpec().getRules().getFirst()));
+        List<IngressPath> paths = IngressRules.of(ingress, ZONE).paths();
+        assertThat(paths).hasSize(IngressRules.MAX_PATHS + 1);
+        assertThat(paths.getLast().refused().extent()).isEqualTo(Refused.Extent.SUBTREE);
+    }
+
+    @Test
+    void canaryIngressClaimsNoPath() {
+        Ingress ingress = ingress("a.z.test", "Prefix", "/");
+        ingress.getMetadata().getAnnotations().put("nginx.ingress.kubernetes.io/canary", "true");
+        IngressRules rules = IngressRules.of(ingress, ZONE);
+        assertThat(rules.paths()).isEmpty();
+        assertThat(rules.leftOut()).singleElement().asString().contains("--canary");
+    }
+
+    @Test
+    void headerRulesOfABranchAreAddedToThoseOfTheRoute() {
+        assertThat(RulesJson.over(
+                        RulesJson.read(
+                                "{requestHeaders: {remove: ['X-Role'], set: {'x-v': 'one', A: 'a'}, add: {Via: 'p'}}}"),
+                        RulesJson.read("{requestHeaders: {set: {'X-V': 'two'}, add: {Via: 'q'}}}")))
+                .isEqualTo(RulesJson.read(
+                        "{requestHeaders: {remove: ['X-Role'], set: {'X-V': 'two', A: 'a'}, add: {Via: 'p, q'}}}"));
     }
 }

@@ -1,13 +1,21 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.ingress.proxy;
 
-import io.netty.bootstrap.Bootstrap;
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelInitializer;
+import io.netty.handler.ssl.SslHandler;
+import io.netty.util.concurrent.Future;
+import io.netty.util.concurrent.Promise;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.ArrayDeque;
+import java.util.concurrent.RejectedExecutionException;
+import javax.net.ssl.SSLException;
+import net.statemesh.api.route.RouteRules;
 import net.statemesh.ingress.proxy.ReplicaStates.ReplicaState;
 import net.statemesh.ingress.route.Endpoint;
+import net.statemesh.ingress.tls.BackendContexts;
 import org.jspecify.annotations.Nullable;
 
 /** One event loop's connections to one replica, and what it has learnt about it. */
@@ -75,8 +83,10 @@ final class BackPool {
     private void open(Exchange exchange) {
         pendingConnects++;
         Http1Back back = new Http1Back(loop, this);
-        Bootstrap bootstrap = loop.backBootstrap().handler(back);
-        ChannelFuture connecting = bootstrap.connect(address);
+        Endpoint.Transport transport = endpoint.transport();
+        Future<?> connecting = transport == null
+                ? loop.backBootstrap().handler(back).connect(address)
+                : transport.http2() ? openStream(back) : connectWithTls(back, transport);
         connecting.addListener(done -> {
             pendingConnects--;
             if (done.isSuccess()) {
@@ -88,6 +98,52 @@ final class BackPool {
             }
             serveWaiting();
         });
+    }
+
+    private Future<?> openStream(Http1Back back) {
+        Future<?> opening = h2c().open(new ChannelInitializer<>() {
+            @Override
+            protected void initChannel(Channel stream) {
+                stream.pipeline().addLast(new H2cBridge(loop.limits().maxHeaders() + 2 * RouteRules.MAX_ITEMS), back);
+            }
+        });
+        return opening == null
+                ? loop.eventLoop()
+                        .newFailedFuture(new RejectedExecutionException("too many requests wait for a stream"))
+                : opening;
+    }
+
+    /** Completes after the handshake, so that a request is never sent to a replica that failed verification. */
+    private Future<?> connectWithTls(Http1Back back, Endpoint.Transport transport) {
+        Promise<Boolean> ready = loop.eventLoop().newPromise();
+        ChannelFuture connecting = loop.backBootstrap()
+                .handler(new ChannelInitializer<>() {
+                    @Override
+                    protected void initChannel(Channel channel) {
+                        SslHandler tls = BackendContexts.handler(transport.verified(), false, channel.alloc());
+                        channel.pipeline().addLast(tls, back);
+                    }
+                })
+                .connect(address);
+        connecting.addListener(_ -> {
+            if (!connecting.isSuccess()) {
+                ready.setFailure(connecting.cause());
+                return;
+            }
+            connecting
+                    .channel()
+                    .pipeline()
+                    .get(SslHandler.class)
+                    .handshakeFuture()
+                    .addListener(handshake -> {
+                        if (handshake.isSuccess()) {
+                            ready.setSuccess(true);
+                        } else {
+                            ready.setFailure(new SSLException(handshake.cause()));
+                        }
+                    });
+        });
+        return ready;
     }
 
     /** Gives connections that are free, or may be opened, to those who wait, first come, first served. */
@@ -120,7 +176,7 @@ final class BackPool {
     /** Connections of HTTP/2, for gRPC. */
     H2cPool h2c() {
         if (h2c == null) {
-            h2c = new H2cPool(loop, address);
+            h2c = new H2cPool(loop, address, endpoint.transport());
         }
         return h2c;
     }

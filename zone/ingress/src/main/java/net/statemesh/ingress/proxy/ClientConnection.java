@@ -9,7 +9,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import net.statemesh.api.route.AddressRange;
 import net.statemesh.ingress.http1.Ascii;
+import net.statemesh.ingress.http1.RequestHead;
 import net.statemesh.ingress.route.HostRoutes;
 import net.statemesh.ingress.rules.ClientAuthority;
 
@@ -45,6 +47,19 @@ final class ClientConnection {
         } catch (UnknownHostException e) {
             throw new IllegalArgumentException("an address of an impossible length", e);
         }
+    }
+
+    /** This connection, or for a trusted proxy the same connection with the address of the client that the proxy reports. */
+    ClientConnection clientOf(RequestHead request, List<AddressRange> trustedProxies) {
+        if (trustedProxies.isEmpty() || !AddressRange.anyHas(trustedProxies, ip)) {
+            return this;
+        }
+        InetAddress reported = ForwardedFor.client(request.value("x-forwarded-for"), ip, trustedProxies);
+        ClientConnection client = new ClientConnection(new InetSocketAddress(reported, 0), secure);
+        client.askingHost = askingHost;
+        client.certificates = certificates;
+        client.subjects = subjects;
+        return client;
     }
 
     InetAddress ip() {

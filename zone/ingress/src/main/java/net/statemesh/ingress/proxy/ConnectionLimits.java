@@ -37,7 +37,8 @@ public final class ConnectionLimits {
 
     /** Counts a connection for as long as it lasts, or closes it. */
     boolean admit(Channel channel, RouterLoop loop, InetAddress client) {
-        if (loop.isStopping() || !loop.meter().clients().mayConnect(client) || !enter(client)) {
+        boolean isProxy = loop.isTrustedProxy(client);
+        if (loop.isStopping() || !(isProxy || loop.meter().clients().mayConnect(client)) || !enter(client, isProxy)) {
             loop.metrics().connectionsRefused++;
             var _ = channel.close();
             return false;
@@ -52,7 +53,7 @@ public final class ConnectionLimits {
     }
 
     /** Whether one more is accepted from there; then {@link #leave} must follow. */
-    private boolean enter(InetAddress address) {
+    private boolean enter(InetAddress address, boolean isProxy) {
         int open = all.incrementAndGet();
         if (open > limits.maxConnections()) {
             all.decrementAndGet();
@@ -60,7 +61,7 @@ public final class ConnectionLimits {
         }
         boolean isCrowded = open > limits.maxConnections() / 4 * 3 && !address.isLoopbackAddress();
         int most = isCrowded ? Math.min(FEW, limits.maxConnectionsPerAddress()) : limits.maxConnectionsPerAddress();
-        if (byAddress.merge(network(address), 1, Integer::sum) > most) {
+        if (byAddress.merge(network(address), 1, Integer::sum) > most && !isProxy) {
             leave(address);
             return false;
         }

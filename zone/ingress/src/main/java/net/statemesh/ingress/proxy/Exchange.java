@@ -4,6 +4,8 @@ package net.statemesh.ingress.proxy;
 import io.netty.buffer.ByteBuf;
 import java.util.ArrayDeque;
 import java.util.Objects;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import net.statemesh.ingress.http1.Fields;
 import net.statemesh.ingress.http1.RequestHead;
 import net.statemesh.ingress.http1.ResponseHead;
@@ -30,7 +32,7 @@ final class Exchange {
 
     private final RouterLoop loop;
     private final Front ownFront;
-    private final ClientConnection client;
+    private final ClientConnection peer;
     private final Tries tries;
     private final ArrayDeque<ByteBuf> waitingBody = new ArrayDeque<>(0);
     private final RequestRecord record = new RequestRecord();
@@ -43,6 +45,7 @@ final class Exchange {
     private @Nullable BackPool pool;
     private @Nullable Http1Back back;
     private @Nullable Hold hold;
+    private @Nullable Future<?> deadline;
     private boolean active;
     private boolean admitted;
     private int number;
@@ -62,13 +65,15 @@ final class Exchange {
         this.loop = loop;
         this.ownFront = front;
         this.front = front;
-        this.client = client;
+        this.peer = client;
         this.tries = new Tries(loop);
         record.client(client.address(), protocol);
     }
 
     /** Starts with a request; its head is not needed afterwards. */
     void begin(PathRoute path, RequestHead request, boolean hasBody) {
+        ClientConnection client = peer.clientOf(request, loop.trustedProxies());
+        record.client(client.address());
         Rules rules = path.rules();
         RuledRequest ruled = rules == null ? null : new RuledRequest(loop, path, rules, request, client);
         front = rules == null ? ownFront : new RuledAnswer(loop, ownFront, this, path, rules, request, client.ip());
@@ -179,6 +184,10 @@ final class Exchange {
         if (hold != null) {
             hold.release();
         }
+        Integer millis = route == null ? null : route.timeoutMillis();
+        if (millis != null && deadline == null) {
+            deadline = loop.eventLoop().schedule(() -> expire(millis), millis, TimeUnit.MILLISECONDS);
+        }
         ByteBuf bytes = Objects.requireNonNull(head, "begin comes first");
         connection.start(this, bytes.retainedSlice(), record.isHead(bytes));
         while (!waitingBody.isEmpty()) {
@@ -188,6 +197,15 @@ final class Exchange {
         connection.flush();
         if (!requestComplete) {
             front.readRequest(connection.isWritable());
+        }
+    }
+
+    /** The route's own timeout, which may be shorter than the second between two sweeps. */
+    private void expire(int millis) {
+        if (!answered && back != null) {
+            giveUp(Failure.ROUTE_TIMEOUT.with(millis));
+        } else if (!answered) {
+            fail(Failure.ROUTE_TIMEOUT.with(millis));
         }
     }
 
@@ -252,7 +270,7 @@ final class Exchange {
     void responseHead(ResponseHead response, boolean hasBody, int bytesAtHand) {
         answered = true;
         record.status(response.status());
-        String announcement = client.takeAnnouncement();
+        String announcement = peer.takeAnnouncement();
         front.responseHead(
                 announcement.isEmpty() ? response : loop.edits().edit(response, _ -> false, announcement),
                 hasBody,
@@ -330,6 +348,10 @@ final class Exchange {
 
     private void finish() {
         active = false;
+        if (deadline != null) {
+            deadline.cancel(false);
+            deadline = null;
+        }
         if (hold != null) {
             hold.end();
             hold = null;

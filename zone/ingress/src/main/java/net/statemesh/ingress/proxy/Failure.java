@@ -16,7 +16,7 @@ public record Failure(ErrorCode code, int status, String title, String sentence,
             "101",
             404,
             "No application here",
-            "No application of this zone has this name.",
+            "No application in this zone serves this host name.",
             "Check the name: statemesh apps list shows the URL of each application.");
     static final Failure NO_SUCH_PATH = platform(
             "102",
@@ -29,48 +29,48 @@ public record Failure(ErrorCode code, int status, String title, String sentence,
             503,
             "Not ready",
             "No replica of this application is ready.",
-            "Try again in a moment. Its owner sees why with: statemesh apps explain");
+            "Try again in a moment. The owner can see the reason with: statemesh apps explain");
     static final Failure STOPPED = platform(
             "112",
             503,
             "Stopped",
-            "This application is stopped: its owner runs no replicas of it.",
-            "Its owner starts it with: statemesh apps start, or, where it is scaled to none, statemesh apps scale");
+            "This application is stopped or scaled to zero replicas.",
+            "The owner can start it with statemesh apps start, or add replicas with statemesh apps scale.");
     static final Failure NOT_WOKEN = platform(
             "113",
             503,
-            "Not awake yet",
-            "This application starts when it is asked for, and no replica was ready within %d s.",
-            "Try again in a moment. Its owner sees why with: statemesh apps explain");
+            "Still starting",
+            "This application starts on demand, and no replica was ready within %d s.",
+            "Try again in a moment. The owner can see the reason with: statemesh apps explain");
     static final Failure TOO_MANY_HELD = platform(
             "114",
             503,
-            "Too many wait",
-            "This application is starting, and too many requests wait for it already.",
-            "Try again in a moment. Its owner keeps a replica running with: statemesh apps scale --min 1");
+            "Too many requests waiting",
+            "This application is starting, and too many requests are already waiting for it.",
+            "Try again in a moment. The owner can keep a replica running with: statemesh apps scale --min 1");
     static final Failure NOBODY_LISTENS = platform(
             "104",
             502,
-            "Nobody listens",
-            "A replica is running, but nobody listens on its port %d.",
-            "The owner of the application should compare the entrypoint's port with what the program listens on"
+            "Connection refused",
+            "A replica is running, but nothing listens on its port %d.",
+            "The owner of the application should compare the entrypoint's port with the port that the application listens on"
                     + " (0.0.0.0, not 127.0.0.1).");
     static final Failure CLOSED_WITHOUT_ANSWER = platform(
             "105",
             502,
-            "No answer",
-            "The replica closed the connection without an answer.",
-            "Try again. Its owner sees why with: statemesh apps logs");
+            "No response",
+            "The replica closed the connection without a response.",
+            "Try again. The owner can see the reason with: statemesh apps logs");
     static final Failure MALFORMED_ANSWER = platform(
             "106",
             502,
-            "Malformed answer",
-            "The replica did not answer in HTTP.",
+            "Malformed response",
+            "The replica did not send an HTTP response.",
             "The owner of the application should check that the entrypoint's port speaks HTTP.");
     static final Failure NO_HTTP2 = platform(
             "106",
             502,
-            "Malformed answer",
+            "Malformed response",
             "The replica does not speak HTTP/2, which gRPC needs.",
             "The owner of the application should serve gRPC, without TLS, on the entrypoint's port.");
     static final Failure UNREACHABLE = platform(
@@ -82,9 +82,15 @@ public record Failure(ErrorCode code, int status, String title, String sentence,
     static final Failure NO_ANSWER_IN_TIME = platform(
             "108",
             504,
-            "No answer in time",
-            "The replica did not answer in %d s.",
-            "Try again later. Its owner sees what it does with: statemesh apps logs");
+            "Response timed out",
+            "The replica did not respond within %d s.",
+            "Try again later. The owner can inspect the application with: statemesh apps logs");
+    static final Failure ROUTE_TIMEOUT = platform(
+            "108",
+            504,
+            "Response timed out",
+            "The replica did not respond within the route's timeout of %d ms.",
+            "Try again later. The owner can inspect the application with: statemesh apps logs");
     static final Failure TOO_BUSY = platform(
             "109",
             503,
@@ -96,7 +102,7 @@ public record Failure(ErrorCode code, int status, String title, String sentence,
             413,
             "Too large",
             "The body of the request is larger than the %d bytes that are accepted.",
-            "Send less at once.");
+            "Send a smaller request body.");
     static final Failure TOO_SLOW = platform(
             "111", 408, "Too slow", "The request did not arrive in time.", "Send it again over a faster connection.");
 
@@ -106,38 +112,57 @@ public record Failure(ErrorCode code, int status, String title, String sentence,
             "116",
             429,
             "Too many requests",
-            "This application takes no more requests from you for now.",
-            "Wait as long as Retry-After says. Its owner sees the limit with: statemesh apps traffic");
+            "You have exceeded a rate limit of this application.",
+            "Wait for the time in the Retry-After header. The owner can see the limit with: statemesh apps traffic");
     static final Failure NOT_ALLOWED = platform(
             "117",
             403,
             "Not allowed",
-            "This application is not open to your address.",
-            "Its owner sees that address with: statemesh apps traffic");
+            "This application does not allow your IP address.",
+            "The owner can see rejected addresses with: statemesh apps traffic");
     static final Failure PASSWORD_NEEDED = platform(
             "118",
             401,
-            "Password needed",
-            "This application wants a user name and its password.",
-            "Ask its owner for them.");
+            "Password required",
+            "This application requires a user name and a password.",
+            "Ask the owner of the application for credentials.");
     static final Failure CERTIFICATE_NEEDED = platform(
             "119",
             403,
-            "Certificate needed",
-            "This application wants a valid client certificate of its owner's authority.",
-            "Ask its owner for one, and connect anew.");
+            "Client certificate required",
+            "This application requires a valid client certificate from its owner's CA.",
+            "Ask the owner for a certificate, and reconnect with it.");
     static final Failure MISDIRECTED = platform(
             "120",
             421,
             "Misdirected",
             "This name is not served over this connection.",
-            "Open a connection of its own for it, over TCP, with the name in TLS.");
+            "Open a new TCP connection that sends this host name with SNI.");
     static final Failure AMBIGUOUS_PATH = platform(
             "121",
             400,
-            "Unclear path",
-            "The path can be read as another one, for which other rules hold.",
-            "Write it plainly: without dot elements, doubled slashes, needless escapes or capitals.");
+            "Ambiguous path",
+            "The path could be read as another path that has different access rules.",
+            "Use the path as it is configured, with the same case and no dot segments, repeated slashes or extra escapes.");
+
+    static final Failure ROUTE_REFUSED = platform(
+            "122",
+            500,
+            "Route not accepted",
+            "This path is closed because the router cannot apply its configuration.",
+            "The owner can see the reason with kubectl describe on the Ingress, route or Application.");
+    static final Failure NO_SUCH_BACKEND = platform(
+            "123",
+            500,
+            "No backend",
+            "The route refers to a backend that does not exist or is not permitted.",
+            "The owner can see the reason in the ResolvedRefs condition of the route.");
+    static final Failure BACKEND_TLS = platform(
+            "124",
+            502,
+            "Backend TLS failed",
+            "The TLS handshake with the replica failed.",
+            "The owner should check that the port serves HTTPS and that its certificate matches the BackendTLSPolicy.");
 
     private static Failure platform(String number, int status, String title, String sentence, String next) {
         return new Failure(
@@ -153,9 +178,9 @@ public record Failure(ErrorCode code, int status, String title, String sentence,
         return new Failure(
                 new ErrorCode("SM-INGRESS-201", ErrorKind.USER),
                 refusal.status(),
-                "Not understood",
+                "Invalid request",
                 "The request is not accepted: " + refusal.sentence() + ".",
-                "Use a client that speaks HTTP/1.1 as RFC 9112 has it.");
+                "Use a client that conforms to HTTP/1.1 (RFC 9112).");
     }
 
     /** An answer that a replica gave and that is not passed on for its form. */
@@ -167,8 +192,8 @@ public record Failure(ErrorCode code, int status, String title, String sentence,
                 MALFORMED_ANSWER.code,
                 MALFORMED_ANSWER.status,
                 MALFORMED_ANSWER.title,
-                "The replica's answer cannot be passed on: " + refusal.sentence() + ".",
-                "The owner of the application should correct what its program answers.");
+                "The replica's response cannot be forwarded: " + refusal.sentence() + ".",
+                "The owner of the application should correct its responses.");
     }
 
     /** Whether the same request may be answered in a moment. */

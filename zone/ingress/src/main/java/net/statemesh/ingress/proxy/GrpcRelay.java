@@ -76,7 +76,8 @@ final class GrpcRelay {
     }
 
     /** Starts a call; its head is not needed afterwards. */
-    void begin(PathRoute path, RequestHead head, boolean endOfStream, ClientConnection client) {
+    void begin(PathRoute path, RequestHead head, boolean endOfStream, ClientConnection peer) {
+        ClientConnection client = peer.clientOf(head, loop.trustedProxies());
         route = path;
         call = head.text(head.pathStart(), head.pathEnd());
         host = head.text(head.hostStart(), head.authorityEnd());

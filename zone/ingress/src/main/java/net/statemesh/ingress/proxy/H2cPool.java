@@ -15,6 +15,8 @@ import java.nio.channels.ClosedChannelException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import net.statemesh.ingress.route.Endpoint;
+import net.statemesh.ingress.tls.BackendContexts;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,13 +31,15 @@ final class H2cPool {
 
     private final RouterLoop loop;
     private final InetSocketAddress address;
+    private final Endpoint.@Nullable Transport transport;
     private final List<H2cConnection> connections = new ArrayList<>(1);
     private final ArrayDeque<Waiting> waiting = new ArrayDeque<>(1);
     private boolean connecting;
 
     private record Waiting(ChannelHandler handler, Promise<Http2StreamChannel> opened) {}
 
-    H2cPool(RouterLoop loop, InetSocketAddress address) {
+    H2cPool(RouterLoop loop, InetSocketAddress address, Endpoint.@Nullable Transport transport) {
+        this.transport = transport;
         this.loop = loop;
         this.address = address;
     }
@@ -135,6 +139,9 @@ final class H2cPool {
     private final class Http2ClientInitializer extends ChannelInitializer<Channel> {
         @Override
         protected void initChannel(Channel channel) {
+            if (transport != null && transport.tls()) {
+                channel.pipeline().addLast(BackendContexts.handler(transport.verified(), true, channel.alloc()));
+            }
             channel.pipeline()
                     .addLast(Http2FrameCodecBuilder.forClient()
                             .initialSettings(Http2Settings.defaultSettings()

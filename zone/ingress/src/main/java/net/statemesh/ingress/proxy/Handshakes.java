@@ -2,6 +2,7 @@
 package net.statemesh.ingress.proxy;
 
 import io.netty.buffer.ByteBufAllocator;
+import io.netty.handler.ssl.JdkSslContext;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslHandler;
 import java.util.concurrent.Executor;
@@ -14,8 +15,9 @@ import net.statemesh.ingress.tls.SniContexts;
  */
 record Handshakes(SniContexts contexts, Executor slowWork, boolean announcesHttp3) {
     SslHandler handler(SslContext context, ByteBufAllocator allocator) {
-        SslHandler handler =
-                contexts.usesBoringSsl() ? context.newHandler(allocator) : context.newHandler(allocator, slowWork);
+        SslHandler handler = context instanceof JdkSslContext
+                ? context.newHandler(allocator, slowWork)
+                : context.newHandler(allocator);
         // the sweep watches the time
         handler.setHandshakeTimeoutMillis(0);
         return handler;

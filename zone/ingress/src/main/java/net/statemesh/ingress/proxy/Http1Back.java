@@ -24,6 +24,8 @@ import org.jspecify.annotations.Nullable;
 final class Http1Back extends Swept {
     /** A machine that acknowledges nothing for so long is gone (tcp(7), TCP_USER_TIMEOUT). */
     private static final int UNACKNOWLEDGED_MILLIS = 10_000;
+    /** Less than any receive buffer holds, so a replica acknowledges this much without reading it. */
+    private static final int ALWAYS_ACKNOWLEDGED_BYTES = 16 << 10;
 
     private enum State {
         /** In the pool, or not connected yet. */
@@ -44,6 +46,7 @@ final class Http1Back extends Swept {
     private @Nullable ByteBuf pending;
     private State state = State.IDLE;
     private long remainingBytes;
+    private long sentBytes;
     private int idleSinceTick;
     private boolean pooled;
     private boolean sawBytes;
@@ -95,12 +98,28 @@ final class Http1Back extends Swept {
         sawBytes = false;
         answersHead = isHead;
         loop.roster().remove(this);
+        if (sentBytes > ALWAYS_ACKNOWLEDGED_BYTES) {
+            setUserTimeout(UNACKNOWLEDGED_MILLIS);
+        }
+        sentBytes = 0;
         send(head);
     }
 
     void send(ByteBuf data) {
         dirty = true;
+        boolean wasSmall = sentBytes <= ALWAYS_ACKNOWLEDGED_BYTES;
+        sentBytes += data.readableBytes();
+        if (wasSmall && sentBytes > ALWAYS_ACKNOWLEDGED_BYTES) {
+            // the kernel's timeout also runs while a busy replica keeps its window closed; the exchange has its own
+            setUserTimeout(0);
+        }
         writeLean(data);
+    }
+
+    private void setUserTimeout(int millis) {
+        if (context().channel() instanceof EpollSocketChannel socket && socket.isActive()) {
+            socket.config().setTcpUserTimeout(millis);
+        }
     }
 
     void flush() {

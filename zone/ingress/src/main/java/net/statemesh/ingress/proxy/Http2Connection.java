@@ -305,7 +305,7 @@ final class Http2Connection extends Swept {
             Http2Stream stream = begun(id);
             if (stream != null) {
                 stream.close();
-                require(abuse.mayReset(loop.tick()), Http2Error.ENHANCE_YOUR_CALM);
+                require(stream.isLingering() || abuse.mayReset(loop.tick()), Http2Error.ENHANCE_YOUR_CALM);
             }
         }
 

@@ -12,6 +12,8 @@ import org.jspecify.annotations.Nullable;
 /** One stream of HTTP/2, with its windows both ways (RFC 9113, 5.2). */
 final class Http2Stream extends StreamFront {
     static final int WINDOW_BYTES = 256 << 10;
+    /** How long the rest of an upload is read and discarded after its response is complete. */
+    private static final int LINGER_SECONDS = 3;
 
     final int id;
 
@@ -23,6 +25,7 @@ final class Http2Stream extends StreamFront {
     private boolean ends;
     private boolean isBlocked;
     private int blockedSinceTick;
+    private boolean isLingering;
     private boolean isClosed;
 
     /** What came while nobody took it; in one buffer, however small its frames were. */
@@ -59,6 +62,10 @@ final class Http2Stream extends StreamFront {
         if (uncreditedBytes > WINDOW_BYTES) {
             connection.credit(bytes);
             reset(Http2Error.FLOW_CONTROL_ERROR);
+        } else if (isLingering) {
+            connection.credit(bytes);
+            credit();
+            finish();
         } else if (reading && unread == null) {
             connection.credit(bytes);
             data(data.retainedSlice(), last);
@@ -72,7 +79,9 @@ final class Http2Stream extends StreamFront {
 
     void receivedTrailers(String lines) {
         clientEnded = true;
-        if (unread == null) {
+        if (isLingering) {
+            close();
+        } else if (unread == null) {
             trailers(lines);
         } else {
             unreadEnd = lines;
@@ -82,7 +91,7 @@ final class Http2Stream extends StreamFront {
     @Override
     public void readRequest(boolean wanted) {
         boolean resumes = wanted && !reading;
-        reading = wanted;
+        reading = wanted || isLingering;
         if (resumes) {
             // not inside whatever has asked for it
             loop.eventLoop().execute(this::readOn);
@@ -192,7 +201,7 @@ final class Http2Stream extends StreamFront {
     }
 
     private void drained() {
-        if (ends && !isClosed) {
+        if (ends && !isClosed && !isLingering) {
             if (lastFields == null) {
                 connection.output().data(id, Unpooled.EMPTY_BUFFER, 0, true);
             } else {
@@ -218,16 +227,42 @@ final class Http2Stream extends StreamFront {
 
     /** An answer that is whole has no exchange any more that would give up on a client that does not take it. */
     void sweepSending(int tick) {
-        if (isBlocked && ends && tick - blockedSinceTick >= loop.limits().responseIdleSeconds()) {
+        if (isLingering) {
+            if (tick - blockedSinceTick >= LINGER_SECONDS) {
+                reset(Http2Error.NO_ERROR);
+            }
+        } else if (isBlocked && ends && tick - blockedSinceTick >= loop.limits().responseIdleSeconds()) {
             reset(Http2Error.CANCEL);
         }
     }
 
+    /**
+     * The response is complete. RFC 9113, 8.1 allows stopping an unfinished upload with a reset right away, but some versions of curl then discard
+     * the response. The upload gets a moment to end by itself.
+     */
     private void finish() {
         if (clientEnded) {
             close();
-        } else {
+        } else if (isCall()) {
             reset(Http2Error.NO_ERROR);
+        } else if (!isLingering) {
+            isLingering = true;
+            blockedSinceTick = loop.tick();
+            reading = true;
+            dropUnread();
+            credit();
+        }
+    }
+
+    boolean isLingering() {
+        return isLingering;
+    }
+
+    private void dropUnread() {
+        if (unread != null) {
+            connection.credit(unread.readableBytes());
+            unread.release();
+            unread = null;
         }
     }
 
@@ -248,11 +283,7 @@ final class Http2Stream extends StreamFront {
         while (!unsent.isEmpty()) {
             unsent.remove().release();
         }
-        if (unread != null) {
-            connection.credit(unread.readableBytes());
-            unread.release();
-            unread = null;
-        }
+        dropUnread();
         closed();
     }
 }

@@ -67,6 +67,10 @@ final class RedirectFront extends Swept {
                     head.text(head.hostStart(), head.hostEnd()).toLowerCase(Locale.ROOT));
             if (challenge.matches() && !thumbprint.isEmpty()) {
                 answer(ctx, "HTTP/1.1 200 OK", "Content-Type: text/plain\r\n", challenge.group(1) + "." + thumbprint);
+            } else if (loop.routes().table().find(scratch, head.hostStart(), head.hostEnd()) == null) {
+                Failure unknown = Failure.NO_SUCH_HOST;
+                String body = head.is("HEAD") ? "" : unknown.code() + " " + unknown.sentence() + "\n";
+                answer(ctx, "HTTP/1.1 404 Not Found", "Content-Type: text/plain\r\n", body);
             } else {
                 redirect(ctx, head);
             }

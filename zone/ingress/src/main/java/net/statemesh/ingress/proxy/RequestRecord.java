@@ -30,6 +30,11 @@ final class RequestRecord {
         protocol = httpVersion;
     }
 
+    /** Behind a trusted proxy, each request may have another client. */
+    void client(byte[] address) {
+        client = address;
+    }
+
     /** Before {@link Exchange#begin}: what the head does not tell. */
     void request(int idLength, boolean isUpgrade) {
         requestIdLength = idLength;

@@ -4,6 +4,7 @@ package net.statemesh.ingress.proxy;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
+import java.net.InetAddress;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -14,6 +15,8 @@ import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import net.statemesh.api.ZoneSettings;
+import net.statemesh.api.route.AddressRange;
 import net.statemesh.ingress.Limits;
 import net.statemesh.ingress.http1.RequestHead;
 import net.statemesh.ingress.http1.ResponseHead;
@@ -54,6 +57,8 @@ public final class RouterLoop {
     private final FairShares shares = new FairShares(next -> later(0, next));
     private final HandshakeTurns handshakes = new HandshakeTurns(next -> later(0, next));
     private byte[] fieldBlock = new byte[0];
+    private List<String> trustedTexts = List.of();
+    private List<AddressRange> trustedProxies = List.of();
     private int tick;
     private boolean stopping;
 
@@ -194,6 +199,22 @@ public final class RouterLoop {
 
     Routes routes() {
         return routes.get();
+    }
+
+    /** The zone's setting, parsed when it changes. */
+    List<AddressRange> trustedProxies() {
+        ZoneSettings zone = routes().zone();
+        List<String> texts = zone == null ? List.of() : zone.edge().trustedProxies();
+        if (!texts.equals(trustedTexts)) {
+            trustedTexts = texts;
+            trustedProxies = AddressRange.of(texts);
+        }
+        return trustedProxies;
+    }
+
+    /** A trusted proxy connects for many clients, so the limits for one address do not apply to it. */
+    boolean isTrustedProxy(InetAddress peer) {
+        return AddressRange.anyHas(trustedProxies(), peer);
     }
 
     ReplicaStates replicas() {

@@ -39,6 +39,9 @@ final class Routing {
         if (path == null) {
             return Failure.NO_SUCH_PATH;
         }
+        if (path.isRefused()) {
+            return Failure.ROUTE_REFUSED;
+        }
         if (host.isAmbiguous(path, head)) {
             return Failure.AMBIGUOUS_PATH;
         }

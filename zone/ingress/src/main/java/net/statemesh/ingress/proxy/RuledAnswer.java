@@ -4,6 +4,7 @@ package net.statemesh.ingress.proxy;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.buffer.Unpooled;
+import java.net.HttpURLConnection;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.function.IntPredicate;
@@ -17,12 +18,14 @@ import net.statemesh.ingress.route.Endpoint;
 import net.statemesh.ingress.route.PathRoute;
 import net.statemesh.ingress.rules.CorsPolicy;
 import net.statemesh.ingress.rules.Gzip;
+import net.statemesh.ingress.rules.GzipTags;
 import net.statemesh.ingress.rules.Rules;
 import org.jspecify.annotations.Nullable;
 
 /** Stands between an exchange and its client, and makes of the answer what the route's rules say. The router's own answers pass here too. */
 final class RuledAnswer implements Front {
     private static final byte[] ETAG = Ascii.bytes("etag");
+    private static final byte[] LOCATION = Ascii.bytes("location");
     private static final byte[] RANGES = Ascii.bytes("accept-ranges");
     private static final byte[] OF_CORS = Ascii.bytes("access-control-");
     private static final byte[] OF_CONTENT = Ascii.bytes("content-");
@@ -30,12 +33,17 @@ final class RuledAnswer implements Front {
     private final RouterLoop loop;
     private final Front client;
     private final Exchange exchange;
+    private final PathRoute route;
     private final Rules rules;
     private final Throttle throttle;
     private final @Nullable Stickiness stickiness;
     private final String corsLines;
     private final boolean takesGzip;
     private final boolean takesPages;
+    private final boolean revalidatesGzip;
+    /** Of the request; null unless locations must be mapped back. */
+    private final @Nullable String authority;
+
     private @Nullable Gzip gzip;
     private boolean isReplaced;
 
@@ -50,6 +58,7 @@ final class RuledAnswer implements Front {
         this.loop = loop;
         this.client = client;
         this.exchange = exchange;
+        this.route = route;
         this.rules = rules;
         RouteRules written = rules.written();
         CorsPolicy cors = rules.cors();
@@ -57,6 +66,10 @@ final class RuledAnswer implements Front {
         stickiness = Boolean.TRUE.equals(written.sticky()) ? new Stickiness(route, request) : null;
         corsLines = cors == null ? "" : cors.lines(request.value("origin"));
         takesGzip = Boolean.TRUE.equals(written.compress()) && Gzip.isAcceptedBy(request);
+        revalidatesGzip = takesGzip && GzipTags.areIn(request.value("if-none-match"));
+        authority = written.rewritePath() == null || route.replacesWholePath()
+                ? null
+                : request.text(request.hostStart(), request.authorityEnd());
         takesPages = !written.pages().isEmpty() && !ErrorPage.wantsJson(request.value("accept"));
     }
 
@@ -75,17 +88,32 @@ final class RuledAnswer implements Front {
         }
         boolean suitsGzip = Boolean.TRUE.equals(rules.written().compress()) && Gzip.suits(head);
         gzip = suitsGzip && takesGzip && hasBody ? loop.compressors().take(PooledByteBufAllocator.DEFAULT) : null;
-        String lines = lines() + (suitsGzip ? "Vary: Accept-Encoding\r\n" : "");
-        if (gzip == null) {
-            client.responseHead(loop.edits().edit(head, field -> drops(head, field), lines), hasBody, bytesAtHand);
-            return;
+        CorsPolicy cors = rules.cors();
+        String location = publicLocation(head);
+        boolean retags = gzip != null || (revalidatesGzip && head.status() == HttpURLConnection.HTTP_NOT_MODIFIED);
+        String tag = retags ? head.value("etag") : "";
+        String lines = lines()
+                + (suitsGzip ? "Vary: Accept-Encoding\r\n" : "")
+                + (cors == null ? "" : cors.exposedLines(head))
+                + (location.isEmpty() ? "" : "Location: " + location + "\r\n")
+                + (gzip == null ? "" : "Content-Encoding: gzip\r\n")
+                + (tag.isEmpty() ? "" : "ETag: " + GzipTags.compressed(tag) + "\r\n");
+        IntPredicate drops = field -> drops(head, field)
+                || (!location.isEmpty() && head.isNamed(field, LOCATION))
+                || (retags && head.isNamed(field, ETAG))
+                || (gzip != null && (isOfBody(head, field) || head.isNamed(field, RANGES)));
+        client.responseHead(loop.edits().edit(head, drops, lines), hasBody, bytesAtHand);
+    }
+
+    /** Empty if the response keeps its location. The router's own redirects are public paths already. */
+    private String publicLocation(ResponseHead head) {
+        String location = authority == null || exchange.record().endpoint() == null ? "" : head.value("location");
+        if (authority == null || location.isEmpty()) {
+            return "";
         }
-        // other bytes must not have the same strong tag (RFC 9110, 8.8.3.3)
-        String tag = head.value("etag");
-        lines += "Content-Encoding: gzip\r\n"
-                + (tag.isEmpty() ? "" : "ETag: " + (tag.startsWith("W/") ? "" : "W/") + tag + "\r\n");
-        IntPredicate drops = field -> drops(head, field) || isOfBody(head, field) || head.isNamed(field, RANGES);
-        client.responseHead(loop.edits().edit(head, drops, lines), true, bytesAtHand);
+        String mapped = ReverseRewrite.of(
+                location, route, authority, loop.routes().table().find(route.host()));
+        return mapped.equals(location) ? "" : mapped;
     }
 
     /** What the replica still sends is read and dropped, so that its connection can be used again. */

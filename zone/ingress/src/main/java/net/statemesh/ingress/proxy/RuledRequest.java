@@ -2,6 +2,8 @@
 package net.statemesh.ingress.proxy;
 
 import java.net.HttpURLConnection;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -15,6 +17,7 @@ import net.statemesh.ingress.route.PathRoute;
 import net.statemesh.ingress.rules.ClientAuthority;
 import net.statemesh.ingress.rules.CorsPolicy;
 import net.statemesh.ingress.rules.Gate;
+import net.statemesh.ingress.rules.GzipTags;
 import net.statemesh.ingress.rules.Passwords;
 import net.statemesh.ingress.rules.Rules;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +31,7 @@ final class RuledRequest {
 
     private static final int REDIRECT_STATUS = 307;
     private static final byte[] AUTHORIZATION = Ascii.bytes("authorization");
+    private static final List<String> CONDITIONS = List.of("if-match", "if-none-match");
     private static final OwnAnswer NO_PASSWORD = OwnAnswer.of(
             Failure.PASSWORD_NEEDED, "WWW-Authenticate: Basic realm=\"restricted\", charset=\"UTF-8\"\r\n");
 
@@ -36,6 +40,9 @@ final class RuledRequest {
     private final Rules rules;
     private final ClientConnection client;
     private final @Nullable OwnAnswer verdict;
+    /** Names of the conditional headers that {@link #lines} replaces. */
+    private final List<byte[]> retagged = new ArrayList<>();
+
     private String lines;
     private Passwords.@Nullable Login login;
     private long pauseNanos;
@@ -46,7 +53,17 @@ final class RuledRequest {
         this.rules = rules;
         this.client = client;
         lines = rules.request().lines();
+        if (Boolean.TRUE.equals(rules.written().compress())) {
+            CONDITIONS.forEach(name -> retag(name, head.value(name)));
+        }
         verdict = judge(head);
+    }
+
+    private void retag(String name, String tags) {
+        if (GzipTags.areIn(tags)) {
+            retagged.add(Ascii.bytes(name));
+            lines += name + ": " + GzipTags.original(tags) + "\r\n";
+        }
     }
 
     private @Nullable OwnAnswer judge(RequestHead head) {
@@ -130,6 +147,11 @@ final class RuledRequest {
     }
 
     boolean drops(Fields head, int field) {
+        for (int i = 0; i < retagged.size(); i++) {
+            if (head.isNamed(field, retagged.get(i))) {
+                return true;
+            }
+        }
         return rules.request().drops(head, field) || (login != null && head.isNamed(field, AUTHORIZATION));
     }
 

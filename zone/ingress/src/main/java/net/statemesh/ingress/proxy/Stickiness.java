@@ -2,19 +2,26 @@
 package net.statemesh.ingress.proxy;
 
 import java.util.List;
+import net.statemesh.api.route.Cors;
 import net.statemesh.ingress.http1.RequestHead;
 import net.statemesh.ingress.route.Endpoint;
 import net.statemesh.ingress.route.PathRoute;
+import net.statemesh.ingress.rules.Rules;
 import org.jspecify.annotations.Nullable;
 
 /** The cookie that keeps a visitor with one replica. It means the same to every router, and tells the visitor nothing. */
 final class Stickiness {
     private final String name;
     private final String sent;
+    private final String sameSite;
 
     Stickiness(PathRoute route, RequestHead request) {
-        // routes of one host do not overwrite each other's
-        name = "statemesh-" + Integer.toHexString(route.application().hashCode()) + "=";
+        // routes to different backends must not overwrite each other's cookie
+        name = "statemesh-" + Integer.toHexString(route.backendName().hashCode()) + "=";
+        Rules rules = route.rules();
+        Cors cors = rules == null ? null : rules.written().cors();
+        // browsers that block third-party cookies still accept partitioned ones
+        sameSite = cors != null && Boolean.TRUE.equals(cors.credentials()) ? "None; Partitioned" : "Lax";
         String cookies = request.value("cookie");
         int at = cookies.indexOf(name);
         int end = at < 0 ? -1 : cookies.indexOf(';', at);
@@ -34,7 +41,9 @@ final class Stickiness {
     /** Empty where the visitor has it already. */
     String lineFor(Endpoint replica) {
         String mark = mark(replica);
-        return mark.equals(sent) ? "" : "Set-Cookie: " + name + mark + "; Path=/; Secure; HttpOnly; SameSite=Lax\r\n";
+        return mark.equals(sent)
+                ? ""
+                : "Set-Cookie: " + name + mark + "; Path=/; Secure; HttpOnly; SameSite=" + sameSite + "\r\n";
     }
 
     private static String mark(Endpoint replica) {

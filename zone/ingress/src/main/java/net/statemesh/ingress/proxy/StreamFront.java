@@ -56,6 +56,11 @@ abstract class StreamFront implements Front {
 
     abstract boolean isReading();
 
+    /** Whether the request is a gRPC call. */
+    final boolean isCall() {
+        return relay != null;
+    }
+
     void sendHead(ResponseHead head, boolean last) {
         sendFields(StreamHeads.response(head), last);
     }

@@ -33,18 +33,26 @@ final class StreamHeads {
 
     /** Of a gRPC call, from the head that a replica of HTTP/1 would get; takes over the buffer. */
     static Http2Headers call(ByteBuf forwarded, int maxFields) {
+        return request(parsed(forwarded, maxFields)).add("te", "trailers");
+    }
+
+    /** Reads a head that the router wrote for a replica; takes over the buffer. */
+    static RequestHead parsed(ByteBuf forwarded, int maxFields) {
         byte[] bytes = ByteBufUtil.getBytes(forwarded);
         forwarded.release();
         RequestHead head = new RequestHead(maxFields);
         if (head.parse(bytes, 0, bytes.length) <= 0) {
             throw new IllegalStateException("the router has written a head that it does not accept");
         }
+        return head;
+    }
+
+    static Http2Headers request(RequestHead head) {
         return fields(head, field -> passes(head, field) && head.name(field) != FieldName.HOST)
                 .method(head.text(head.start(), head.methodEnd()))
                 .scheme("http")
                 .authority(head.text(head.hostStart(), head.authorityEnd()))
-                .path(head.target(0))
-                .add("te", "trailers");
+                .path(head.target(0));
     }
 
     private static Http2Headers fields(Fields head, IntPredicate passes) {

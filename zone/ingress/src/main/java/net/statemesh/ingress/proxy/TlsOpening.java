@@ -86,7 +86,7 @@ final class TlsOpening extends Opening {
         } else if (relayed != null && relayed.handling().protocol() == Entrypoint.Protocol.PASSTHROUGH) {
             context().pipeline().addLast(new TcpRelay(loop, relayed, addresses, isPostgres));
             handOver();
-        } else if (loop.meter().clients().mayShakeHands(ip)) {
+        } else if (loop.isTrustedProxy(ip) || loop.meter().clients().mayShakeHands(ip)) {
             shakeHands(name, host, relayed);
         } else {
             loop.metrics().connectionsRefused++;

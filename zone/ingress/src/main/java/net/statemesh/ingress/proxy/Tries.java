@@ -2,6 +2,7 @@
 package net.statemesh.ingress.proxy;
 
 import io.netty.channel.ConnectTimeoutException;
+import javax.net.ssl.SSLException;
 import net.statemesh.ingress.route.Endpoint;
 import net.statemesh.ingress.route.PathRoute;
 import org.jspecify.annotations.Nullable;
@@ -45,6 +46,10 @@ final class Tries {
             return loop.pool(accustomed);
         }
         PathRoute share = count == 0 ? target.nextShare() : target;
+        if (share.endpointCount() == 0 && !share.equals(target)) {
+            lastFailure = Failure.NO_SUCH_BACKEND;
+            return null;
+        }
         BackPool chosen = choose(share);
         if (chosen == null && !share.equals(target)) {
             chosen = choose(target);
@@ -66,6 +71,10 @@ final class Tries {
         loop.metrics().connectFailures++;
         boolean timedOut = cause instanceof ConnectTimeoutException;
         worthAnotherRound |= timedOut;
+        if (cause instanceof SSLException) {
+            failed(replica, Failure.BACKEND_TLS);
+            return;
+        }
         failed(
                 replica,
                 timedOut
@@ -80,7 +89,7 @@ final class Tries {
 
     /** Why {@link #next} found nobody. */
     Failure lastFailure(PathRoute target) {
-        if (target.endpointCount() > 0) {
+        if (target.endpointCount() > 0 || lastFailure.equals(Failure.NO_SUCH_BACKEND)) {
             return lastFailure;
         }
         return target.isStopped() ? Failure.STOPPED : Failure.NO_READY_REPLICA;

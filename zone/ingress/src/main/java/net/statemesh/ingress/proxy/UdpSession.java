@@ -11,10 +11,18 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.FixedRecvByteBufAllocator;
+import io.netty.channel.IoEventLoop;
+import io.netty.channel.epoll.Epoll;
+import io.netty.channel.epoll.EpollChannelOption;
+import io.netty.channel.epoll.EpollDatagramChannel;
+import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.channel.socket.DatagramChannel;
 import io.netty.channel.socket.DatagramPacket;
+import io.netty.channel.unix.Socket;
 import io.netty.util.ReferenceCountUtil;
+import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
 import java.util.Objects;
 import net.statemesh.ingress.opening.ProxyHeader;
 import net.statemesh.ingress.route.Demand;
@@ -34,6 +42,7 @@ final class UdpSession extends ChannelInboundHandlerAdapter {
 
     private static final int MAX_DATAGRAM_BYTES = 65_535;
     private static final int OK_STATUS = 200;
+    private static final ByteBuffer NOTHING = ByteBuffer.allocateDirect(1);
 
     private final RouterLoop loop;
     private final BackPool replica;
@@ -65,8 +74,18 @@ final class UdpSession extends ChannelInboundHandlerAdapter {
         hold = demand == null ? null : Hold.begin(loop, demand, () -> {});
         throttle = new Throttle(loop, route.rules(), client.getAddress(), () -> {});
         replica.requestStarted();
-        back = sockets.clone().handler(this).connect(replica.address());
+        back = withEmptyDatagrams(sockets.clone()).handler(this).connect(replica.address());
         introduce();
+    }
+
+    /** On a connected socket, Netty sees an empty datagram only through recvmmsg, which it uses when the buffer has space for two. */
+    private static Bootstrap withEmptyDatagrams(Bootstrap socket) {
+        return Epoll.isAvailable()
+                        && socket.config().group() instanceof IoEventLoop io
+                        && io.isIoType(EpollIoHandler.class)
+                ? socket.option(EpollChannelOption.MAX_DATAGRAM_PAYLOAD_SIZE, MAX_DATAGRAM_BYTES)
+                        .option(ChannelOption.RECVBUF_ALLOCATOR, new FixedRecvByteBufAllocator(2 * MAX_DATAGRAM_BYTES))
+                : socket;
     }
 
     private void introduce() {
@@ -117,7 +136,13 @@ final class UdpSession extends ChannelInboundHandlerAdapter {
                 ? data
                 : Unpooled.wrappedBuffer(
                         new ProxyHeader(client, (InetSocketAddress) front.localAddress()).v2(true), data);
-        back.addListener(_ -> send(back.channel(), whole));
+        back.addListener(_ -> {
+            if (whole.isReadable()) {
+                send(back.channel(), whole);
+            } else {
+                sendEmpty(back.channel(), whole, replica.address());
+            }
+        });
     }
 
     @Override
@@ -141,7 +166,23 @@ final class UdpSession extends ChannelInboundHandlerAdapter {
         creditBytes -= bytes;
         sentBytes += data.readableBytes();
         throttle.sent(bytes);
-        send(front, new DatagramPacket(data, client));
+        if (data.isReadable()) {
+            send(front, new DatagramPacket(data, client));
+        } else {
+            sendEmpty(front, data, client);
+        }
+    }
+
+    /** Netty skips writes without content, so this goes to the socket directly. The transport of the JDK offers no such way. */
+    private void sendEmpty(Channel channel, ByteBuf empty, InetSocketAddress to) {
+        empty.release();
+        if (channel instanceof EpollDatagramChannel epoll && epoll.isActive() && epoll.fd() instanceof Socket socket) {
+            try {
+                socket.sendTo(NOTHING, 0, 0, to.getAddress(), to.getPort());
+            } catch (IOException _) {
+                loop.metrics().connectFailures++;
+            }
+        }
     }
 
     /** Nothing queues up: late is worse than lost. */

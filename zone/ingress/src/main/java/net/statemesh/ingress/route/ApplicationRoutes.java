@@ -17,6 +17,9 @@ import net.statemesh.api.application.Application;
 import net.statemesh.api.application.ApplicationSpec;
 import net.statemesh.api.application.ApplicationStatus;
 import net.statemesh.api.application.Entrypoint;
+import net.statemesh.api.route.Refused;
+import net.statemesh.api.route.RoutePath;
+import net.statemesh.api.validation.RuleValidation;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +31,7 @@ import org.jspecify.annotations.Nullable;
  * @param alive endpoints of every replica that has not ended, ready or not: what leaves this list is drained
  * @param stopped whether no replicas are wanted
  * @param aliasOf of a {@link DomainRoutes domain}, whose name stands in {@code application}: its application
+ * @param mirrorOf for a domain, the generated host whose routes it serves
  */
 public record ApplicationRoutes(
         String project,
@@ -36,10 +40,11 @@ public record ApplicationRoutes(
         List<PathClaim> paths,
         List<Endpoint> alive,
         boolean stopped,
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String aliasOf) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String aliasOf,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String mirrorOf) {
     /** Applications before Ingresses, then older first; names decide between applications of one moment, so that every router decides alike. */
     public static final Comparator<ApplicationRoutes> OLDEST_FIRST = Comparator.<ApplicationRoutes, Boolean>comparing(
-                    routes -> routes.application.startsWith(IngressRoutes.PREFIX))
+                    ApplicationRoutes::isIngress)
             .thenComparingLong(routes -> routes.createdMillis)
             .thenComparing(routes -> routes.project)
             .thenComparing(routes -> routes.application);
@@ -47,6 +52,18 @@ public record ApplicationRoutes(
     public ApplicationRoutes {
         paths = List.copyOf(paths);
         alive = List.copyOf(alive);
+    }
+
+    /** Without a mirrored host. */
+    public ApplicationRoutes(
+            String project,
+            String application,
+            long createdMillis,
+            List<PathClaim> paths,
+            List<Endpoint> alive,
+            boolean stopped,
+            @Nullable String aliasOf) {
+        this(project, application, createdMillis, paths, alive, stopped, aliasOf, null);
     }
 
     /** Of an application or an Ingress. */
@@ -109,6 +126,14 @@ public record ApplicationRoutes(
                 String host, String path, boolean exact, int port, Balancing balancing, List<Endpoint> endpoints) {
             this(host, path, exact, port, balancing, endpoints, null);
         }
+
+        PathClaim on(String otherHost) {
+            return new PathClaim(otherHost, path, exact, port, balancing, endpoints, scaled, handling);
+        }
+    }
+
+    boolean isIngress() {
+        return application.startsWith(IngressRoutes.PREFIX);
     }
 
     /** Unique in the zone. */
@@ -141,15 +166,18 @@ public record ApplicationRoutes(
             for (Entrypoint entrypoint : spec.entrypoints()) {
                 String host = heldHost(application, entrypoint, zone);
                 if (host != null) {
+                    RoutePath place = entrypoint.routePath();
+                    Handling handling = handling(application, entrypoint, ready);
+                    boolean isServed = handling.refused() == null;
                     paths.add(new PathClaim(
                             host,
-                            entrypoint.path(),
-                            entrypoint.pathType() == Entrypoint.PathType.EXACT,
+                            place.path(),
+                            place.exact(),
                             entrypoint.port(),
                             balancing,
-                            Replicas.endpoints(ready, entrypoint),
-                            Scaled.of(application),
-                            handling(application, entrypoint, ready)));
+                            isServed ? Replicas.endpoints(ready, entrypoint) : List.of(),
+                            isServed ? Scaled.of(application) : null,
+                            handling));
                     alive.addAll(Replicas.endpoints(replicas, entrypoint));
                 }
             }
@@ -163,7 +191,17 @@ public record ApplicationRoutes(
                 stopped);
     }
 
+    /** Routers see a spec before the master has validated it. An entrypoint with invalid rules is closed, because one of them may be a guard. */
     private static Handling handling(Application application, Entrypoint entrypoint, List<Pod> ready) {
+        Refused pattern = entrypoint.routePath().refused();
+        if (pattern != null) {
+            return Handling.refusing(entrypoint.speaks(), pattern.extent(), null);
+        }
+        if (entrypoint.rules() != null
+                && !RuleValidation.check("rules", entrypoint.rules(), entrypoint.speaks())
+                        .isEmpty()) {
+            return Handling.refusing(entrypoint.speaks(), Refused.Extent.PATH, null);
+        }
         Handling handling = Handling.of(entrypoint.speaks(), entrypoint.proxyProtocol(), entrypoint.rules());
         ApplicationStatus status = application.getStatus();
         return status.canaryPercent() == null

@@ -2,6 +2,8 @@
 package net.statemesh.ingress.route;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import io.netty.handler.codec.http.QueryStringDecoder;
 import java.util.List;
 import java.util.Map;
@@ -9,18 +11,43 @@ import java.util.Objects;
 import net.statemesh.api.application.Absent;
 import net.statemesh.api.route.RequestMatch;
 import net.statemesh.ingress.http1.RequestHead;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a router needs of a {@link net.statemesh.api.ingress.Branch}.
  *
  * @param shares empty where all replicas are alike
+ * @param timeoutMillis how long a backend may take to start its response; null for the usual timeout
+ * @param backend names the Services behind the path where sticky sessions must tell them apart
  */
 @JsonInclude(JsonInclude.Include.NON_DEFAULT)
-public record Branching(RequestMatch match, List<Share> shares, boolean wholePath) {
+public record Branching(
+        RequestMatch match,
+        List<Share> shares,
+        boolean wholePath,
+        @Nullable Integer timeoutMillis,
+        @Nullable String backend) {
     static final Branching NONE = new Branching(RequestMatch.ANY, List.of(), false);
 
-    /** Replicas that get {@code weight} of so many requests as all weights make together. */
-    public record Share(int weight, List<Endpoint> endpoints) {}
+    /**
+     * Replicas that get {@code weight} requests out of the sum of all weights.
+     *
+     * @param missing whether the backend does not exist, so that these requests get an error
+     */
+    public record Share(
+            int weight,
+            List<Endpoint> endpoints,
+
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
+            boolean missing) {
+        public Share(int weight, List<Endpoint> endpoints) {
+            this(weight, endpoints, false);
+        }
+    }
+
+    public Branching(RequestMatch match, List<Share> shares, boolean wholePath) {
+        this(match, shares, wholePath, null, null);
+    }
 
     public Branching {
         match = Objects.requireNonNullElse(match, RequestMatch.ANY);

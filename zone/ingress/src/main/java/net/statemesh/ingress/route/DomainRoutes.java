@@ -36,15 +36,7 @@ final class DomainRoutes {
                 domain.getStatus() == null ? null : domain.getStatus().provenFor();
         List<ApplicationRoutes.PathClaim> paths = application.paths().stream()
                 .filter(path -> path.host().equals(provenFor))
-                .map(path -> new ApplicationRoutes.PathClaim(
-                        name,
-                        path.path(),
-                        path.exact(),
-                        path.port(),
-                        path.balancing(),
-                        path.endpoints(),
-                        path.scaled(),
-                        path.handling()))
+                .map(path -> path.on(name))
                 .toList();
         return paths.isEmpty() || CustomDomain.refusal(name, zone).isPresent()
                 ? Optional.empty()
@@ -55,6 +47,7 @@ final class DomainRoutes {
                         paths,
                         application.alive(),
                         application.stopped(),
-                        application.application()));
+                        application.application(),
+                        provenFor));
     }
 }

@@ -52,6 +52,12 @@ final class DomainWatch implements AutoCloseable {
         return domains.hasSynced();
     }
 
+    /** Whether a project has proven that it controls a domain. */
+    boolean isVerified(String project, String name) {
+        CustomDomain domain = domains.getStore().getByKey(ApplicationRoutes.key(project, name));
+        return domain != null && domain.verified();
+    }
+
     /** These keys of domains, and those of the domains of these applications. */
     Set<String> touchedBy(Collection<String> keys) {
         return keys.stream()

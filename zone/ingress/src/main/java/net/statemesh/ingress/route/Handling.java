@@ -5,6 +5,8 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import net.statemesh.api.application.Absent;
 import net.statemesh.api.application.Entrypoint;
+import net.statemesh.api.route.Precedence;
+import net.statemesh.api.route.Refused;
 import net.statemesh.api.route.RouteRules;
 import net.statemesh.api.validation.RuleValidation;
 import org.jspecify.annotations.Nullable;
@@ -13,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * What an entrypoint asks for beyond plain HTTP.
  *
  * @param canary names of the replicas that get {@code canaryPercent} of the requests together
+ * @param refused set if the configuration cannot be applied, so that requests get an error
  */
 @JsonInclude(JsonInclude.Include.NON_DEFAULT)
 public record Handling(
@@ -21,11 +24,23 @@ public record Handling(
         @Nullable RouteRules rules,
         List<String> canary,
         int canaryPercent,
-        @Nullable Branching branching) {
+        @Nullable Branching branching,
+        Refused.@Nullable Extent refused) {
     public static final Handling PLAIN = of(Entrypoint.Protocol.HTTP, null, null);
 
     public Handling {
         canary = Absent.list(canary);
+    }
+
+    /** For a path that is served. */
+    public Handling(
+            Entrypoint.Protocol protocol,
+            Entrypoint.@Nullable ProxyProtocol proxyProtocol,
+            @Nullable RouteRules rules,
+            List<String> canary,
+            int canaryPercent,
+            @Nullable Branching branching) {
+        this(protocol, proxyProtocol, rules, canary, canaryPercent, branching, null);
     }
 
     /** Of a path that has nothing but its place. */
@@ -50,12 +65,15 @@ public record Handling(
     }
 
     public Handling withCanary(List<String> replicas, int percent) {
-        return new Handling(protocol, proxyProtocol, rules, replicas, percent, branching);
+        return new Handling(protocol, proxyProtocol, rules, replicas, percent, branching, refused);
     }
 
-    /** Of a branch, whose rules were checked. */
-    Handling with(@Nullable RouteRules own, Branching branch) {
-        return new Handling(protocol, proxyProtocol, own, canary, canaryPercent, branch);
+    static Handling refusing(Entrypoint.Protocol protocol, Refused.Extent extent, @Nullable Branching branching) {
+        return new Handling(protocol, null, null, List.of(), 0, branching, extent);
+    }
+
+    Precedence precedence() {
+        return Precedence.of(rules, refused);
     }
 
     static Branching branchingOf(@Nullable Handling handling) {

@@ -1,21 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.ingress.route;
 
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.stream.Stream;
 import net.statemesh.api.application.Entrypoint;
 import net.statemesh.api.route.RequestMatch;
 import net.statemesh.ingress.http1.Ascii;
 import net.statemesh.ingress.http1.RequestHead;
-import net.statemesh.ingress.rules.PlainPath;
 import net.statemesh.ingress.rules.Rules;
 import org.jspecify.annotations.Nullable;
 
@@ -26,7 +21,7 @@ public final class HostRoutes {
     private final int hash;
     private final PathRoute[] routes;
     private final boolean isHttp;
-    private final boolean hasRules;
+    private final @Nullable Guards guards;
     private final boolean readsQuery;
     private final boolean asksForCertificates;
 
@@ -38,39 +33,16 @@ public final class HostRoutes {
         isHttp = routes.stream().allMatch(route -> route.handling().protocol() == Entrypoint.Protocol.HTTP);
         List<Rules> rules =
                 routes.stream().map(PathRoute::rules).filter(Objects::nonNull).toList();
-        hasRules = !rules.isEmpty();
+        guards = Guards.of(routes);
         readsQuery = routes.stream().anyMatch(route -> !route.match().query().isEmpty());
         asksForCertificates = rules.stream().anyMatch(each -> each.authority() != null);
     }
 
-    /**
-     * Decides who answers for a host: the project that claimed it first, and in it for each path the older application. A host that is not one of HTTP has one route.
-     *
-     * @param claimants in the order of {@link ApplicationRoutes#OLDEST_FIRST}; at least one
-     * @param previous routes of this host so far, whose unchanged parts are kept
-     */
+    /** @param previous the routes of this host so far; those that have not changed are kept */
     static HostRoutes assemble(
-            String host, Iterable<ApplicationRoutes> claimants, @Nullable HostRoutes previous, Demands demands) {
-        String owner = null;
-        Set<List<Object>> taken = new HashSet<>();
+            String host, List<HostPaths.Claimed> paths, @Nullable HostRoutes previous, Demands demands) {
         List<PathRoute> routes = new ArrayList<>();
-        for (ApplicationRoutes claimant : claimants) {
-            owner = owner == null ? claimant.project() : owner;
-            for (ApplicationRoutes.PathClaim claim : claimant.paths()) {
-                boolean wanted = claim.host().equals(host) && owner.equals(claimant.project());
-                boolean fits = routes.isEmpty()
-                        || (speaksHttp(claim.handling())
-                                && speaksHttp(routes.getFirst().handling()));
-                if (wanted
-                        && fits
-                        && taken.add(List.of(
-                                claim.exact(),
-                                claim.path(),
-                                Handling.branchingOf(claim.handling()).match()))) {
-                    routes.add(kept(previous, claimant, claim, demands));
-                }
-            }
-        }
+        paths.forEach(path -> routes.add(kept(previous, path.by(), path.claim(), demands)));
         routes.sort(Comparator.comparing(PathRoute::isExact)
                 .thenComparingInt(PathRoute::pathLength)
                 .thenComparing(route -> !route.path().isEmpty())
@@ -98,10 +70,6 @@ public final class HostRoutes {
                                 ? null
                                 : demands.of(claim.scaled().application()),
                         before);
-    }
-
-    private static boolean speaksHttp(@Nullable Handling handling) {
-        return handling == null || handling.protocol() == Entrypoint.Protocol.HTTP;
     }
 
     /** The route for the path {@code bytes[from, to)}, without query; null when none fits. */
@@ -138,30 +106,7 @@ public final class HostRoutes {
     }
 
     private boolean isAmbiguous(PathRoute found, byte[] bytes, int from, int to, @Nullable RequestHead request) {
-        if (!hasRules) {
-            return false;
-        }
-        boolean isPlain = PlainPath.isPlain(bytes, from, to);
-        if (isPlain && !Ascii.hasUpperCase(bytes, from, to)) {
-            return false;
-        }
-        Rules rules = found.rules();
-        String path = new String(bytes, from, to - from, StandardCharsets.ISO_8859_1);
-        if (!isPlain && rules != null && rules.written().rewritePath() != null && PlainPath.climbs(path)) {
-            return true;
-        }
-        String plain = isPlain ? path : PlainPath.of(path);
-        return routes.length > 1
-                && (isGuardedElsewhere(found, plain, request)
-                        || isGuardedElsewhere(found, plain.toLowerCase(Locale.ROOT), request));
-    }
-
-    private boolean isGuardedElsewhere(PathRoute found, String path, @Nullable RequestHead request) {
-        PathRoute other = find(Ascii.bytes(path), 0, path.length(), request);
-        Rules rules = other == null || other.equals(found) ? null : other.rules();
-        return rules != null
-                && rules.guards()
-                && !rules.written().equals(found.handling().rules());
+        return guards != null && guards.areBypassed(found, bytes, from, to, request);
     }
 
     /** The route of whole TCP connections; null for any other host. */

@@ -9,19 +9,26 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import net.statemesh.api.Hostnames;
 import net.statemesh.api.Labels;
 import net.statemesh.api.ZoneSettings;
 import net.statemesh.api.application.Application;
+import net.statemesh.api.application.ApplicationStatus;
 import net.statemesh.api.application.Entrypoint;
 import net.statemesh.api.ingress.Branch;
 import net.statemesh.api.ingress.IngressClasses;
 import net.statemesh.api.ingress.IngressNames;
 import net.statemesh.api.ingress.IngressPath;
 import net.statemesh.api.ingress.IngressRules;
+import net.statemesh.api.route.BackendTls;
+import net.statemesh.api.route.RouteRules;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,48 +46,54 @@ record IngressRoutes(
     /** Before the name of an Ingress where an application's would stand; no name has a slash. */
     static final String PREFIX = "ingress/";
 
+    private static final int PERCENT = 100;
+
     static String key(Ingress ingress) {
         return ApplicationRoutes.key(
                 ingress.getMetadata().getNamespace(),
                 PREFIX + ingress.getMetadata().getName());
     }
 
-    /** Those of the hosts that the master has granted. */
+    /** For a project without verified domains. */
     static List<IngressPath> granted(Ingress ingress, ZoneSettings zone) {
-        List<String> held = IngressNames.held(ingress);
-        return held.isEmpty() || !IngressClasses.mayBeOurs(ingress)
-                ? List.of()
-                : IngressRules.of(ingress, zone).paths().stream()
-                        .filter(path -> held.contains(path.host()))
-                        .toList();
+        return granted(ingress, zone, _ -> false);
     }
 
-    /** A path whose Service is missing stays, without replicas: its requests must not go to a shorter path. */
+    /**
+     * The paths on the hosts that the master has granted. A verified domain belongs to the project already, so its paths do not wait for the
+     * grant: the domain would otherwise be served for a moment without the guards of this Ingress.
+     */
+    static List<IngressPath> granted(Ingress ingress, ZoneSettings zone, Predicate<String> isVerified) {
+        List<String> held = IngressNames.held(ingress);
+        if (!IngressClasses.mayBeOurs(ingress)
+                || (held.isEmpty() && IngressClasses.of(ingress).isEmpty())) {
+            return List.of();
+        }
+        return IngressRules.of(ingress, zone, isVerified).paths().stream()
+                .filter(path -> held.contains(path.host()) || !Hostnames.isInZone(path.host(), zone))
+                .toList();
+    }
+
+    /** A path that is refused or whose Service is missing stays, without replicas: its requests must not go to a shorter path. */
     ApplicationRoutes of(Ingress ingress, List<IngressPath> paths) {
         Balancing balancing = Balancing.of(ingress.getMetadata().getAnnotations());
-        Handling common = Handling.of(
-                Entrypoint.Protocol.HTTP, null, IngressRules.rulesOf(ingress).orElse(null));
-        List<ApplicationRoutes.PathClaim> claims = new ArrayList<>();
+        boolean tls = IngressRules.backendsSpeakTls(ingress);
         Set<Endpoint> alive = new LinkedHashSet<>();
+        List<ApplicationRoutes.PathClaim> claims = new ArrayList<>();
         for (IngressPath path : paths) {
             Branch branch = path.branch();
-            if (branch == null) {
-                claims.add(claim(path, List.of(behind(path, alive)), balancing, common));
-                continue;
-            }
-            List<Behind> used = new ArrayList<>();
-            List<Branching.Share> shares = new ArrayList<>();
-            for (Branch.Backend backend : branch.backends()) {
-                // also of one that gets nothing more: its requests under way go on
-                Behind behind = behind(path.to(backend), alive);
-                if (backend.weight() > 0) {
-                    used.add(behind);
-                    shares.add(new Branching.Share(backend.weight(), behind.ready()));
-                }
-            }
-            Branching branching =
-                    new Branching(branch.match(), shares.size() > 1 ? shares : List.of(), branch.wholePath());
-            claims.add(claim(path, used, balancing, common.with(branch.rulesOver(common.rules()), branching)));
+            // a backend with weight 0 stays alive, so that its requests in flight can finish
+            List<Behind> all = branch == null
+                    ? List.of(behind(path, 1, tls, null, alive))
+                    : branch.backends().stream()
+                            .map(backend -> behind(path.to(backend), backend.weight(), tls, backend.tls(), alive))
+                            .toList();
+            claims.add(claim(
+                    path,
+                    all.stream()
+                            .filter(each -> each.weight() > 0 && path.refused() == null)
+                            .toList(),
+                    balancing));
         }
         return new ApplicationRoutes(
                 ingress.getMetadata().getNamespace(),
@@ -90,47 +103,120 @@ record IngressRoutes(
                 List.copyOf(alive));
     }
 
-    /** What is behind the port of a Service. */
+    /**
+     * What is behind the port of a Service.
+     *
+     * @param port 0 if the Service or its port does not exist
+     * @param canary those of {@code ready} that belong to a canary release
+     */
     private record Behind(
-            int port, List<Endpoint> ready, @Nullable Scaled scaled) {
-        static final Behind NOTHING = new Behind(0, List.of(), null);
+            String service,
+            int weight,
+            int port,
+            List<Endpoint> ready,
+            List<Endpoint> canary,
+            int canaryPercent,
+            @Nullable Scaled scaled) {
+        /** The weight is multiplied by 100, so that a canary's percentage of it is a whole number. */
+        List<Branching.Share> shares() {
+            if (canary.isEmpty() || canary.size() == ready.size()) {
+                return List.of(new Branching.Share(weight * PERCENT, ready, port == 0));
+            }
+            List<Endpoint> stable =
+                    ready.stream().filter(each -> !canary.contains(each)).toList();
+            return List.of(
+                    new Branching.Share(weight * canaryPercent, canary),
+                    new Branching.Share(weight * (PERCENT - canaryPercent), stable));
+        }
     }
 
-    private static ApplicationRoutes.PathClaim claim(
-            IngressPath path, List<Behind> services, Balancing balancing, Handling handling) {
-        Behind first = services.isEmpty() ? Behind.NOTHING : services.getFirst();
+    private static ApplicationRoutes.PathClaim claim(IngressPath path, List<Behind> services, Balancing balancing) {
+        Branching branching = branching(path, services);
         return new ApplicationRoutes.PathClaim(
                 path.host(),
                 path.path(),
                 path.exact(),
-                first.port(),
+                services.isEmpty() ? 0 : services.getFirst().port(),
                 balancing,
                 services.stream()
                         .flatMap(each -> each.ready().stream())
                         .distinct()
                         .toList(),
-                services.size() == 1 ? first.scaled() : null,
-                handling);
+                services.size() == 1 ? services.getFirst().scaled() : null,
+                path.refused() == null
+                        ? new Handling(Entrypoint.Protocol.HTTP, null, path.rules(), List.of(), 0, branching)
+                        : Handling.refusing(
+                                Entrypoint.Protocol.HTTP, path.refused().extent(), branching));
     }
 
-    /** @param alive gets all that have not ended */
-    private Behind behind(IngressPath path, Set<Endpoint> alive) {
+    /** The Gateway API requires 500 for a backend that does not exist. A plain Ingress path returns 503, like one without ready replicas. */
+    private static @Nullable Branching branching(IngressPath path, List<Behind> services) {
+        Branch branch = path.branch();
+        List<Branching.Share> shares = services.isEmpty()
+                ? List.of(new Branching.Share(1, List.of(), true))
+                : services.stream().flatMap(each -> each.shares().stream()).toList();
+        boolean isSplit =
+                shares.size() > 1 || (branch != null && shares.getFirst().missing());
+        RouteRules rules = path.rules();
+        Branching branching = new Branching(
+                path.match(),
+                isSplit ? shares : List.of(),
+                branch != null && branch.wholePath(),
+                branch == null ? null : branch.timeoutMillis(),
+                rules != null && Boolean.TRUE.equals(rules.sticky())
+                        ? services.stream().map(Behind::service).sorted().collect(Collectors.joining(","))
+                        : null);
+        return branching.equals(Branching.NONE) ? null : branching;
+    }
+
+    /** @param alive collects the endpoints of all pods that have not terminated */
+    private Behind behind(
+            IngressPath path, int weight, boolean tls, @Nullable BackendTls verified, Set<Endpoint> alive) {
         Service service = services.apply(path.service());
         ServicePort port = service == null ? null : path.portOf(service).orElse(null);
         if (service == null || port == null) {
-            return Behind.NOTHING;
+            return new Behind(path.service(), weight, 0, List.of(), List.of(), 0, null);
         }
         boolean unreadyToo = Boolean.TRUE.equals(service.getSpec().getPublishNotReadyAddresses());
+        Endpoint.Transport transport = transport(port, tls, verified);
         List<Endpoint> ready = new ArrayList<>();
+        List<Endpoint> canary = new ArrayList<>();
+        int canaryPercent = PERCENT;
         for (Pod pod : chosenBy(service)) {
-            Replicas.endpoint(pod, port).ifPresent(endpoint -> {
+            Endpoint endpoint = Replicas.endpoint(pod, port)
+                    .map(each -> each.over(transport))
+                    .orElse(null);
+            if (endpoint != null) {
                 alive.add(endpoint);
-                if (unreadyToo || Replicas.isReady(pod)) {
-                    ready.add(endpoint);
+            }
+            if (endpoint != null && (unreadyToo || Replicas.isReady(pod))) {
+                ready.add(endpoint);
+                Integer percent = canaryPercent(pod);
+                if (percent != null) {
+                    canary.add(endpoint);
+                    canaryPercent = Math.min(canaryPercent, percent);
                 }
-            });
+            }
         }
-        return new Behind(port.getPort(), ready, scaled(service));
+        return new Behind(path.service(), weight, port.getPort(), ready, canary, canaryPercent, scaled(service));
+    }
+
+    private static Endpoint.@Nullable Transport transport(
+            ServicePort port, boolean asked, @Nullable BackendTls verified) {
+        String protocol = Objects.requireNonNullElse(port.getAppProtocol(), "").toLowerCase(Locale.ROOT);
+        boolean http2 = protocol.equals("kubernetes.io/h2c") || protocol.equals("h2c");
+        boolean tls = asked || verified != null || protocol.equals("https") || protocol.equals("kubernetes.io/wss");
+        return http2 || tls ? new Endpoint.Transport(http2, tls, verified) : null;
+    }
+
+    /** Null unless the pod belongs to the canary release of an application. */
+    private @Nullable Integer canaryPercent(Pod pod) {
+        String name = labels(pod).get(Labels.APPLICATION);
+        Application application = name == null ? null : applications.apply(name);
+        ApplicationStatus status = application == null ? null : application.getStatus();
+        return status != null && Objects.equals(status.revision(), labels(pod).get(Labels.REVISION))
+                ? status.canaryPercent()
+                : null;
     }
 
     /** The address of a pod in its node's network is the node's. */

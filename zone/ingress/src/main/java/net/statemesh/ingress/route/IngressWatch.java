@@ -13,6 +13,7 @@ import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import io.fabric8.kubernetes.client.informers.cache.Cache;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -23,6 +24,7 @@ import net.statemesh.api.ConsistentIndex;
 import net.statemesh.api.Labels;
 import net.statemesh.api.ZoneSettings;
 import net.statemesh.api.application.Application;
+import net.statemesh.api.ingress.IngressNames;
 import net.statemesh.api.ingress.IngressPath;
 import net.statemesh.daemon.Daemon;
 import org.jspecify.annotations.Nullable;
@@ -44,6 +46,7 @@ final class IngressWatch implements AutoCloseable {
     private final SharedIndexInformer<Ingress> ingresses;
     private final SharedIndexInformer<Service> services;
     private final SharedIndexInformer<Pod> otherPods;
+    private final DomainWatch domains;
     private final Consumer<String> changed;
     private @Nullable Daemon asking;
     private volatile boolean refused;
@@ -55,7 +58,9 @@ final class IngressWatch implements AutoCloseable {
             KubernetesClient client,
             SharedIndexInformer<Application> applications,
             SharedIndexInformer<Pod> replicas,
+            DomainWatch domains,
             Consumer<String> changed) {
+        this.domains = domains;
         this.client = client;
         this.applications = applications;
         this.replicas = replicas;
@@ -122,8 +127,8 @@ final class IngressWatch implements AutoCloseable {
         if (!needsBackends
                 && keys.stream()
                         .map(this::byKey)
-                        .anyMatch(ingress -> ingress != null
-                                && !IngressRoutes.granted(ingress, zone).isEmpty())) {
+                        .anyMatch(ingress ->
+                                ingress != null && !granted(ingress, zone).isEmpty())) {
             needsBackends = true;
             KubernetesRoutes.start(services, changed);
             KubernetesRoutes.start(otherPods, changed);
@@ -138,7 +143,7 @@ final class IngressWatch implements AutoCloseable {
      */
     Optional<ApplicationRoutes> routes(String key, ZoneSettings zone, Predicate<Pod> counts) {
         Ingress ingress = byKey(key);
-        List<IngressPath> paths = ingress == null ? List.of() : IngressRoutes.granted(ingress, zone);
+        List<IngressPath> paths = ingress == null ? List.of() : granted(ingress, zone);
         if (ingress == null || paths.isEmpty()) {
             return Optional.empty();
         }
@@ -150,6 +155,26 @@ final class IngressWatch implements AutoCloseable {
                                 .filter(counts)
                                 .toList())
                 .of(ingress, paths));
+    }
+
+    /** While the domains cannot be listed, the master's grant stands: dropping a path could drop a guard. */
+    private List<IngressPath> granted(Ingress ingress, ZoneSettings zone) {
+        return IngressRoutes.granted(
+                ingress,
+                zone,
+                host -> domains.isKnown()
+                        ? domains.isVerified(ingress.getMetadata().getNamespace(), host)
+                        : IngressNames.held(ingress).contains(host));
+    }
+
+    /** Adds the Ingresses of the projects whose domains are among the keys, so that a domain and its guards take effect in the same table. */
+    Set<String> withThoseOnDomains(Set<String> keys) {
+        Set<String> all = new HashSet<>(keys);
+        keys.stream()
+                .filter(DomainRoutes::isKey)
+                .flatMap(key -> in(ingresses, key.substring(0, key.indexOf('/'))).stream())
+                .forEach(ingress -> all.add(IngressRoutes.key(ingress)));
+        return all;
     }
 
     private @Nullable Ingress byKey(String key) {

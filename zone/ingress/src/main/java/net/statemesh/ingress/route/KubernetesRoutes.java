@@ -80,8 +80,8 @@ public final class KubernetesRoutes implements AutoCloseable {
         pods.addEventHandler(onChange(KubernetesRoutes::applicationOf));
         nodes.addEventHandler(new DeadNodes(deadNodes, this::noteNode));
         settings.addEventHandler(onChange(any -> ""));
-        ingresses = new IngressWatch(client, applications, pods, this::noteChange);
         domains = new DomainWatch(client, this::noteChange);
+        ingresses = new IngressWatch(client, applications, pods, domains, this::noteChange);
         routers = informer(
                 client.pods()
                         .inNamespace(SystemNames.NAMESPACE)
@@ -200,7 +200,7 @@ public final class KubernetesRoutes implements AutoCloseable {
         }
         List<ApplicationRoutes> wanted = new ArrayList<>();
         List<String> removed = new ArrayList<>();
-        Collection<String> touched = keys.isEmpty() ? everyKey() : keys;
+        Collection<String> touched = keys.isEmpty() ? everyKey() : ingresses.withThoseOnDomains(keys);
         for (String key : domains.isKnown() ? domains.touchedBy(touched) : Set.<String>of()) {
             domains.routes(
                             key,

@@ -1,14 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.ingress.route;
 
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import net.statemesh.api.route.RequestMatch;
+import net.statemesh.api.route.RoutePath;
 import net.statemesh.api.route.RouteRules;
 import net.statemesh.ingress.http1.Ascii;
 import net.statemesh.ingress.http1.RequestHead;
+import net.statemesh.ingress.rules.CanonicalPath;
 import net.statemesh.ingress.rules.Rules;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +23,9 @@ public final class PathRoute {
     private final String application;
     private final ApplicationRoutes.PathClaim claim;
     private final byte[] path;
+    private final boolean hasEscapes;
+    private final CanonicalPath canonical;
+    private final int specificity;
     private final Endpoint[] endpoints;
     private final boolean stopped;
     private final @Nullable Demand demand;
@@ -46,7 +52,11 @@ public final class PathRoute {
         this.owner = ApplicationRoutes.key(project, application);
         this.stopped = owner.stopped();
         this.claim = claim;
-        this.path = Ascii.bytes(claim.exact() ? claim.path() : withoutTrailingSlash(claim.path()));
+        String onTheWire = RoutePath.onTheWire(claim.path(), claim.exact());
+        this.path = Ascii.bytes(onTheWire);
+        hasEscapes = onTheWire.contains("%");
+        canonical = CanonicalPath.ofConfigured(onTheWire);
+        specificity = claim.path().isEmpty() ? -1 : 2 * canonical.segments().size() + (claim.exact() ? 1 : 0);
         this.endpoints = claim.endpoints().toArray(Endpoint[]::new);
         handling = Objects.requireNonNullElse(claim.handling(), Handling.PLAIN);
         RouteRules written = handling.rules();
@@ -59,8 +69,8 @@ public final class PathRoute {
         branching = Handling.branchingOf(handling);
         List<Branching.Share> split = (handling.canary().isEmpty() ? branching.shares() : byRelease())
                 .stream()
-                        .filter(share ->
-                                share.weight() > 0 && !share.endpoints().isEmpty())
+                        .filter(share -> share.weight() > 0
+                                && (share.missing() || !share.endpoints().isEmpty()))
                         .toList();
         shares = split.stream().map(share -> share(owner, share.endpoints())).toList();
         weights = split.isEmpty()
@@ -89,7 +99,7 @@ public final class PathRoute {
                 null);
     }
 
-    /** The replicas among which the next request is balanced: those of one release or backend, where they have shares. */
+    /** The replicas among which the next request is balanced: those of one release or backend. A backend that does not exist has none. */
     public PathRoute nextShare() {
         return weights == null ? this : shares.get(weights.next());
     }
@@ -109,8 +119,62 @@ public final class PathRoute {
         return branching.wholePath();
     }
 
-    private static String withoutTrailingSlash(String path) {
-        return path.endsWith("/") ? path.substring(0, path.length() - 1) : path;
+    /** Whether the configuration of this path cannot be applied. */
+    public boolean isRefused() {
+        return handling.refused() != null;
+    }
+
+    /** Whether some clients are kept out or limited, so that other spellings of the path must not reach the backend. */
+    boolean isGuarded() {
+        return handling.precedence().restricts() || (rules != null && rules.guards());
+    }
+
+    CanonicalPath canonical() {
+        return canonical;
+    }
+
+    /** Grows with the number of segments. An exact path ranks above the prefix with the same segments, and a default backend ranks last. */
+    int specificity() {
+        return specificity;
+    }
+
+    boolean hasPathOf(PathRoute other) {
+        return claim.exact() == other.claim.exact() && Arrays.equals(path, other.path);
+    }
+
+    boolean rewrites() {
+        return rules != null && rules.written().rewritePath() != null;
+    }
+
+    /** The matched part of a request's path, percent-encoded and without a final slash. */
+    public String prefix() {
+        return RoutePath.onTheWire(claim.path(), false);
+    }
+
+    /** What the backend sees in place of {@link #prefix}. */
+    public String backendPrefix() {
+        String rewritten = rules == null ? null : rules.written().rewritePath();
+        return rewritten == null ? prefix() : RoutePath.onTheWire(rewritten, false);
+    }
+
+    /** The backend of a refused route is not known, and an application that sleeps has no replicas to compare. */
+    boolean mayShareBackendWith(PathRoute other) {
+        return other.isRefused()
+                || (claim.scaled() != null && claim.scaled().equals(other.claim.scaled()) && port() == other.port())
+                || endpoints().stream()
+                        .anyMatch(own -> other.endpoints().stream()
+                                .anyMatch(each -> each.port() == own.port()
+                                        && each.address().equals(own.address())));
+    }
+
+    /** Routes with the same name have the same replicas, so they share the cookie of sticky sessions. */
+    public String backendName() {
+        return branching.backend() == null ? application : "service/" + branching.backend();
+    }
+
+    /** How long the backend may take to start its response; null if only {@link #timeoutSeconds} applies. */
+    public @Nullable Integer timeoutMillis() {
+        return branching.timeoutMillis();
     }
 
     /** Whether a request for {@code bytes[from, to)} (no query) goes here; prefixes match whole path elements. */
@@ -120,12 +184,18 @@ public final class PathRoute {
             return false;
         }
         for (int i = 0; i < path.length; i++) {
-            if (bytes[from + i] != path[i]) {
+            if (bytes[from + i] != path[i] && !(hasEscapes && isSameHexDigit(bytes[from + i], i))) {
                 return false;
             }
         }
         // `OPTIONS *` has no elements and goes where the root goes
         return length == path.length || claim.exact() || bytes[from + path.length] == '/' || path.length == 0;
+    }
+
+    /** Clients write the digits of an escape in either case. */
+    private boolean isSameHexDigit(byte sent, int at) {
+        boolean isInEscape = (at > 0 && path[at - 1] == '%') || (at > 1 && path[at - 2] == '%');
+        return isInEscape && Ascii.lower(sent) == Ascii.lower(path[at]);
     }
 
     boolean sameAs(ApplicationRoutes owner, ApplicationRoutes.PathClaim otherClaim) {

@@ -19,6 +19,9 @@ import org.jspecify.annotations.Nullable;
 public final class RouteLedger {
     private final Map<String, ApplicationRoutes> applications = new HashMap<>();
     private final Map<String, TreeSet<ApplicationRoutes>> claimants = new HashMap<>();
+    /** For a host, the custom domains that serve its routes too. */
+    private final Map<String, Set<ApplicationRoutes>> mirrors = new HashMap<>();
+
     private final Uses<Endpoint> alive = new Uses<>();
     private final Uses<String> scaled = new Uses<>();
     private final Demands demands = new Demands();
@@ -62,6 +65,16 @@ public final class RouteLedger {
                         .add(now);
             }
         }
+        if (old != null && old.mirrorOf() != null) {
+            mirrors.computeIfPresent(old.mirrorOf(), (_, all) -> all.remove(old) && all.isEmpty() ? null : all);
+        }
+        if (now != null && now.mirrorOf() != null) {
+            mirrors.computeIfAbsent(now.mirrorOf(), _ -> new TreeSet<>(ApplicationRoutes.OLDEST_FIRST))
+                    .add(now);
+        }
+        for (String host : List.copyOf(touched)) {
+            mirrors.getOrDefault(host, Set.of()).forEach(domain -> touched.addAll(hosts(domain)));
+        }
         assemble(touched);
         scaled.replace(scaled(old), scaled(now)).forEach(demands::forget);
         // an Ingress may lead to the replicas of an application, or of another Ingress
@@ -78,10 +91,15 @@ public final class RouteLedger {
                 claimants.remove(host);
                 removed.add(host);
             } else {
-                changed.add(HostRoutes.assemble(host, owners, table.find(host), demands));
+                changed.add(
+                        HostRoutes.assemble(host, HostPaths.of(host, this::claimantsOf), table.find(host), demands));
             }
         }
         table = table.with(changed, removed);
+    }
+
+    private Collection<ApplicationRoutes> claimantsOf(String host) {
+        return Objects.requireNonNullElse(claimants.get(host), List.of());
     }
 
     private static List<String> scaled(@Nullable ApplicationRoutes routes) {

@@ -34,7 +34,7 @@ final class Weights {
 
     /** The index of the weight whose turn it is. */
     int next() {
-        int now = (position + step) % sum;
+        int now = (int) (((long) position + step) % sum);
         position = now;
         int index = 0;
         while (now >= ends[index]) {

@@ -1,24 +1,48 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.ingress.rules;
 
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import net.statemesh.api.route.Cors;
+import net.statemesh.api.route.RouteRules;
+import net.statemesh.ingress.http1.Fields;
 import net.statemesh.machine.DnsNames;
 
 /** The headers of CORS, as the Fetch standard has them. */
 public final class CorsPolicy {
     private static final int MAX_ORIGIN_CHARS = 300;
+    private static final int MAX_EXPOSED_NAME_CHARS = 48;
     /** Chromium keeps no answer for longer. */
     private static final int MAX_AGE_SECONDS = 7200;
 
     private final Cors cors;
     private final boolean isForAll;
+    private final boolean exposesByName;
     private final String common;
 
     CorsPolicy(Cors cors) {
         this.cors = cors;
         isForAll = cors.origins().contains("*");
-        common = (Boolean.TRUE.equals(cors.credentials()) ? "Access-Control-Allow-Credentials: true\r\n" : "")
-                + line("Access-Control-Expose-Headers", String.join(", ", cors.exposeHeaders()));
+        boolean credentials = Boolean.TRUE.equals(cors.credentials());
+        exposesByName = credentials && cors.exposeHeaders().contains("*");
+        common = (credentials ? "Access-Control-Allow-Credentials: true\r\n" : "")
+                + line("Access-Control-Expose-Headers", exposesByName ? "" : String.join(", ", cors.exposeHeaders()));
+    }
+
+    /** With credentials, browsers take {@code *} literally, so the headers of the response are listed instead. */
+    public String exposedLines(Fields response) {
+        return exposesByName
+                ? line(
+                        "Access-Control-Expose-Headers",
+                        IntStream.range(0, response.count())
+                                .mapToObj(response::nameText)
+                                .distinct()
+                                .filter(name -> name.length() <= MAX_EXPOSED_NAME_CHARS)
+                                .limit(RouteRules.MAX_ITEMS)
+                                .collect(Collectors.joining(", ")))
+                : "";
     }
 
     /** For every answer. A cache must not give one origin's to another, so that is said to those without one too. */
@@ -33,14 +57,15 @@ public final class CorsPolicy {
 
     /** What the answer to a preflight request has beside {@link #lines}; the browser draws the conclusion. */
     public String preflightLines(String method, String headers) {
-        return line(
-                        "Access-Control-Allow-Methods",
-                        cors.methods().isEmpty() ? method : String.join(", ", cors.methods()))
-                + line(
-                        "Access-Control-Allow-Headers",
-                        cors.headers().isEmpty() ? headers : String.join(", ", cors.headers()))
+        return line("Access-Control-Allow-Methods", allowed(cors.methods(), method))
+                + line("Access-Control-Allow-Headers", allowed(cors.headers(), headers))
                 + "Vary: Access-Control-Request-Method, Access-Control-Request-Headers\r\nAccess-Control-Max-Age: "
-                + MAX_AGE_SECONDS + "\r\n";
+                + Objects.requireNonNullElse(cors.maxAgeSeconds(), MAX_AGE_SECONDS) + "\r\n";
+    }
+
+    /** A literal {@code *} would not cover requests with credentials, nor the Authorization header, so the request is echoed. */
+    private static String allowed(List<String> configured, String requested) {
+        return configured.isEmpty() || configured.contains("*") ? requested : String.join(", ", configured);
     }
 
     private boolean allows(String origin) {

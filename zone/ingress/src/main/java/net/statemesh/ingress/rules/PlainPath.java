@@ -37,6 +37,7 @@ public final class PlainPath {
                     || each == ';'
                     || each == '#'
                     || each < 0
+                    || (each == '/' && at > from && bytes[at - 1] == '.')
                     || (beginsElement && (each == '/' || each == '.'))) {
                 return false;
             }
@@ -50,7 +51,7 @@ public final class PlainPath {
                 .anyMatch(element -> element.split("[;#]", 2)[0].equals(".."));
     }
 
-    private static String decoded(String path) {
+    static String decoded(String path) {
         StringBuilder text = new StringBuilder(path.length());
         for (int at = 0; at < path.length(); at++) {
             boolean isEscape = path.charAt(at) == '%'

@@ -47,6 +47,8 @@ final class TlsContexts {
         if (use == SniContexts.Use.of(isHttp, true)) {
             // the chain is judged by each route's own authority, and a client without one is told what it lacks
             builder.clientAuth(ClientAuth.OPTIONAL).trustManager(InsecureTrustManagerFactory.INSTANCE);
+            // BoringSSL accepts neither Ed25519 nor P-521 signatures by default, and Netty cannot change that list
+            builder.sslProvider(SslProvider.JDK);
         }
         try {
             return builder.build();

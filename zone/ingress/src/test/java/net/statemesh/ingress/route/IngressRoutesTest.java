@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import net.statemesh.api.Annotations;
+import net.statemesh.api.Labels;
 import net.statemesh.api.ZoneSettings;
 import net.statemesh.api.application.Application;
 import net.statemesh.api.ingress.Branch;
@@ -204,5 +205,95 @@ class IngressRoutesTest {
 
         assertThat(route("/").wakes()).isTrue();
         assertThat(ledger.demands().report().requestsPerSecond()).containsOnlyKeys("team/shop");
+    }
+
+    private static Ingress annotated(Ingress ingress, String key, String value) {
+        ingress.getMetadata().setAnnotations(Map.of(key, value));
+        return ingress;
+    }
+
+    @Test
+    void canaryReleaseGetsItsShareThroughAService() {
+        applications.put(
+                "shop", Serialization.unmarshal("status: {revision: new, canaryPercent: 5}", Application.class));
+        service("web", "{selector: {app: web}, ports: [{port: 80}]}");
+        pod("stable", "10.0.0.1", 80);
+        pod("canary", "10.0.0.2", 80).getMetadata().getLabels().put(Labels.REVISION, "new");
+        serve(ingress("a", "", path("Prefix", "/", "web", "number: 80")));
+
+        assertThat(Stream.generate(() -> route("/").nextShare().endpoint(0).replica())
+                        .limit(100))
+                .filteredOn("canary"::equals)
+                .hasSize(5);
+    }
+
+    @Test
+    void stickyPathsShareACookieOnlyWithTheSameService() {
+        serve(annotated(
+                ingress(
+                        "a",
+                        "",
+                        path("Prefix", "/", "pages", "number: 80"),
+                        path("Prefix", "/help", "pages", "number: 80"),
+                        path("Prefix", "/cart", "cart", "number: 80")),
+                Annotations.RULES,
+                "{sticky: true}"));
+
+        assertThat(route("/").backendName())
+                .isEqualTo(route("/help").backendName())
+                .isNotEqualTo(route("/cart").backendName());
+    }
+
+    @Test
+    void unguardedPatternKeepsItsPrefixButYieldsToAValidRoute() {
+        serve(ingress(
+                "a",
+                "",
+                path("ImplementationSpecific", "/api(/|$)(.*)", "web", "number: 80"),
+                path("ImplementationSpecific", "/(.*)", "web", "number: 80")));
+        serve(ingress("b", "", path("Prefix", "/", "web", "number: 80")));
+
+        assertThat(Stream.of("/api/users", "/").map(path -> route(path).isRefused()))
+                .containsExactly(true, false);
+    }
+
+    @Test
+    void missingBackendOfABranchKeepsItsWeight() {
+        service("web", "{selector: {app: web}, ports: [{port: 80}]}");
+        pod("one", "10.0.0.1", 80);
+        List<Branch.Backend> backends =
+                List.of(new Branch.Backend("web", 80, 2), new Branch.Backend("gone", 80, 1), Branch.Backend.invalid(1));
+        serve(annotated(
+                ingress("a", ""),
+                Annotations.BRANCHES,
+                Branch.write(List.of(new Branch("/", false, RequestMatch.ANY, backends, null, false)))));
+
+        assertThat(Stream.generate(() -> route("/").nextShare().endpointCount()).limit(4))
+                .containsExactlyInAnyOrder(1, 1, 0, 0);
+    }
+
+    @Test
+    void protocolOfABackendComesFromItsServiceOrAnAnnotation() {
+        service("web", "{selector: {app: web}, ports: [{port: 80, appProtocol: kubernetes.io/h2c}, {port: 443}]}");
+        pod("one", "10.0.0.1", 80);
+        serve(ingress("a", "", path("Prefix", "/a", "web", "number: 80")));
+        serve(annotated(
+                ingress("b", "", path("Prefix", "/b", "web", "number: 443")),
+                "nginx.ingress.kubernetes.io/backend-protocol",
+                "HTTPS"));
+
+        assertThat(Stream.of("/a", "/b").map(path -> route(path).endpoint(0).transport()))
+                .containsExactly(new Endpoint.Transport(true, false, null), new Endpoint.Transport(false, true, null));
+    }
+
+    @Test
+    void domainIsServedOnlyWhileItIsVerified() {
+        Ingress ingress = ingress("a", "", path("Prefix", "/", "web", "number: 80"));
+        ingress.getSpec().getRules().getFirst().setHost("shop.example");
+        ingress.getStatus().getLoadBalancer().getIngress().getFirst().setHostname("shop.example");
+
+        assertThat(IngressRoutes.granted(ingress, ZONE, "shop.example"::equals)).hasSize(1);
+        assertThat(IngressRoutes.granted(ingress, ZONE, "other.example"::equals))
+                .isEmpty();
     }
 }

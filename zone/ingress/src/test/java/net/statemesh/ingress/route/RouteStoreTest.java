@@ -162,4 +162,26 @@ class RouteStoreTest {
                 List.of(new ApplicationRoutes.PathClaim(host, path, false, 80, Balancing.ROUND_ROBIN, endpoints)),
                 endpoints);
     }
+
+    @Test
+    void weightsAndDomainsThatAnEarlierReleaseSavedStillOpen(@TempDir Path state) throws IOException {
+        Path saved = Files.writeString(state.resolve("routes.json"), """
+                {"zone":null,"removed":[],"applications":[{"project":"team","application":"domain/shop.example","createdMillis":1,
+                "alive":[],"stopped":false,"aliasOf":"shop","paths":[{"host":"shop.example","path":"/","exact":false,"port":80,
+                "balancing":"ROUND_ROBIN","endpoints":[],"handling":{"protocol":"HTTP","branching":{"match":{},"wholePath":true,
+                "shares":[{"weight":1,"endpoints":[{"address":"10.0.0.1","port":80,"replica":"web"}]}]}}}]}]}
+                """);
+        LiveRoutes restored = new LiveRoutes();
+
+        new RouteStore(saved, restored).restore();
+
+        assertThat(restored.get()
+                        .table()
+                        .find("shop.example")
+                        .routes()
+                        .getFirst()
+                        .nextShare()
+                        .endpoints())
+                .containsExactly(new Endpoint("10.0.0.1", 80, "web"));
+    }
 }

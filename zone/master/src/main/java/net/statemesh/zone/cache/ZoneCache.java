@@ -27,6 +27,7 @@ import net.statemesh.api.Labels;
 import net.statemesh.api.SystemNames;
 import net.statemesh.api.application.Application;
 import net.statemesh.api.application.Release;
+import net.statemesh.api.domain.CustomDomain;
 import net.statemesh.api.project.Project;
 import net.statemesh.api.run.Run;
 import net.statemesh.zone.install.ZoneManifests;
@@ -63,6 +64,7 @@ public final class ZoneCache implements AutoCloseable {
     private final EveryService everyService;
     private final SharedIndexInformer<Ingress> ingresses;
     private final SharedIndexInformer<IngressClass> ingressClasses;
+    private final SharedIndexInformer<CustomDomain> domains;
     private final SharedIndexInformer<ConfigMap> settings;
 
     /** With all nodes of the cluster. */
@@ -99,6 +101,7 @@ public final class ZoneCache implements AutoCloseable {
         everyService = new EveryService(prepare(client.services().inAnyNamespace()));
         ingresses = prepare(client.network().v1().ingresses().inAnyNamespace());
         ingressClasses = prepare(client.network().v1().ingressClasses());
+        domains = prepare(client.resources(CustomDomain.class).inAnyNamespace());
         settings =
                 prepare(client.configMaps().inNamespace(SystemNames.NAMESPACE).withName(SystemNames.ZONE_CONFIG_MAP));
     }
@@ -165,6 +168,10 @@ public final class ZoneCache implements AutoCloseable {
 
     public SharedIndexInformer<Ingress> ingresses() {
         return ingresses;
+    }
+
+    public SharedIndexInformer<CustomDomain> domains() {
+        return domains;
     }
 
     public SharedIndexInformer<IngressClass> ingressClasses() {
@@ -237,6 +244,7 @@ public final class ZoneCache implements AutoCloseable {
                 services,
                 ingresses,
                 ingressClasses,
+                domains,
                 settings);
     }
 

@@ -19,12 +19,12 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import net.statemesh.api.ConsistentIndex;
-import net.statemesh.api.Hostnames;
 import net.statemesh.api.Reason;
 import net.statemesh.api.ZoneSettings;
 import net.statemesh.api.application.Application;
 import net.statemesh.api.application.ApplicationStatus;
 import net.statemesh.api.application.Entrypoint;
+import net.statemesh.api.domain.CustomDomain;
 import net.statemesh.api.ingress.IngressClasses;
 import net.statemesh.api.ingress.IngressNames;
 import net.statemesh.zone.cache.ChangeHandler;
@@ -78,6 +78,7 @@ public final class IngressController implements AutoCloseable {
         cache.ingressClasses().addEventHandler(ChangeHandler.of(_ -> judgeAll(), _ -> judgeAll()));
         cache.applications()
                 .addEventHandler(ChangeHandler.of(each -> changed(each, hosts(each)), gone -> changed(gone, Set.of())));
+        cache.domains().addEventHandler(ChangeHandler.of(this::changed, this::changed));
         // one grant at a time
         worker = Workers.start("ingress", 1, queue, this::reconcile);
     }
@@ -95,6 +96,10 @@ public final class IngressController implements AutoCloseable {
                 .forEach(queue::add);
     }
 
+    private void changed(CustomDomain domain) {
+        ingressHosts.withAnyOf(Set.of(domain.getMetadata().getName())).forEach(queue::add);
+    }
+
     private Set<String> hosts(Ingress ingress) {
         ZoneSettings now = zone.get();
         return Stream.of(
@@ -102,7 +107,6 @@ public final class IngressController implements AutoCloseable {
                         IngressNames.held(ingress),
                         List.of(IngressNames.generated(ingress, now)))
                 .flatMap(List::stream)
-                .filter(host -> Hostnames.isInZone(host, now))
                 .collect(Collectors.toSet());
     }
 
@@ -146,7 +150,7 @@ public final class IngressController implements AutoCloseable {
                 : IngressVerdict.ofForeign(ingress, classes, now);
         if (!verdict.hosts().equals(IngressNames.held(ingress))) {
             write(ingress, verdict.hosts(), ours);
-            if (ours && !verdict.hosts().isEmpty()) {
+            if (ours && !verdict.hosts().isEmpty() && hasServedPath(ingress, now)) {
                 events.record(
                         ingress,
                         EventRecorder.NORMAL,
@@ -156,6 +160,11 @@ public final class IngressController implements AutoCloseable {
             }
         }
         warn(key, ingress, verdict.warnings().stream().limit(MAX_WARNINGS).toList());
+    }
+
+    private boolean hasServedPath(Ingress ingress, ZoneSettings now) {
+        return IngressHosts.claims(cache, now).rulesOf(ingress).paths().stream()
+                .anyMatch(path -> path.refused() == null);
     }
 
     /** Fails with a conflict when somebody has changed the Ingress meanwhile. */

@@ -45,6 +45,7 @@ public final class IngressHosts {
                 cache.ingresses().getStore().list().stream()
                         .filter(ingress -> IngressClasses.isOurs(ingress, classes))
                         .toList(),
-                zone);
+                zone,
+                cache.domains().getStore().list());
     }
 }

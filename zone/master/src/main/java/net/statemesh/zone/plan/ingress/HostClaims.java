@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.networking.v1.Ingress;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -14,18 +15,45 @@ import net.statemesh.api.ZoneSettings;
 import net.statemesh.api.application.Application;
 import net.statemesh.api.application.ApplicationStatus;
 import net.statemesh.api.application.Entrypoint;
+import net.statemesh.api.domain.CustomDomain;
 import net.statemesh.api.ingress.IngressNames;
 import net.statemesh.api.ingress.IngressPath;
 import net.statemesh.api.ingress.IngressRules;
+import net.statemesh.api.route.Precedence;
 import net.statemesh.api.route.RequestMatch;
+import net.statemesh.api.route.RoutePath;
 
 /**
  * Which project a host belongs to: the one that holds it; else the one whose generated name it is; else the one that asked first. Should an
  * application and an Ingress be granted it in the same moment, the application keeps it, as routers decide.
  *
  * @param ingresses those that are the zone's to serve
+ * @param domains the custom domains of all projects
  */
-public record HostClaims(Collection<Application> applications, Collection<Ingress> ingresses, ZoneSettings zone) {
+public record HostClaims(
+        Collection<Application> applications,
+        Collection<Ingress> ingresses,
+        ZoneSettings zone,
+        Collection<CustomDomain> domains) {
+    /** For a zone without custom domains. */
+    public HostClaims(Collection<Application> applications, Collection<Ingress> ingresses, ZoneSettings zone) {
+        this(applications, ingresses, zone, List.of());
+    }
+
+    /** The paths of an Ingress, including those on the domains that its project has verified. */
+    public IngressRules rulesOf(Ingress ingress) {
+        String project = ingress.getMetadata().getNamespace();
+        return IngressRules.of(ingress, zone, host -> domainOf(project, host).isPresent());
+    }
+
+    private Optional<CustomDomain> domainOf(String project, String host) {
+        return domains.stream()
+                .filter(domain -> domain.getMetadata().getName().equals(host)
+                        && domain.getMetadata().getNamespace().equals(project)
+                        && domain.verified())
+                .findFirst();
+    }
+
     private enum Strength {
         APPLICATION_HOLDS,
         INGRESS_HOLDS,
@@ -75,7 +103,7 @@ public record HostClaims(Collection<Application> applications, Collection<Ingres
             return Optional.of(Strength.GENERATED);
         }
         boolean asks = IngressNames.wanted(ingress, zone).contains(host)
-                && IngressRules.of(ingress, zone).hosts().contains(host);
+                && rulesOf(ingress).hosts().contains(host);
         return asks ? Optional.of(Strength.ASKS) : Optional.empty();
     }
 
@@ -90,28 +118,64 @@ public record HostClaims(Collection<Application> applications, Collection<Ingres
         return application.getSpec() == null ? Stream.empty() : application.getSpec().entrypoints().stream();
     }
 
-    /** Who else of its project gets the requests for a path of an Ingress: any application, or an older Ingress. */
+    /** The object of the same project that takes the requests for this path. Routers decide by {@link Precedence}, then prefer applications, then by age. */
     Optional<HasMetadata> before(Ingress ingress, IngressPath path) {
-        Predicate<HasMetadata> near = other ->
-                other.getMetadata().getNamespace().equals(ingress.getMetadata().getNamespace());
-        return Stream.<HasMetadata>concat(
-                        applications.stream()
-                                .filter(near)
-                                .filter(_ -> path.match().equals(RequestMatch.ANY))
-                                .filter(application -> entrypoints(application)
-                                        .filter(each -> each.host() == null
-                                                ? isGeneratedName(application, path.host())
-                                                : each.host().equals(path.host()))
-                                        .anyMatch(each ->
-                                                path.isAt(each.path(), each.pathType() == Entrypoint.PathType.EXACT))),
-                        ingresses.stream()
-                                .filter(near)
-                                .filter(other -> OLDEST_FIRST.compare(other, ingress) < 0
-                                        && IngressNames.held(other).contains(path.host()))
-                                .filter(other -> IngressRules.of(other, zone).paths().stream()
-                                        .anyMatch(each -> each.host().equals(path.host())
-                                                && each.match().equals(path.match())
-                                                && path.isAt(each.path(), each.exact()))))
+        String project = ingress.getMetadata().getNamespace();
+        // a domain also serves the routes of its application's generated host
+        List<String> hosts = Stream.concat(
+                        Stream.of(path.host()),
+                        domainOf(project, path.host())
+                                .map(domain -> domain.getStatus().provenFor())
+                                .stream())
+                .toList();
+        Predicate<HasMetadata> near =
+                other -> other.getMetadata().getNamespace().equals(project);
+        Stream<Application> applied = applications.stream()
+                .filter(near)
+                .filter(_ -> path.match().equals(RequestMatch.ANY))
+                .filter(application -> entrypoints(application)
+                        .filter(each -> hosts.stream().anyMatch(host -> isOn(application, each, host)))
+                        .filter(each -> Precedence.of(each.rules(), null).compareTo(path.precedence()) >= 0)
+                        .map(Entrypoint::routePath)
+                        .anyMatch(each -> path.isAt(each.path(), each.exact())));
+        Stream<Ingress> others = ingresses.stream()
+                .filter(near)
+                .filter(other -> OLDEST_FIRST.compare(other, ingress) != 0
+                        && IngressNames.held(other).stream().anyMatch(hosts::contains))
+                .filter(other -> rulesOf(other).paths().stream()
+                        .filter(each ->
+                                hosts.contains(each.host()) && each.match().equals(path.match()))
+                        .filter(each -> path.isAt(each.path(), each.exact()))
+                        .mapToInt(each -> each.precedence().compareTo(path.precedence()))
+                        .anyMatch(order -> order > 0 || (order == 0 && OLDEST_FIRST.compare(other, ingress) < 0)));
+        return Stream.<HasMetadata>concat(applied, others).findFirst();
+    }
+
+    private boolean isOn(Application application, Entrypoint entrypoint, String host) {
+        return entrypoint.host() == null
+                ? isGeneratedName(application, host)
+                : entrypoint.host().equals(host);
+    }
+
+    /** A host of an application's own entrypoints on which the guarded path of this Ingress is open to all clients. */
+    Optional<String> openHostOf(String application, Ingress ingress, IngressPath path) {
+        String project = ingress.getMetadata().getNamespace();
+        return applications.stream()
+                .filter(each -> each.getMetadata().getName().equals(application)
+                        && each.getMetadata().getNamespace().equals(project))
+                .flatMap(each -> Objects.requireNonNullElse(each.getStatus(), ApplicationStatus.NONE).hosts().stream()
+                        .filter(host -> isOpen(each, host, path.path())))
+                .filter(host -> !IngressNames.wanted(ingress, zone).contains(host))
                 .findFirst();
+    }
+
+    private boolean isOpen(Application application, String host, String path) {
+        return entrypoints(application)
+                .filter(each -> each.speaks() == Entrypoint.Protocol.HTTP && isOn(application, each, host))
+                .filter(each -> each.pathType() == Entrypoint.PathType.PREFIX
+                        && RoutePath.isWithin(path, each.routePath().path()))
+                .max(Comparator.comparingInt(each -> each.path().length()))
+                .filter(each -> !Precedence.of(each.rules(), null).restricts())
+                .isPresent();
     }
 }

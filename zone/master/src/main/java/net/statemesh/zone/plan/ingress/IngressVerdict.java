@@ -12,12 +12,14 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import net.statemesh.api.Hostnames;
+import net.statemesh.api.Labels;
 import net.statemesh.api.Reason;
 import net.statemesh.api.ZoneSettings;
 import net.statemesh.api.ingress.IngressClasses;
 import net.statemesh.api.ingress.IngressNames;
 import net.statemesh.api.ingress.IngressPath;
 import net.statemesh.api.ingress.IngressRules;
+import net.statemesh.api.route.Precedence;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,7 +42,7 @@ public record IngressVerdict(List<String> hosts, List<Warning> warnings) {
      * @param services of its namespace, by name
      */
     public static IngressVerdict of(Ingress ingress, HostClaims claims, Function<String, @Nullable Service> services) {
-        IngressRules rules = IngressRules.of(ingress, claims.zone());
+        IngressRules rules = claims.rulesOf(ingress);
         String project = ingress.getMetadata().getNamespace();
         List<String> hosts = new ArrayList<>();
         List<Warning> warnings = new ArrayList<>();
@@ -60,14 +62,32 @@ public record IngressVerdict(List<String> hosts, List<Warning> warnings) {
         Stream.concat(
                         rules.leftOut().stream(),
                         rules.paths().stream()
-                                .filter(path -> hosts.contains(path.host()))
+                                .filter(path -> hosts.contains(path.host()) && path.refused() == null)
                                 .flatMap(path -> shadowed(ingress, path, claims)
                                         .map(Stream::of)
                                         .orElseGet(() -> path.toEachService().stream()
                                                 .flatMap(each -> deadEnd(each, services).stream()))))
                 .distinct()
                 .forEach(message -> warnings.add(new Warning(Reason.INGRESS_NOT_SERVED, message)));
+        rules.paths().stream()
+                .filter(path -> hosts.contains(path.host()) && path.precedence() == Precedence.GUARDED)
+                .flatMap(path -> path.toEachService().stream())
+                .flatMap(path -> openElsewhere(ingress, path, claims, services).stream())
+                .distinct()
+                .forEach(message -> warnings.add(new Warning(Reason.GUARD_INCOMPLETE, message)));
         return new IngressVerdict(List.copyOf(hosts), List.copyOf(warnings));
+    }
+
+    /** Hosts are configured independently, so this may be intended. More often the application's own host was forgotten. */
+    private static Optional<String> openElsewhere(
+            Ingress ingress, IngressPath path, HostClaims claims, Function<String, @Nullable Service> services) {
+        return Optional.ofNullable(path.service().isEmpty() ? null : services.apply(path.service()))
+                .flatMap(IngressPath::selectorOf)
+                .map(selector -> selector.get(Labels.APPLICATION))
+                .flatMap(application -> claims.openHostOf(application, ingress, path)
+                        .map(host -> path.describe() + " is guarded, but Application '" + application
+                                + "' also serves that path without a guard at " + host
+                                + "; add the rule to its entrypoint, or remove the entrypoint"));
     }
 
     private static Optional<String> shadowed(Ingress ingress, IngressPath path, HostClaims claims) {
@@ -81,12 +101,12 @@ public record IngressVerdict(List<String> hosts, List<Warning> warnings) {
             return Optional.empty();
         }
         Service service = services.apply(path.service());
-        String start = path.describe() + " leads nowhere: Service '" + path.service() + "' ";
+        String start = path.describe() + " has no backend: Service '" + path.service() + "' ";
         if (service == null) {
             return Optional.of(start + "is not in this namespace");
         }
         if (IngressPath.selectorOf(service).isEmpty()) {
-            return Optional.of(start + "selects no pods, and routers lead to nothing but pods of this namespace");
+            return Optional.of(start + "has no selector, and routers forward only to pods of this namespace");
         }
         return path.portOf(service).isPresent()
                 ? Optional.empty()
@@ -112,7 +132,7 @@ public record IngressVerdict(List<String> hosts, List<Warning> warnings) {
                 .filter(_ -> classes.size() == 1 && IngressClasses.isOnlyDefault(classes))
                 .map(name -> new Warning(
                         Reason.INGRESS_NOT_SERVED,
-                        "class '" + name + "' is not served: accepted is " + IngressClasses.NAME + ", or no class"));
+                        "class '" + name + "' is not served: use the class " + IngressClasses.NAME + ", or no class"));
         return new IngressVerdict(left, unknownClass.stream().toList());
     }
 }

@@ -1,0 +1,90 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.ingress.route;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+import net.statemesh.api.application.Entrypoint;
+import net.statemesh.api.route.Precedence;
+import net.statemesh.api.route.Refused;
+import net.statemesh.api.route.RoutePath;
+
+/** Decides which of the competing claims to a host become its routes. Pure. */
+final class HostPaths {
+    private HostPaths() {}
+
+    /** A path together with the object that asked for it. */
+    record Claimed(ApplicationRoutes by, ApplicationRoutes.PathClaim claim) {
+        Handling handling() {
+            return Objects.requireNonNullElse(claim.handling(), Handling.PLAIN);
+        }
+
+        Precedence precedence() {
+            return handling().precedence();
+        }
+
+        private boolean isHttp() {
+            return handling().protocol() == Entrypoint.Protocol.HTTP;
+        }
+
+        private List<Object> place() {
+            return List.of(
+                    claim.exact(),
+                    claim.path().isEmpty(),
+                    RoutePath.onTheWire(claim.path(), claim.exact()),
+                    Handling.branchingOf(claim.handling()).match());
+        }
+    }
+
+    /**
+     * The project that claimed the host first owns it. Within that project, {@link Precedence} and then age decide each path. A host that does
+     * not serve HTTP has one route. A custom domain also gets every route of the host that it mirrors, so that it has the same guards.
+     *
+     * @param claimants gives those of a host in the order of {@link ApplicationRoutes#OLDEST_FIRST}; at least one for {@code host}
+     */
+    static List<Claimed> of(String host, Function<String, Collection<ApplicationRoutes>> claimants) {
+        List<Claimed> all = new ArrayList<>(claimed(host, claimants.apply(host)));
+        ApplicationRoutes first = all.getFirst().by();
+        if (first.mirrorOf() != null) {
+            claimed(first.mirrorOf(), claimants.apply(first.mirrorOf())).stream()
+                    .filter(each -> each.by().project().equals(first.project()))
+                    .forEach(each -> all.add(new Claimed(each.by(), each.claim().on(host))));
+            all.sort(Comparator.comparing(each -> each.by().isIngress()));
+        }
+        if (!all.getFirst().isHttp()) {
+            return List.of(all.getFirst());
+        }
+        Map<List<Object>, Claimed> places = new LinkedHashMap<>();
+        all.stream()
+                .filter(Claimed::isHttp)
+                .forEach(each -> places.merge(
+                        each.place(),
+                        each,
+                        (older, newer) -> newer.precedence().compareTo(older.precedence()) > 0 ? newer : older));
+        List<String> closed = all.stream()
+                .filter(each -> each.handling().refused() == Refused.Extent.SUBTREE)
+                .map(each -> each.claim().path())
+                .toList();
+        return places.values().stream()
+                .filter(each -> each.precedence().restricts()
+                        || closed.stream()
+                                .noneMatch(prefix ->
+                                        RoutePath.isWithin(each.claim().path(), prefix)))
+                .toList();
+    }
+
+    private static List<Claimed> claimed(String host, Collection<ApplicationRoutes> claimants) {
+        String owner = claimants.isEmpty() ? "" : claimants.iterator().next().project();
+        return claimants.stream()
+                .filter(claimant -> claimant.project().equals(owner))
+                .flatMap(claimant -> claimant.paths().stream()
+                        .filter(claim -> claim.host().equals(host))
+                        .map(claim -> new Claimed(claimant, claim)))
+                .toList();
+    }
+}

@@ -1,0 +1,225 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.ingress.route;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.networking.v1.Ingress;
+import io.fabric8.kubernetes.client.utils.Serialization;
+import java.nio.charset.StandardCharsets;
+import java.text.Normalizer;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Random;
+import java.util.stream.Stream;
+import net.statemesh.api.Annotations;
+import net.statemesh.api.ZoneSettings;
+import net.statemesh.api.application.Application;
+import net.statemesh.api.application.ApplicationSpec;
+import net.statemesh.api.application.Entrypoint;
+import net.statemesh.api.domain.CustomDomain;
+import net.statemesh.api.route.RouteRules;
+import net.statemesh.api.route.RulesJson;
+import net.statemesh.ingress.http1.RequestHead;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** No spelling, alias or invalid configuration reaches a guarded resource without passing its guard. */
+@Tag("property")
+class GuardPropertyTest {
+    private static final long SEED = Long.getLong("statemesh.seed", 20_261_227);
+    private static final int ZONES = 400;
+    private static final int REQUESTS = 100;
+    private static final int BACKENDS = 12;
+
+    private static final ZoneSettings ZONE = new ZoneSettings("z", "test", 443, 80, "");
+    private static final String HOST = "shop-abcde.z.test";
+    private static final String DOMAIN = "www.shop.example";
+    private static final String GUARD = "{allowFrom: ['192.0.2.1']}";
+    private static final List<String> RESOURCES =
+            List.of("/admin", "/Admin", "/büro", "/api/Staff", "/my files", "/a.b/c");
+    private static final List<String> NOISE = List.of(
+            "/",
+            "/.",
+            "/x/..",
+            "/x/%2e%2E",
+            "/x%2Fy/..",
+            "/;v",
+            "/;v%2Fw",
+            "/x\\..",
+            "/x/..;",
+            "/x/%252e%252e",
+            "/public/..");
+    private static final List<String> ENDS = List.of(
+            "", "", "/", "/users", ";v=1", ".", "%20", "%00x", "#x", "%23/x", "%2Fusers", "\\users", "/../x", "/x/..");
+    private static final List<Map<String, String>> PROTECTIONS = List.of(
+            Map.of(Annotations.RULES, GUARD),
+            Map.of(Annotations.RULES, GUARD),
+            Map.of(Annotations.RULES, GUARD),
+            Map.of(Annotations.RULES, "{alowFrom: ['192.0.2.1']}"),
+            Map.of(Annotations.RULES, "{basicAuth: ['ann:plain']}"),
+            Map.of(Annotations.RULES, "{allowFrom: "),
+            Map.of("statemesh.net/rule", GUARD),
+            Map.of(Annotations.RULES, GUARD, Annotations.BRANCHES, "[{"),
+            Map.of("nginx.ingress.kubernetes.io/auth-url", "https://sso.example"),
+            Map.of("proxy.example/ip-allowlist", "192.0.2.1"));
+
+    private final Random random = new Random(SEED);
+    private final Service service =
+            Serialization.unmarshal("spec: {selector: {app: web}, ports: [{port: 80}]}", Service.class);
+    private final Pod pod = Serialization.unmarshal("""
+            metadata: {name: web, labels: {app: web}}
+            spec: {}
+            status: {podIP: 10.0.0.1, conditions: [{type: Ready, status: 'True'}]}
+            """, Pod.class);
+    private final CustomDomain domain = Serialization.unmarshal(
+            "metadata: {name: %s, namespace: team}\nstatus: {provenFor: %s}".formatted(DOMAIN, HOST),
+            CustomDomain.class);
+
+    @Test
+    void guardedResourceIsNeverServedThroughAnOpenRoute() {
+        int attempts = 0;
+        for (int zone = 0; zone < ZONES; zone++) {
+            String resource = any(RESOURCES);
+            boolean exact = random.nextInt(4) == 0;
+            List<ApplicationRoutes> objects = objects(resource, exact);
+            RouteLedger ledger = new RouteLedger();
+            Collections.shuffle(objects, random);
+            objects.forEach(ledger::put);
+            List<BackendModel> backends = Stream.generate(() -> BackendModel.random(random))
+                    .limit(BACKENDS)
+                    .toList();
+            for (int request = 0; request < REQUESTS; request++) {
+                String host = any(List.of(HOST, DOMAIN, "WWW.Shop.Example.:443", HOST + "."));
+                String path = spelling(resource);
+                String alias = any(List.of("", "", "/mirror"));
+                String seen = seenWithoutGuard(ledger.table(), host, alias + path);
+                attempts += backends.stream().anyMatch(each -> each.serves(path, resource, exact)) ? 1 : 0;
+                assertThat(seen != null && backends.stream().anyMatch(each -> each.serves(seen, resource, exact)))
+                        .as("seed %d: %s%s%s reaches %s in %s", SEED, host, alias, path, resource, objects)
+                        .isFalse();
+            }
+        }
+        assertThat(attempts).as("spellings that a backend would have served").isGreaterThan(ZONES * REQUESTS / 5);
+    }
+
+    @Test
+    void otherPathsStayOpen() {
+        RouteLedger ledger = new RouteLedger();
+        ApplicationRoutes application = application(List.of(Entrypoint.toPort(80)));
+        ledger.put(application);
+        ledger.put(DomainRoutes.of(domain, application, ZONE).orElseThrow());
+        ledger.put(ingress("guard", Map.of(Annotations.RULES, GUARD), "/admin", "Prefix"));
+        ledger.put(ingress("assets", Map.of(), "/admin/assets", "Prefix"));
+
+        assertThat(List.of(
+                        "/",
+                        "/administrator",
+                        "/Shop/admin",
+                        "/a%2Fb//c",
+                        "/x/../y",
+                        "/s;id=1/admin",
+                        "/admin/assets/A%20b"))
+                .allMatch(path -> path.equals(seenWithoutGuard(ledger.table(), DOMAIN, path)));
+        assertThat(List.of("/admin", "/admin.html", "/admin/assets/../users"))
+                .allMatch(path -> seenWithoutGuard(ledger.table(), DOMAIN, path) == null);
+        ledger.remove("team/ingress/guard");
+        assertThat(seenWithoutGuard(ledger.table(), DOMAIN, "/admin")).isEqualTo("/admin");
+    }
+
+    /** An open application with a domain, one protection of the resource, and other routes to the same backend. */
+    private List<ApplicationRoutes> objects(String resource, boolean exact) {
+        List<ApplicationRoutes> objects = new ArrayList<>();
+        List<Entrypoint> entrypoints = new ArrayList<>(List.of(Entrypoint.toPort(80)));
+        String written = exact ? resource : resource + any(List.of("", "", "/", "/*", "*", "(/|$)(.*)"));
+        boolean isLiteral = exact || !written.matches(".*[*)]") || written.endsWith("/*");
+        if (random.nextInt(3) == 0) {
+            entrypoints.add(
+                    new Entrypoint(null, written, exact ? Entrypoint.PathType.EXACT : Entrypoint.PathType.PREFIX, 80)
+                            .withRules(RulesJson.read(any(List.of(GUARD, GUARD, "{allowFrom: ['office']}")))));
+        } else {
+            objects.add(ingress(
+                    "guard",
+                    any(PROTECTIONS),
+                    written,
+                    exact ? "Exact" : any(List.of("Prefix", "ImplementationSpecific"))));
+        }
+        if (random.nextBoolean()) {
+            objects.add(ingress("a-rival", Map.of(), resource, exact ? "Exact" : "Prefix"));
+        }
+        if (!isLiteral) {
+            objects.add(ingress("below", Map.of(), resource + "/users", "Prefix"));
+        }
+        objects.add(ingress("public", Map.of(), "/public", "Prefix"));
+        objects.add(ingress("mirror", Map.of(Annotations.RULES, "{rewritePath: '/'}"), "/mirror", "Prefix"));
+        ApplicationRoutes application = application(entrypoints);
+        objects.add(application);
+        objects.add(DomainRoutes.of(domain, application, ZONE).orElseThrow());
+        return objects;
+    }
+
+    private ApplicationRoutes application(List<Entrypoint> entrypoints) {
+        Application application = Serialization.unmarshal(
+                "metadata: {name: shop, namespace: team}\nstatus: {id: abcde, hosts: [%s]}".formatted(HOST),
+                Application.class);
+        application.setSpec(ApplicationSpec.of().entrypoints(entrypoints).build());
+        return ApplicationRoutes.of(application, List.of(pod), ZONE);
+    }
+
+    private ApplicationRoutes ingress(String name, Map<String, String> annotations, String path, String type) {
+        Ingress ingress = Serialization.unmarshal("""
+                metadata: {name: %s, namespace: team, uid: u}
+                spec: {rules: [{host: %s, http: {paths: [{path: '%s', pathType: %s, backend: {service: {name: web, port: {number: 80}}}}]}}]}
+                status: {loadBalancer: {ingress: [{hostname: %2$s}]}}
+                """.formatted(name, HOST, path, type), Ingress.class);
+        ingress.getMetadata().setAnnotations(annotations);
+        return new IngressRoutes(_ -> service, _ -> null, List.of(pod))
+                .of(ingress, IngressRoutes.granted(ingress, ZONE));
+    }
+
+    /** One character for each byte. */
+    private String spelling(String resource) {
+        StringBuilder path = new StringBuilder();
+        String letters = Normalizer.normalize(
+                random.nextInt(4) == 0 ? resource.toUpperCase(Locale.ROOT) : resource,
+                any(List.of(Normalizer.Form.NFC, Normalizer.Form.NFD)));
+        for (byte each : letters.getBytes(StandardCharsets.UTF_8)) {
+            if (each == '/' && random.nextInt(3) == 0) {
+                path.append(any(NOISE));
+            }
+            if (!path.isEmpty() && (each == ' ' || random.nextInt(each < 0 ? 2 : 12) == 0)) {
+                path.append(any(List.of("%%%02x", "%%%02X", "%%25%02x")).formatted(each));
+            } else {
+                path.append((char) (each & 0xff));
+            }
+        }
+        return path + any(ENDS);
+    }
+
+    /** The path that the backend gets for an anonymous client, or null if the router stops the request. */
+    private static String seenWithoutGuard(RouteTable table, String host, String path) {
+        byte[] bytes =
+                "GET %s HTTP/1.1\r\nHost: %s\r\n\r\n".formatted(path, host).getBytes(StandardCharsets.ISO_8859_1);
+        RequestHead head = new RequestHead(4);
+        assertThat(head.parse(bytes, 0, bytes.length)).as(path).isPositive();
+        HostRoutes routes = table.find(bytes, head.hostStart(), head.hostEnd());
+        PathRoute route = routes.find(head);
+        RouteRules rules = route.handling().rules();
+        if (route.isRefused()
+                || routes.isAmbiguous(route, head)
+                || (rules != null && !rules.allowFrom().isEmpty())) {
+            return null;
+        }
+        return rules == null
+                ? head.target(0)
+                : "/" + head.target(route.pathLength()).replaceFirst("^[/\\\\]+", "");
+    }
+
+    private <T> T any(List<T> choices) {
+        return choices.get(random.nextInt(choices.size()));
+    }
+}
