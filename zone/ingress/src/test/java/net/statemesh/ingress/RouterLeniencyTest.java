@@ -63,6 +63,7 @@ class RouterLeniencyTest extends RoutedTest {
             client.frame(RawHttp2.DATA, 0, 1, new byte[10_000]);
 
             assertThat(client.body(1)).isEqualTo(page);
+            fixture.pass(3);
             assertThat(client.await(RawHttp2.RST_STREAM).errorCode()).isZero();
             // what was under way meanwhile costs the connection nothing
             client.frame(RawHttp2.DATA, 0, 1, new byte[10_000]);
@@ -114,6 +115,7 @@ class RouterLeniencyTest extends RoutedTest {
 
     @Test
     void redirectToHttpsKeepsTheLettersOfAnAddress() {
+        fixture.route();
         RawClient.Answer answer =
                 RawClient.plain(fixture.httpPort()).get("/caf\u00c3\u00a9?a=b").read();
 
