@@ -1,5 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-/** When a schedule in the form of cron is due. Pure: times are handed in. */
+/**
+ * Parses cron schedules and computes when they are next due, including across daylight saving changes. It reads no clock: callers pass the time.
+ *
+ * <p>Start with {@link net.statemesh.cron.Cron}.
+ */
 @NullMarked
 package net.statemesh.cron;
 

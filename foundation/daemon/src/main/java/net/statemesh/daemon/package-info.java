@@ -1,5 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Long-lived loops that survive whatever one of their turns throws. */
+/**
+ * Provides the building blocks of long-running processes.
+ *
+ * <p>Start with {@link net.statemesh.daemon.Daemon}, a background loop that logs failures and retries with backoff.
+ * {@link net.statemesh.daemon.StatusPages} and {@link net.statemesh.daemon.Metrics} serve health checks and Prometheus metrics.
+ */
 @NullMarked
 package net.statemesh.daemon;
 

@@ -1,5 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
-/** What every program needs of the machine it runs on: files that survive a power cut, other programs, ports, an orderly end. */
+/**
+ * Provides the operating system services that all components share.
+ *
+ * <p>Start with {@link net.statemesh.machine.AtomicFile}, which replaces files safely across a power cut, and
+ * {@link net.statemesh.machine.SystemProgram}, which runs an executable with limits on its time and output. {@link net.statemesh.machine.Parts}
+ * closes resources in reverse order. The other classes handle addresses, ports, DNS names and file ownership.
+ */
 @NullMarked
 package net.statemesh.machine;
 

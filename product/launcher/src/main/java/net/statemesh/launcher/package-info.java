@@ -1,5 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
-/** A zone on one machine: up, down, supervision. */
+/**
+ * Assembles all modules into the {@code statemesh} executable. It starts, supervises, backs up and stops a zone on one machine, installs a zone on
+ * an existing Kubernetes cluster, and joins machines to a zone.
+ *
+ * <p>Start with {@link net.statemesh.launcher.Main}, which lists the commands. {@link net.statemesh.launcher.up.Up} starts a zone, and
+ * {@link net.statemesh.launcher.program.Programs} lists the components that a zone runs.
+ */
 @NullMarked
 package net.statemesh.launcher;
 

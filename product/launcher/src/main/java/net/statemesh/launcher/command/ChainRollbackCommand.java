@@ -74,9 +74,9 @@ public final class ChainRollbackCommand implements Callable<Integer> {
     }
 
     static String question(int epoch, boolean isAlone) {
-        return "Take the chain's node back to the beginning of epoch " + epoch + "? "
+        return "Roll the chain node back to the start of epoch " + epoch + "? "
                 + (isAlone
                         ? "It is the only validator: all blocks and payments after that epoch are lost for good."
-                        : "What came after that epoch has to come from other validators again.");
+                        : "Later epochs must be fetched from other validators again.");
     }
 }

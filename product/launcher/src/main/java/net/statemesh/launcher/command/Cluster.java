@@ -40,19 +40,19 @@ final class Cluster {
     }
 
     private StateMeshException spoken(KubernetesClientException e) {
-        String server = "the Kubernetes of " + kubeconfig;
+        String server = "the cluster of " + kubeconfig;
         return switch (e.getCode()) {
             case 0 ->
                 new StateMeshException(
                         LauncherErrors.NO_ANSWER,
-                        server + " does not answer.",
+                        server + " does not respond.",
                         List.of(cause(e)),
                         List.of("kubectl --kubeconfig " + kubeconfig + " version", "then run the same command again"),
                         e);
             case UNAUTHENTICATED, FORBIDDEN ->
                 new StateMeshException(
                         LauncherErrors.NOT_ADMINISTRATOR,
-                        server + " does not let this user do that.",
+                        server + " denied this user a required permission.",
                         List.of(cause(e)),
                         List.of("use the kubeconfig of a cluster administrator, for whom this prints yes:"
                                 + " kubectl --kubeconfig " + kubeconfig + " auth can-i '*' '*' --all-namespaces"),
@@ -60,7 +60,7 @@ final class Cluster {
             default ->
                 new StateMeshException(
                         LauncherErrors.INSTALL_REFUSED,
-                        server + " refused a part of it.",
+                        server + " rejected one of the requests.",
                         List.of(cause(e)),
                         List.of("run the same command again to resume"),
                         e);

@@ -83,7 +83,7 @@ public final class DownCommand implements Callable<Integer> {
                 .done(
                         foreign.isEmpty()
                                 ? "removed " + folder.root()
-                                : "removed the zone; " + folder.root() + " stays, it also holds "
+                                : "removed the zone; " + folder.root() + " is kept because it also holds "
                                         + String.join(", ", foreign));
     }
 
@@ -107,7 +107,8 @@ public final class DownCommand implements Callable<Integer> {
         if (session.environment().inIsTerminal()) {
             session.environment()
                     .err()
-                    .print("Remove everything in " + folder.root() + ", the data of its applications included? [y/N] ");
+                    .print("Remove everything in " + folder.root()
+                            + ", including the data of its applications? [y/N] ");
             session.environment().err().flush();
             answer = new BufferedReader(
                             new InputStreamReader(session.environment().in(), StandardCharsets.UTF_8))

@@ -36,7 +36,7 @@ final class Foreground {
 
     void watch() throws IOException, InterruptedException {
         Runtime.getRuntime().addShutdownHook(new Thread(this::stopZone, "stop-zone"));
-        session.console().progress(typed.advice("  Ctrl-C stops the zone; `statemesh up --detach` lets it run on."));
+        session.console().progress(typed.advice("  Ctrl-C stops the zone; `statemesh up --detach` keeps it running."));
         try (WatchService changes = folder.root().getFileSystem().newWatchService()) {
             folder.run().register(changes, ENTRY_CREATE, ENTRY_MODIFY);
             while (!Thread.currentThread().isInterrupted()) {
@@ -61,7 +61,7 @@ final class Foreground {
                                         .map(ComponentRecord.Exit::reason)
                                         .orElse("ended"));
             } else if (before == null || before != record.pid()) {
-                session.console().done(component + " runs again, pid " + record.pid());
+                session.console().done(component + " was restarted, pid " + record.pid());
             }
         });
     }

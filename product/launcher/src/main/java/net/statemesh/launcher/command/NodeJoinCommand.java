@@ -54,7 +54,7 @@ public final class NodeJoinCommand implements Callable<Integer> {
             description = "File with the operator's private key as 64 hexadecimal digits (default: create a new key).")
     private @Nullable Path operatorKey;
 
-    @Option(names = "--dry-run", description = "Only check.")
+    @Option(names = "--dry-run", description = "Run the checks and change nothing.")
     private boolean dryRun;
 
     @Mixin

@@ -85,7 +85,7 @@ public final class NodeShieldCommand implements Callable<Integer> {
             session.console()
                     .done(
                             outer.lower()
-                                    ? "the shield of " + name + " is gone"
+                                    ? "the shield of " + name + " is removed"
                                     : "unchanged: " + name + " has no shield");
         } else {
             outer.raise(settings);
@@ -113,8 +113,8 @@ public final class NodeShieldCommand implements Callable<Integer> {
         require(
                 (!off && !counts) || options == 1,
                 off ? "--off" : "--counts",
-                "not alone",
-                "no other option beside it");
+                "combined with other options",
+                "this option alone");
         Set<Integer> guarded = new TreeSet<>();
         ports.forEach(text -> portsOf(text).forEach(guarded::add));
         require(

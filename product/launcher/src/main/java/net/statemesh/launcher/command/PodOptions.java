@@ -51,7 +51,7 @@ final class PodOptions {
                     LauncherErrors.BAD_OPTION,
                     "--storage needs pods, and --outside installs none.",
                     List.of(),
-                    List.of("leave one of them out"));
+                    List.of("omit one of them"));
         }
         if (isOutside()) {
             return List.of();

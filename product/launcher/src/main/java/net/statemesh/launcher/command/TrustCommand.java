@@ -55,7 +55,8 @@ public final class TrustCommand implements Callable<Integer> {
             throw new StateMeshException(
                     LauncherErrors.NOT_TRUSTED,
                     "no trust store could be changed.",
-                    List.of("that takes the package " + result.missingPackage() + ", which root's command installs"),
+                    List.of("this needs the package " + result.missingPackage()
+                            + ", which the command installs when it runs as root"),
                     List.of(RootOnly.typed(session, command)));
         }
         if (output.format().isDocument()) {
@@ -82,7 +83,7 @@ public final class TrustCommand implements Callable<Integer> {
     private static String line(Place place) {
         return switch (place.state()) {
             case ADDED -> "  ✓ " + place.readers() + " trust it now: " + place.path();
-            case REMOVED -> "  ✓ " + place.readers() + " trust it no longer: " + place.path();
+            case REMOVED -> "  ✓ " + place.readers() + " no longer trust it: " + place.path();
             case UNCHANGED -> "  = " + place.readers() + " as before: " + place.path();
             case FAILED -> "  ✗ " + place.readers() + ": " + place.path() + " could not be changed: " + place.reason();
         };

@@ -70,7 +70,7 @@ public final class ZoneFolderCommand implements Callable<Integer> {
                     LauncherErrors.BAD_OPTION,
                     "'" + root + "' is the folder of a zone on this machine.",
                     List.of("it has a " + folder.zoneJson().getFileName()),
-                    List.of("give another folder"));
+                    List.of("choose another folder"));
         }
         new Cluster(kubeconfig).administer(client -> write(client, folder));
         return 0;
@@ -79,7 +79,7 @@ public final class ZoneFolderCommand implements Callable<Integer> {
     private void write(KubernetesClient client, ZoneFolder folder) {
         try {
             Instant expires = new OutsideFolder(folder).write(client, kubeconfig, Duration.ofDays(validDays));
-            session.console().done("wrote  " + folder.root() + "; its tokens last until " + expires);
+            session.console().done("wrote  " + folder.root() + "; its tokens are valid until " + expires);
             session.console()
                     .progress("  statemesh run controllers --kubeconfig " + ControllersProgram.kubeconfig(folder));
             session.console().progress("  statemesh run ingress --config " + IngressProgram.config(folder));

@@ -54,7 +54,7 @@ public final class ZoneImageCommand implements Callable<Integer> {
         } else {
             throw new StateMeshException(
                     LauncherErrors.BAD_OPTION,
-                    "zone image writes the image to one place.",
+                    "zone image needs exactly one destination.",
                     List.of(),
                     List.of("accepted: --output FILE, or --push HOST:PORT --kubeconfig FILE"));
         }

@@ -124,7 +124,7 @@ public final class ZoneInstallCommand implements Callable<Integer> {
                     LauncherErrors.BAD_OPTION,
                     "--timeout is " + timeoutSeconds + ".",
                     List.of(),
-                    List.of("accepted is 0 and more"));
+                    List.of("use 0 or more"));
         }
         ZoneSettings settings = settings();
         List<HasMetadata> processes = pods.objects(settings, storage.settings(), List.of());
@@ -138,7 +138,7 @@ public final class ZoneInstallCommand implements Callable<Integer> {
                     "zone install needs --kubeconfig.",
                     List.of(),
                     List.of(
-                            "give the kubeconfig of an administrator of the cluster",
+                            "pass the kubeconfig of a cluster administrator",
                             "--dry-run -o yaml prints the manifests without one"));
         }
         Path administrator = kubeconfig;

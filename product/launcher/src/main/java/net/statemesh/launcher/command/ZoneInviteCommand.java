@@ -117,10 +117,10 @@ public final class ZoneInviteCommand implements Callable<Integer> {
     private void explain(Invitation invitation, Path target, NodeLabels labels) {
         Console console = session.console();
         console.done(
-                "invited to " + invitation.zone() + " until " + invitation.expires() + "; pass it on like a password");
+                "invited to " + invitation.zone() + " until " + invitation.expires() + "; treat it like a password");
         labels.reserved()
                 .forEach((key, value) -> console.progress(
-                        "  ! the zone wants a label that an invitation cannot give; where a node lacks it: kubectl label node NODE "
+                        "  ! the zone selects a label that an invitation cannot set; for a node that lacks it, run: kubectl label node NODE "
                                 + key + "=" + value));
         if (invitation.clusterDns().isEmpty() && invitation.agent() == Invitation.Agent.KUBELET) {
             console.progress(

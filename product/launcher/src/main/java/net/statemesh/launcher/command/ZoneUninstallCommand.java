@@ -105,7 +105,7 @@ public final class ZoneUninstallCommand implements Callable<Integer> {
         if (!left.isEmpty()) {
             throw new StateMeshException(
                     LauncherErrors.NOT_GONE_IN_TIME,
-                    "not everything was gone within " + timeoutSeconds + " s.",
+                    "some objects were not deleted within " + timeoutSeconds + " s.",
                     left,
                     List.of(
                             "start a master, because only a running master can delete a project",

@@ -93,13 +93,13 @@ public final class Down {
         }
         throw new StateMeshException(
                 LauncherErrors.LEFT_BEHIND,
-                "processes of the zone in " + folder.root() + " do not end.",
+                "processes of the zone in " + folder.root() + " do not exit.",
                 Leftovers.processes(folder).stream()
                         .limit(EVIDENCE_PROCESSES)
                         .map(process -> "pid " + process.pid() + ": "
                                 + String.join(" ", ProcessTable.commandLine(process.pid())))
                         .toList(),
-                List.of("look at them with ps -fp PID, then statemesh down again"));
+                List.of("inspect them with ps -fp PID, then run statemesh down again"));
     }
 
     private void removeGround() throws IOException {

@@ -110,7 +110,7 @@ public final class InvitationJson {
             throw malformed(String.valueOf(e.getMessage()));
         } catch (JacksonException e) {
             // the parser's own words quote what it read
-            throw malformed("its JSON is broken"
+            throw malformed("its JSON is malformed"
                     + (e.getLocation() == null
                             ? ""
                             : " in line " + e.getLocation().getLineNr() + ", column "

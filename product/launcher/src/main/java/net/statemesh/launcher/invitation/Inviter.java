@@ -144,8 +144,8 @@ public final class Inviter {
     private static URI reachable(String option, String known, String... schemes) {
         return Addresses.url(known, schemes)
                 .filter(url -> !Addresses.isLocal(url))
-                .orElseThrow(() ->
-                        noWayIn("another machine cannot reach " + known + ".", "say where it can: " + option + " URL"));
+                .orElseThrow(() -> noWayIn(
+                        "another machine cannot reach " + known + ".", "pass a reachable address: " + option + " URL"));
     }
 
     private static URI url(String option, String given, String... schemes) {

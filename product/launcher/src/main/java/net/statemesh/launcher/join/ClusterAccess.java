@@ -44,7 +44,7 @@ final class ClusterAccess implements AutoCloseable {
                 "the invitation, which "
                         + (invitation.expires().isBefore(Instant.now())
                                 ? "expired at " + invitation.expires()
-                                : "has not expired: it was taken back, or the API server runs without --enable-bootstrap-token-auth"));
+                                : "has not expired: it was revoked, or the API server runs without --enable-bootstrap-token-auth"));
     }
 
     /** Empty while the machine has no valid certificate. */
@@ -108,7 +108,7 @@ final class ClusterAccess implements AutoCloseable {
                 e.getStatus() == null
                         ? cause.toString()
                         : e.getCode() + " " + e.getStatus().getMessage());
-        String server = "the zone's Kubernetes at " + client.getMasterUrl();
+        String server = "the zone's cluster at " + client.getMasterUrl();
         return switch (e.getCode()) {
             case HttpURLConnection.HTTP_UNAUTHORIZED, HttpURLConnection.HTTP_FORBIDDEN ->
                 new StateMeshException(

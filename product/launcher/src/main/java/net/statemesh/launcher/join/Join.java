@@ -86,7 +86,7 @@ public final class Join {
                     "the invitation has another address or CA than the cluster that this machine has joined.",
                     List.of("joined: " + present.get().apiServer(), "invited to: " + invitation.apiServer()),
                     List.of(
-                            "if the zone has moved, this ends the machine's workloads and keeps its tower: "
+                            "if the zone has moved, this stops the machine's workloads and keeps its tower: "
                                     + Places.STOP_NODE + " --forget",
                             "then run the same command again"));
         }

@@ -68,7 +68,7 @@ final class KubernetesSeat {
             if (access.node(name).filter(node -> !NodeUse.of(node).isOpen()).isPresent()) {
                 steps.warn(
                         STEP,
-                        "it is cordoned, and gets no work until the zone's administrator says: statemesh node uncordon "
+                        "it is cordoned, and receives no pods until the zone's administrator runs: statemesh node uncordon "
                                 + name);
             }
         }

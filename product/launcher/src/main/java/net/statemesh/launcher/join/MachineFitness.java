@@ -39,7 +39,7 @@ final class MachineFitness {
         if (!Files.isDirectory(Path.of("/run/systemd/system"))) {
             checks.add(missing(
                     "systemd",
-                    "does not run",
+                    "not running",
                     "running",
                     "use a machine that starts with systemd, such as Debian 12 or Ubuntu 22.04"));
         }
@@ -102,7 +102,7 @@ final class MachineFitness {
                 .findFirst();
         if (sign.isPresent()) {
             return Optional.of(
-                    missing("another cluster", sign.get(), "none", "take the machine out of that cluster first"));
+                    missing("another cluster", sign.get(), "none", "remove the machine from that cluster first"));
         }
         return Ports.isFree(KUBELET_PORT)
                 ? Optional.empty()

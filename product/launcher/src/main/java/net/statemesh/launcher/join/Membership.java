@@ -29,8 +29,8 @@ public record Membership(String zone, String node, List<String> rpc, String oper
             throw new StateMeshException(
                     JoinErrors.BAD_NAME,
                     (asked == null ? "the host's name" : "--name") + " is '" + name
-                            + "'; accepted for a node are up to " + Hostnames.MAX_LABEL_LENGTH
-                            + " of a-z, 0-9, - and dots.",
+                            + "'; a node name can have up to " + Hostnames.MAX_LABEL_LENGTH
+                            + " characters from a-z, 0-9, - and dots.",
                     List.of(),
                     List.of("--name NAME"));
         }
@@ -45,7 +45,7 @@ public record Membership(String zone, String node, List<String> rpc, String oper
                     "this machine is " + node + " in " + zone + ", and cannot be " + askedNode + " in " + askedZone
                             + " as well.",
                     List.of(),
-                    List.of("leave first, which ends its tower: statemesh node leave"));
+                    List.of("leave first, which deregisters its tower: statemesh node leave"));
         }
     }
 }

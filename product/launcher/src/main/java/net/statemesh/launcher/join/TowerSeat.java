@@ -52,11 +52,11 @@ final class TowerSeat {
                 .flatMap(key -> standing(chain, key))
                 .filter(tower -> !isOwn(tower))
                 .ifPresent(tower -> {
-                    throw taken(tower, "a key has one tower: give this machine another with --operator-key FILE");
+                    throw taken(tower, "a key can have only one tower: use another key with --operator-key FILE");
                 });
         if (brought.filter(TowerSeat::isNew).isPresent()) {
             present.flatMap(key -> standing(chain, key)).filter(this::isOwn).ifPresent(tower -> {
-                throw taken(tower, "leave out --operator-key, or end that tower first: statemesh node leave");
+                throw taken(tower, "leave out --operator-key, or deregister that tower first: statemesh node leave");
             });
         }
         steps.done(
@@ -80,7 +80,7 @@ final class TowerSeat {
     }
 
     void take(Operator operator) throws IOException, InterruptedException {
-        steps.await("money", () -> lackingMoney(operator), "or bring an account that has it: --operator-key FILE");
+        steps.await("money", () -> lackingMoney(operator), "or use an account that has the funds: --operator-key FILE");
         operator.register(registry.now());
         Unit.TOWER.runWith(Map.of(Places.TOWER_CONFIG, serviceConfig().toJson() + "\n"), PrivateFile::publish);
         if (registry.now().towers().rules().slotSeconds() <= SHORT_SLOT_SECONDS) {
@@ -109,7 +109,7 @@ final class TowerSeat {
         ChainState chain = registry.now();
         Unit.TOWER.stop();
         new Operator(config).leave(chain);
-        steps.done(STEP, "ended on the chain");
+        steps.done(STEP, "deregistered on the chain");
     }
 
     /** Removes all but the keys. */

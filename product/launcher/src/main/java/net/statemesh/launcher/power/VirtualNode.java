@@ -58,7 +58,7 @@ public final class VirtualNode {
         if (!Underlay.isPlugged(found)) {
             throw new StateMeshException(
                     LauncherErrors.NO_ZONE,
-                    "zone " + zone.name() + " is stopped, so that " + name + " has neither power nor link.",
+                    "zone " + zone.name() + " is stopped, so " + name + " is powered off and disconnected.",
                     List.of(),
                     List.of("statemesh up"));
         }
@@ -85,7 +85,7 @@ public final class VirtualNode {
         if (!new Site(folder, zone).chain().elections()) {
             throw new StateMeshException(
                     LauncherErrors.BAD_OPTION,
-                    "zone " + zone.name() + " has no elections, so that " + node.name() + " builds no tower.",
+                    "zone " + zone.name() + " has no elections, so " + node.name() + " builds no tower.",
                     List.of(),
                     List.of("statemesh up --elections"));
         }
@@ -111,7 +111,7 @@ public final class VirtualNode {
 
     /** Cuts its link, or only what passes between the node and the master; whatever runs on the node goes on. */
     public NodeState isolate(NodeState.Link link) {
-        requirePower("its link is down");
+        requirePower("it is disconnected");
         Instant since = clock.instant();
         switch (link) {
             case UP -> Underlay.setLink(zone.network(), node, true);
@@ -131,7 +131,7 @@ public final class VirtualNode {
         if (!hasPower(folder, node.name())) {
             throw new StateMeshException(
                     LauncherErrors.NO_POWER,
-                    node.name() + " has no power, so that " + consequence + " already.",
+                    node.name() + " is powered off, so " + consequence + " already.",
                     List.of(),
                     List.of("statemesh dev node start " + node.name()));
         }
@@ -160,10 +160,10 @@ public final class VirtualNode {
             if (System.nanoTime() > deadline) {
                 throw new StateMeshException(
                         LauncherErrors.LEFT_BEHIND,
-                        "processes of " + node.name() + " do not end.",
+                        "processes of " + node.name() + " do not exit.",
                         List.of("pids "
                                 + alive.stream().map(ProcessIdentity::pid).toList()),
-                        List.of("look at them with ps -fp PID, then try again"));
+                        List.of("inspect them with ps -fp PID, then try again"));
             }
             cgroups.kill(node.name());
             alive.forEach(process -> ProcessHandle.of(process.pid()).ifPresent(ProcessHandle::destroyForcibly));

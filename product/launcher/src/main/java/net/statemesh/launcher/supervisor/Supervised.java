@@ -65,10 +65,10 @@ final class Supervised {
             return;
         }
         if (known.isPresent()) {
-            replace(known.get().process(), "another version was wanted");
+            replace(known.get().process(), "its version or configuration changed");
         }
         for (ProcessIdentity unrecorded : RunningComponent.find(spec)) {
-            replace(unrecorded, "nobody knew when it was started");
+            replace(unrecorded, "no record of its start existed");
         }
         startWhenNeedsAreMet();
     }

@@ -17,14 +17,14 @@ record SupervisorFigures(List<Supervised> components) implements MeterBinder {
                             component,
                             each -> each.record().isAlive() ? 1 : each.isAsleep() ? Double.NaN : 0)
                     .tag("component", component.name())
-                    .description("Whether the process runs")
+                    .description("Whether the process is running")
                     .register(registry);
             FunctionCounter.builder(
                             "statemesh.component.restarts",
                             component,
                             each -> each.record().restarts())
                     .tag("component", component.name())
-                    .description("Starts after the first one")
+                    .description("Number of restarts")
                     .register(registry);
         }
     }

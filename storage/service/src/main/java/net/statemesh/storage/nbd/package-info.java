@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** The door to a volume: the Network Block Device protocol (fixed newstyle, simple replies) on a unix socket. */
+/** Serves a volume over the Network Block Device protocol (fixed newstyle, simple replies) on a Unix socket. */
 @NullMarked
 package net.statemesh.storage.nbd;
 
