@@ -41,7 +41,7 @@ record CniRequest(String plugin, String command, String container, String namesp
         } catch (JsonProcessingException e) {
             throw new StateMeshException(
                     NodeErrors.NETWORK,
-                    "the network's configuration is no JSON: " + e.getOriginalMessage(),
+                    "the network configuration is not valid JSON: " + e.getOriginalMessage(),
                     List.of(),
                     List.of(),
                     e);

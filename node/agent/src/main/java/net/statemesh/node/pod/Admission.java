@@ -60,14 +60,14 @@ final class Admission {
                     : Optional.of(new Refusal(
                             "NodeAffinity",
                             "the node " + name + " does not have the labels that spec.nodeSelector and"
-                                    + " spec.affinity.nodeAffinity ask for."));
+                                    + " spec.affinity.nodeAffinity require."));
         } catch (KubernetesClientException e) {
             // the scheduler has looked at the labels already
             return Optional.empty();
         }
     }
 
-    /** The first resource of which the node has not enough left. */
+    /** The first resource of which the node does not have enough left. */
     static Optional<Refusal> room(Pod pod, Collection<Pod> others, Map<String, Quantity> capacity) {
         Map<String, BigDecimal> wanted = new TreeMap<>(Requests.of(pod.getSpec()));
         wanted.put(PODS, BigDecimal.ONE);
@@ -89,8 +89,8 @@ final class Admission {
                 ? Optional.empty()
                 : Optional.of(new Refusal(
                         "OutOf" + resource,
-                        "the node has not enough " + resource + ": the pod asks for " + plain(wanted) + ", "
-                                + plain(taken) + " of " + plain(all) + " are taken."));
+                        "the node does not have enough " + resource + ": the pod requests " + plain(wanted) + ", "
+                                + plain(taken) + " of " + plain(all) + " are in use."));
     }
 
     private static String plain(BigDecimal amount) {

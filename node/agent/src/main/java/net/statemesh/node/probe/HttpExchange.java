@@ -104,7 +104,7 @@ final class HttpExchange {
         try {
             return answer.get(Math.max(0, timeout.toNanos()), TimeUnit.NANOSECONDS);
         } catch (TimeoutException e) {
-            throw new SocketTimeoutException("no answer in time");
+            throw new SocketTimeoutException("timed out waiting for the response");
         } catch (ExecutionException e) {
             Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
             throw cause instanceof ConnectException refused
@@ -164,7 +164,7 @@ final class HttpExchange {
 
         @Override
         public void channelInactive(ChannelHandlerContext context) {
-            answer.completeExceptionally(new EOFException("the connection ended before the answer did"));
+            answer.completeExceptionally(new EOFException("the connection closed before the response was complete"));
         }
 
         @Override

@@ -42,8 +42,8 @@ final class Listeners {
         }
         if (!onPort.isEmpty()) {
             String only = onPort.getFirst().getAddress().getHostAddress() + ":" + port;
-            return Optional.of(
-                    "it listens on " + only + " only, which nobody outside reaches: let it listen on 0.0.0.0");
+            return Optional.of("it listens on " + only
+                    + " only, which is unreachable from outside the pod: make it listen on 0.0.0.0");
         }
         return reachable.size() == 1
                 ? Optional.of("it listens on port " + reachable.getFirst() + " instead")
@@ -92,7 +92,7 @@ final class Listeners {
         try {
             return new InetSocketAddress(InetAddress.getByAddress(bytes), Integer.parseInt(parts[1], HEX));
         } catch (UnknownHostException e) {
-            throw new IllegalArgumentException(text + " is no address", e);
+            throw new IllegalArgumentException(text + " is not an address", e);
         }
     }
 }

@@ -40,7 +40,7 @@ public final class DiskUse {
                     .keep(MAX_OUTPUT_BYTES)
                     .run();
             if (du.late()) {
-                throw new IOException("no end within " + LIMIT);
+                throw new IOException("did not finish within " + LIMIT);
             }
             du.output().lines().forEach(line -> {
                 String[] fields = line.split("\t", 2);

@@ -23,7 +23,7 @@ public final class SystemCommand {
                     .keep(MAX_OUTPUT_BYTES)
                     .run();
             if (ended.late()) {
-                throw failed(code, command, "no end within " + TIMEOUT.toSeconds() + " s");
+                throw failed(code, command, "did not finish within " + TIMEOUT.toSeconds() + " s");
             }
             if (!ended.succeeded()) {
                 throw failed(code, command, ended.output().strip());

@@ -49,7 +49,7 @@ final class RequestHandler extends ChannelInboundHandlerAdapter {
             busy = true;
             Answer answer = new Answer(context, writability, () -> busy = false);
             if (!admitted) {
-                answer.send(403, "text/plain", "only the API server may ask\n");
+                answer.send(403, "text/plain", "only the API server may call this endpoint\n");
                 return;
             }
             RequestHead head = RequestHead.of(request);

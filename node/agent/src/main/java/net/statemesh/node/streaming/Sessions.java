@@ -54,7 +54,7 @@ public final class Sessions {
                 .connect(new InetSocketAddress(target.getHost(), target.getPort()))
                 .awaitUninterruptibly();
         if (!connected.isSuccess()) {
-            throw new IOException("the runtime's streaming server does not answer", connected.cause());
+            throw new IOException("the runtime's streaming server does not respond", connected.cause());
         }
         Channel back = connected.channel();
         ByteBuf head = Unpooled.copiedBuffer(head(method, target, headers), StandardCharsets.ISO_8859_1);

@@ -311,7 +311,7 @@ public final class Volumes {
             if (!Files.exists(wanted)) {
                 throw new StateMeshException(
                         NodeErrors.REFERENCE_MISSING,
-                        "subPath '" + subPath + "' is no file of its volume.",
+                        "subPath '" + subPath + "' is not a file in its volume.",
                         List.of(),
                         List.of());
             }

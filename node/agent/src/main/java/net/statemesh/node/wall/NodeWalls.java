@@ -8,6 +8,7 @@ import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -230,7 +231,7 @@ public final class NodeWalls
                 SystemCommand.run(NodeErrors.NETWORK, List.of("mount", "-t", "bpf", "bpf", folder.toString()));
             }
             return new Datapath(folder, place);
-        } catch (IOException | KernelException | StateMeshException e) {
+        } catch (IOException | UncheckedIOException | KernelException | StateMeshException e) {
             failure = "the eBPF datapath could not be loaded: " + e.getMessage();
             LOG.warn("network policies are not enforced on this node: {}", failure);
             return null;

@@ -44,8 +44,8 @@ final class Refusals {
         String port = PROTOCOLS.getOrDefault(refused.protocol(), "protocol " + refused.protocol())
                 + (refused.port() == 0 ? "" : " port " + refused.port());
         if (refused.isTooMuch()) {
-            return "it asks for more names than the 2,000 a second that a replica may: " + refused.packets()
-                    + " questions were dropped";
+            return "it exceeds the limit of 2,000 DNS queries per second for a replica: " + refused.packets()
+                    + " queries were dropped";
         }
         return refused.isOutgoing()
                 ? "no network policy lets it reach " + port + " of " + remote

@@ -46,7 +46,7 @@ class AdmissionTest {
         assertThat(Admission.room(small, List.of(small, small, small), CAPACITY))
                 .hasValueSatisfying(refusal -> {
                     assertThat(refusal.reason()).isEqualTo("OutOfpods");
-                    assertThat(refusal.message()).contains("3 of 3 are taken");
+                    assertThat(refusal.message()).contains("3 of 3 are in use");
                 });
     }
 

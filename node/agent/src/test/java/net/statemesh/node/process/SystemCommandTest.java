@@ -18,7 +18,7 @@ class SystemCommandTest {
     void commandThatHangsIsEnded() {
         assertThatThrownBy(() -> SystemCommand.run(NodeErrors.STATE, List.of("sleep", "600")))
                 .isInstanceOf(StateMeshException.class)
-                .hasMessageContaining("no end within");
+                .hasMessageContaining("did not finish within");
     }
 
     /** Informers call back on the common pool, which has one worker where there are two processors. */

@@ -73,7 +73,7 @@ final class Hooks {
                 }
             }
         } catch (IOException e) {
-            throw new KernelException("the files of links that are gone cannot be removed", e);
+            throw new KernelException("the pins of deleted interfaces cannot be removed", e);
         }
     }
 
@@ -104,7 +104,7 @@ final class Hooks {
             pins.keep(made, file);
             return true;
         } catch (IOException e) {
-            throw new KernelException("the programs on link " + link + " cannot be kept in " + files, e);
+            throw new KernelException("the eBPF programs on interface " + link + " cannot be kept in " + files, e);
         }
     }
 
@@ -116,7 +116,8 @@ final class Hooks {
                     ? Libbpf.call(attach, hook, Libbpf.struct(arena, OPTIONS_BYTES, program, REPLACE, 0, 1, 1))
                     : created;
             if (code != 0) {
-                throw new KernelException("no program can be put on link " + link + ": error " + -code);
+                throw new KernelException(
+                        "the eBPF program cannot be attached to interface " + link + ": error " + -code);
             }
         }
     }

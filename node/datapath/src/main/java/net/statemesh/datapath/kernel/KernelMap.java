@@ -54,7 +54,7 @@ final class KernelMap {
         try (Arena arena = Arena.ofConfined()) {
             int code = Libbpf.call(update, descriptor, bytes(arena, key), bytes(arena, value), 0L);
             if (code != 0) {
-                throw new KernelException("the map " + name + " takes no more than " + present.size()
+                throw new KernelException("the map " + name + " cannot hold more than " + present.size()
                         + " entries, or the kernel has no memory for more");
             }
         }

@@ -33,7 +33,7 @@ final class Libbpf {
                     }
                 })
                 .findFirst()
-                .orElseThrow(() -> new KernelException("libbpf is not there; install the package libbpf1 or libbpf0"));
+                .orElseThrow(() -> new KernelException("libbpf is missing; install the package libbpf1 or libbpf0"));
     }
 
     /** Nothing but codes from now on. */

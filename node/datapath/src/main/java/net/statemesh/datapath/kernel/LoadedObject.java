@@ -36,7 +36,7 @@ final class LoadedObject {
                 object = Libbpf.pointer(open, "reading " + resource, arena.allocateFrom(file.toString()), options);
                 int code = Libbpf.call(libbpf.code("bpf_object__load", ADDRESS), object);
                 if (code != 0) {
-                    throw new KernelException("the kernel does not take the programs: error " + -code);
+                    throw new KernelException("the kernel rejected the eBPF programs: error " + -code);
                 }
             } finally {
                 Files.delete(file);

@@ -34,7 +34,7 @@ final class Pins {
         try (Arena arena = Arena.ofConfined()) {
             int code = Libbpf.call(pin, descriptor, arena.allocateFrom(file.toString()));
             if (code != 0) {
-                throw new KernelException(file + " cannot be made: error " + -code);
+                throw new KernelException(file + " cannot be created: error " + -code);
             }
         }
     }

@@ -116,8 +116,8 @@ public final class Shield {
         int made = hasDevice ? create(program, IN_THE_DRIVER) : -1;
         made = made < 0 ? create(program, BEHIND_THE_DRIVER) : made;
         if (made < 0) {
-            throw new KernelException(
-                    "the interface does not take the program (error " + -made + "); it can have only one of XDP");
+            throw new KernelException("the XDP program cannot be attached (error " + -made
+                    + "); an interface can have only one XDP program");
         }
         kept.keep(made, hook());
     }

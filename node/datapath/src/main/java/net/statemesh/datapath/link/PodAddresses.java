@@ -91,7 +91,7 @@ public final class PodAddresses {
             }
         }
         throw new KernelException(
-                "all " + count + " addresses of " + pods + " are taken: this node holds no more pods");
+                "all " + count + " addresses of " + pods + " are in use, so this node cannot run more pods");
     }
 
     private Map<Ipv4Range, String> taken() throws IOException {

@@ -44,7 +44,7 @@ class PodAddressesTest {
         take("d");
         take("e");
         assertThat(take("f")).isEqualTo("10.64.1.3");
-        assertThatThrownBy(() -> take("g")).hasMessageContaining("all 5 addresses of 10.64.1.0/29 are taken");
+        assertThatThrownBy(() -> take("g")).hasMessageContaining("all 5 addresses of 10.64.1.0/29 are in use");
     }
 
     @Test

@@ -60,7 +60,7 @@ final class StatusPage {
     private String certificates(ZoneStatus status) {
         return status.certificatesExpire().isEmpty()
                 ? ""
-                : " · certificates good for " + age(Duration.between(now, Instant.parse(status.certificatesExpire())));
+                : " · certificates valid for " + age(Duration.between(now, Instant.parse(status.certificatesExpire())));
     }
 
     private static String mebibytes(long bytes) {

@@ -31,7 +31,7 @@ final class UpPage {
             console.result("  " + result.example().url());
         }
         console.progress("");
-        console.progress("  For browsers to open it without a warning: " + typed.asRoot("trust"));
+        console.progress("  To make browsers trust its certificate: " + typed.asRoot("trust"));
         console.progress("  Next: " + typed.advice("statemesh apps list · statemesh status · statemesh down"));
     }
 }

@@ -31,7 +31,7 @@ public final class Doctor {
             if (zone.isPresent()) {
                 findings.addAll(new ZoneFindings(folder, now).all(zone.get()));
             } else {
-                findings.add(Finding.good("zone", "none in " + folder.root() + " yet: statemesh up"));
+                findings.add(Finding.good("zone", "none in " + folder.root() + " yet; create one with statemesh up"));
             }
         } catch (StateMeshException e) {
             findings.add(Finding.bad("zone", e.sentence(), String.join("; ", e.next())));

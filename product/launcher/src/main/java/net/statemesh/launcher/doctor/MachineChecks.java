@@ -39,7 +39,7 @@ final class MachineChecks {
             return Finding.good("privileges", "root");
         }
         return RequiredPackage.isOnPath("sudo", searchPath)
-                ? Finding.good("privileges", "sudo starts and stops zones; all else needs none")
+                ? Finding.good("privileges", "sudo is available; only starting and stopping a zone needs it")
                 : Finding.warning(
                         "privileges",
                         "neither root nor sudo: a zone cannot be started or stopped",
@@ -59,10 +59,10 @@ final class MachineChecks {
 
     private static Finding names() {
         return LocalhostNames.areKnown()
-                ? Finding.good("names", "this machine knows names below .localhost")
+                ? Finding.good("names", "this machine resolves names under .localhost")
                 : Finding.warning(
                         "names",
-                        "browsers and curl find applications by name, but Java, Node and Python do not: nothing here knows names below"
+                        "browsers and curl resolve application names, but Java, Node and Python do not: the system resolver does not know names under"
                                 + " .localhost",
                         "apt-get install -y " + LocalhostNames.PACKAGE);
     }
@@ -75,17 +75,21 @@ final class MachineChecks {
                         System.getProperty("os.version")
                                 + ", overlay, namespaces, control groups "
                                 + (Files.exists(Path.of("/sys/fs/cgroup/cgroup.controllers")) ? "v2" : "v1"))
-                : Finding.bad("kernel", "lacks " + String.join("; ", lacking), "load the module, or another kernel");
+                : Finding.bad(
+                        "kernel",
+                        "lacks " + String.join("; ", lacking),
+                        "load the kernel module, or boot another kernel");
     }
 
     private static Finding disk(Path folder) throws IOException {
         long free = Preflight.freeBytes(folder);
         String detail = (free >> 30) + " GiB free for " + folder;
         if (free < Preflight.MIN_FREE_BYTES) {
-            return Finding.bad("disk", detail + ", a zone needs 2", "make room, or --data on another disk");
+            return Finding.bad(
+                    "disk", detail + ", but a zone needs 2 GiB", "free some disk space, or use --data on another disk");
         }
         return free < COMFORTABLE_BYTES
-                ? Finding.warning("disk", detail + ": few images will fit", "make room")
+                ? Finding.warning("disk", detail + ": few images will fit", "free some disk space")
                 : Finding.good("disk", detail);
     }
 
@@ -97,7 +101,10 @@ final class MachineChecks {
                 .orElse(0);
         String detail = (available >> 20) + " MiB available";
         return available < LEAST_MEMORY_BYTES
-                ? Finding.warning("memory", detail + ", an idle zone takes about 1.5 GiB", "fewer nodes: up --nodes 1")
+                ? Finding.warning(
+                        "memory",
+                        detail + ", an idle zone uses about 1.5 GiB",
+                        "use fewer nodes: statemesh up --nodes 1")
                 : Finding.good("memory", detail);
     }
 

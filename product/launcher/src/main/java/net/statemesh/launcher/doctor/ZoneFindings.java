@@ -82,8 +82,8 @@ final class ZoneFindings {
                 ? Finding.good("firewall", "nodes reach the API server and the registry")
                 : Finding.bad(
                         "firewall",
-                        "the firewall of this machine drops what comes from the link " + plan.bridge()
-                                + ": nodes reach neither API server nor registry",
+                        "the firewall of this machine drops traffic from the bridge " + plan.bridge()
+                                + ": nodes cannot reach the API server or the registry",
                         "statemesh up");
     }
 
@@ -94,7 +94,7 @@ final class ZoneFindings {
                 .toList();
         return taken.isEmpty()
                 ? Finding.good("ports", zone.httpsPort() + " and " + zone.httpPort() + " are free")
-                : Finding.bad("ports", "taken: " + String.join(", ", taken), "end the process that holds it");
+                : Finding.bad("ports", "taken: " + String.join(", ", taken), "stop the process that listens on it");
     }
 
     private List<Finding> certificates() throws IOException {
@@ -111,7 +111,7 @@ final class ZoneFindings {
                 } else if (now.plus(SOON).isAfter(certificate.getNotAfter().toInstant())) {
                     findings.add(Finding.warning(
                             "certificates",
-                            file.getFileName() + " ends at "
+                            file.getFileName() + " expires at "
                                     + certificate.getNotAfter().toInstant(),
                             "statemesh up renews it"));
                 }

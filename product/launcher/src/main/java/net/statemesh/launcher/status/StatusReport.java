@@ -127,7 +127,7 @@ public final class StatusReport {
         boolean off = Files.exists(folder.powerOff(name));
         String lastExit = record.exit().map(ComponentRecord.Exit::reason).orElse(null);
         if (!alive) {
-            problems.add(off ? name + " was switched off: statemesh dev node start NODE" : notRunning(name, lastExit));
+            problems.add(off ? name + " was powered off: statemesh dev node start NODE" : notRunning(name, lastExit));
         }
         return new ComponentStatus(
                 name,

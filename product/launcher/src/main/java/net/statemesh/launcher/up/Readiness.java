@@ -91,11 +91,11 @@ final class Readiness {
                 && !record.get().isAlive()) {
             throw new StateMeshException(
                     LauncherErrors.COMPONENT_FAILS,
-                    component + " does not stay up: "
+                    component + " keeps exiting: "
                             + record.get()
                                     .exit()
                                     .map(ComponentRecord.Exit::reason)
-                                    .orElse("it ended")
+                                    .orElse("it exited")
                             + ".",
                     lastWords(component),
                     List.of("statemesh logs " + component, "statemesh doctor"));

@@ -126,22 +126,21 @@ final class ZonePlan {
         try {
             EdgeSettings wanted = file.changed(options.edge());
             if (wanted.dnsPort() != 0 && wanted.addresses().isEmpty()) {
-                throw new IllegalArgumentException(
-                        "dnsPort needs addresses: those at which the public reaches this machine");
+                throw new IllegalArgumentException("dnsPort needs addresses: the public IP addresses of this machine");
             }
             if (isRunning && !wanted.equals(file.changed(Map.of()))) {
                 throw new StateMeshException(
                         LauncherErrors.ZONE_DIFFERS,
-                        "this zone runs with other settings of "
+                        "this zone is running with different values of "
                                 + String.join(", ", new TreeSet<>(options.edge().keySet())) + ".",
                         List.of(),
-                        List.of("statemesh down, then this command again"));
+                        List.of("run statemesh down, then repeat this command"));
             }
             return wanted;
         } catch (IllegalArgumentException e) {
             throw new StateMeshException(
                     LauncherErrors.BAD_OPTION,
-                    "the settings of a zone cannot be these.",
+                    "the zone settings are not valid.",
                     List.of(String.valueOf(e.getMessage())),
                     List.of("statemesh up --help"),
                     e);
@@ -160,8 +159,8 @@ final class ZonePlan {
                     List.of(),
                     List.of(
                             "leave out " + option,
-                            "or start anew without its data: statemesh down --purge",
-                            "or start a second zone beside it: --data DIR"));
+                            "or delete the zone and its data: statemesh down --purge",
+                            "or start a second zone in another folder: --data DIR"));
         }
     }
 

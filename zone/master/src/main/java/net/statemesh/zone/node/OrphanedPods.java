@@ -104,6 +104,7 @@ public final class OrphanedPods {
                 pod,
                 EventRecorder.WARNING,
                 reason,
-                "its node " + node + (gone ? " does not exist any more" : " is dead, and nobody else could end it"));
+                "its node " + node
+                        + (gone ? " does not exist any more" : " is dead, and no controller would remove it"));
     }
 }

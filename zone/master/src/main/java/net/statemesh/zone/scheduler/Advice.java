@@ -59,9 +59,9 @@ final class Advice {
         }
         if (tally.alone() > 0 && tally.nodes() < ledger.size()) {
             switch (tally.filter()) {
-                case "Spread" -> sentences.add("needs room in a domain with fewer replicas, or a larger maxSkew");
+                case "Spread" -> sentences.add("needs capacity in a domain with fewer replicas, or a larger maxSkew");
                 case "Near" -> sentences.add(tally.alone() + " with room " + tally.reason());
-                case "Apart" -> sentences.add("needs room on a node that is not " + tally.reason());
+                case "Apart" -> sentences.add("needs capacity on a node that is not " + tally.reason());
                 default -> {}
             }
         }

@@ -161,7 +161,7 @@ class SchedulerTest {
         assertThat(decision.advice())
                 .contains(
                         "needs 50m CPU more on node-3",
-                        "needs room in a domain with fewer replicas, or a larger maxSkew");
+                        "needs capacity in a domain with fewer replicas, or a larger maxSkew");
         assertThat(decide(pod("web").spread(Domain.OPERATOR, 2), nodes).node()).contains("node-2");
     }
 

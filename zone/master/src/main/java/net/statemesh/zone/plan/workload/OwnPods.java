@@ -115,7 +115,7 @@ public final class OwnPods {
             plan.tell(Note.warning(
                     Reason.EVICTION_WAITS,
                     "pod " + replica.name() + " stays on " + replica.node() + " until the disruption budget "
-                            + Metadata.name(spent.get()) + " allows its end"));
+                            + Metadata.name(spent.get()) + " allows its eviction"));
         } else if (ended.add(replica.uid())) {
             plan.add(new Write.Delete(pod, Write.Manner.BY_EVICTION), note(replica, Reason.NODE_DRAINED));
         }

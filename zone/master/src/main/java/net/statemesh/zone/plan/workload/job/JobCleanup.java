@@ -55,7 +55,7 @@ public final class JobCleanup {
         } else {
             plan.add(
                     new Write.Delete(job, Write.Manner.GRACEFULLY),
-                    Note.normal(WorkloadReason.SUCCESSFUL_DELETE, "Deleted " + ttlSeconds + " s after its end"));
+                    Note.normal(WorkloadReason.SUCCESSFUL_DELETE, "Deleted " + ttlSeconds + " s after it finished"));
         }
     }
 

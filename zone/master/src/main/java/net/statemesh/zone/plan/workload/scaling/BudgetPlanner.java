@@ -113,7 +113,7 @@ public final class BudgetPlanner {
                 .withStatus(holds)
                 .withReason(unknown.isPresent() ? "SyncFailed" : allowed > 0 ? "SufficientPods" : "InsufficientPods")
                 .withMessage(unknown.map(pod -> "pod " + Metadata.name(pod) + " belongs to no " + Scalable.KINDS
-                                + ", so nobody knows how many there should be; give spec.minAvailable as a number")
+                                + ", so the expected number of pods is unknown; set spec.minAvailable as a number")
                         .orElse(""))
                 .withObservedGeneration(budget.getMetadata().getGeneration())
                 .withLastTransitionTime(before.getConditions().stream()

@@ -89,7 +89,8 @@ final class Disks {
         if (going.isPresent()) {
             plan.tell(Note.normal(
                     Reason.VOLUME_NOT_MOUNTED,
-                    "pod " + name + " is made when its earlier claim " + Metadata.name(going.get()) + " is gone"));
+                    "pod " + name + " will be created when its earlier claim " + Metadata.name(going.get())
+                            + " is gone"));
             return false;
         }
         List<Volume> volumes = new ArrayList<>(pod.getSpec().getVolumes());

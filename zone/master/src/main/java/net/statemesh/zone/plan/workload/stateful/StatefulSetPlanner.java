@@ -166,7 +166,8 @@ public final class StatefulSetPlanner {
                 .isPresent()) {
             plan.tell(Note.warning(
                     WorkloadReason.FAILED_CREATE,
-                    "pod " + name + " is made when the pod of that name, which is not this set's, is gone"));
+                    "pod " + name
+                            + " will be created when the existing pod of that name, which has another owner, is gone"));
             plan.recheck(Duration.ofSeconds(1));
             return;
         }
