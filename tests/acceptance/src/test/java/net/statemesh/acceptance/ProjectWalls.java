@@ -73,6 +73,31 @@ abstract class ProjectWalls extends ZoneSubject<EmbeddedZone> {
                 assertThat(reaches("http://vault." + PROJECT + ":8080")).isFalse());
     }
 
+    /** Neither DNS nor a Service is involved, so only the packet filter can stop these connections. */
+    @Test
+    @Tag(Tiers.SMOKE)
+    void podAddressOfAnotherProjectIsUnreachable() {
+        String visitor = "http://" + podAddress("default", "visitor") + ":8080";
+        assertThat(reaches(visitor)).as("from its own project").isTrue();
+        assertThat(reaches(PROJECT, "vault", "http://" + podAddress(PROJECT, "vault") + ":8080"))
+                .as("the client works")
+                .isTrue();
+        assertThat(reaches(PROJECT, "vault", visitor)).isFalse();
+    }
+
+    private String podAddress(String project, String application) {
+        return zone.kubectl(
+                        "get",
+                        "pods",
+                        "-n",
+                        project,
+                        "-l",
+                        "statemesh.net/application=" + application,
+                        "-o",
+                        "jsonpath={.items[0].status.podIP}")
+                .succeeded();
+    }
+
     /** Neither the agents of the nodes, nor the zone's registry and API. */
     @Test
     void ofTheZonesOwnProgramsPodsReachNothingButNames() {
@@ -115,10 +140,14 @@ abstract class ProjectWalls extends ZoneSubject<EmbeddedZone> {
                 .succeeded();
     }
 
-    /** The image has no program that ends another one after some time. */
     private boolean reaches(String url) {
+        return reaches("default", "visitor", url);
+    }
+
+    /** The image has no {@code timeout} command. */
+    private boolean reaches(String project, String client, String url) {
         String script = "wget -q -O /dev/null " + url + " & w=$!; (sleep 2; kill $w) 2>/dev/null & wait $w";
-        return zone.statemesh("apps", "exec", "visitor", "--", "sh", "-c", script)
+        return zone.statemesh("apps", "exec", client, "-p", project, "--", "sh", "-c", script)
                         .exitCode()
                 == 0;
     }
