@@ -22,9 +22,14 @@ public final class PodSupport {
         Set<String> fields = new HashSet<>();
         return Stream.concat(confinement(namespace, podSpec), FieldTable.refusals(podSpec))
                 .map(Refusal::message)
-                .filter(message -> fields.add(message.split(" ", 2)[0]))
+                .filter(message -> fields.add(field(message)))
                 .limit(MAX_PROBLEMS)
                 .toList();
+    }
+
+    /** The two checks name a host port by different paths. */
+    private static String field(String message) {
+        return message.split(" ", 2)[0].replaceFirst("\\[[^\\[]*]\\.hostPort$", "");
     }
 
     private static Stream<Refusal> confinement(String namespace, JsonNode podSpec) {

@@ -14,11 +14,15 @@ class PodSupportTest {
         JsonNode spec = new ObjectMapper().readTree("""
                 {"hostNetwork": true, "hostPID": true, "runtimeClassName": "kata",
                  "volumes": [{"name": "proc", "hostPath": {"path": "/proc"}}],
-                 "containers": [{"name": "main", "image": "exporter:1"}]}""");
+                 "containers": [{"name": "main", "image": "exporter:1", "ports": [{"containerPort": 80, "hostPort": 80}]}]}""");
         assertThat(PodSupport.problems("shop", spec))
                 .extracting(problem -> problem.split(" ", 2)[0])
                 .containsExactly(
-                        "spec.hostNetwork", "spec.hostPID", "spec.volumes[proc].hostPath", "spec.runtimeClassName");
+                        "spec.hostNetwork",
+                        "spec.hostPID",
+                        "spec.volumes[proc].hostPath",
+                        "spec.containers[main].ports",
+                        "spec.runtimeClassName");
         assertThat(PodSupport.problems("statemesh-system", spec)).noneMatch(problem -> problem.contains("hostPath"));
     }
 

@@ -4,10 +4,12 @@ package net.statemesh.launcher.status;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fabric8.kubernetes.api.model.Node;
 import java.util.List;
+import java.util.Optional;
 import net.statemesh.api.Annotations;
 import net.statemesh.api.ConditionTypes;
 import net.statemesh.api.StatusConditions;
 import net.statemesh.api.ZoneSettings;
+import net.statemesh.api.error.StateMeshException;
 import net.statemesh.api.node.NodeIsolation;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.client.ApiPaths;
@@ -33,14 +35,27 @@ public final class IsolationReport {
                         .equals("true"))
                 .map(node -> JSON.convertValue(node, Node.class))
                 .toList();
-        boolean allowUnisolated = !nodes.isEmpty()
-                && api.find(ApiPaths.zoneSettings())
-                        .filter(settings -> settings.path("data")
-                                .path(ZoneSettings.ALLOW_UNISOLATED)
-                                .asText()
-                                .equals("true"))
-                        .isPresent();
-        return warnings(nodes, allowUnisolated);
+        return nodes.isEmpty() ? List.of() : warnings(nodes, allowsUnisolated(api));
+    }
+
+    /** What is missing until the zone's settings have this value; empty once they do. A restarted master writes them a moment later. */
+    public static Optional<String> missingSetting(ApiClient api, boolean allowUnisolated) {
+        try {
+            return allowsUnisolated(api) == allowUnisolated
+                    ? Optional.empty()
+                    : Optional.of("the setting " + ZoneSettings.ALLOW_UNISOLATED + " has not been applied yet");
+        } catch (StateMeshException e) {
+            return Optional.of(e.sentence());
+        }
+    }
+
+    private static boolean allowsUnisolated(ApiClient api) {
+        return api.find(ApiPaths.zoneSettings())
+                .filter(settings -> settings.path("data")
+                        .path(ZoneSettings.ALLOW_UNISOLATED)
+                        .asText()
+                        .equals("true"))
+                .isPresent();
     }
 
     static List<String> warnings(List<Node> nodes, boolean allowUnisolated) {

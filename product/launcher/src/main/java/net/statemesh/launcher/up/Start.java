@@ -54,7 +54,8 @@ final class Start {
         this.readiness = new Readiness(folder, processes.components(), clock, what -> progress.doing("waiting", what));
     }
 
-    UpResult run(boolean bare) throws IOException {
+    /** @param isolationChanged whether this start changes the setting {@code allowUnisolated} */
+    UpResult run(boolean bare, boolean isolationChanged) throws IOException {
         new SupervisorProcess(folder).ensure(processes, launch.supervisor(), clock);
         try (ApiClient api = new ApiClient(Kubeconfig.read(folder.kubeconfig()), ANSWER_TIMEOUT)) {
             for (Program program : Programs.SUPERVISED) {
@@ -68,12 +69,15 @@ final class Start {
                         .ifPresent(line -> progress.done(line.title(), line.detail()));
             }
         }
-        List<String> warnings = isolationWarnings();
+        List<String> warnings = isolationWarnings(isolationChanged);
         return result(bare ? null : example(), warnings);
     }
 
-    private List<String> isolationWarnings() {
+    private List<String> isolationWarnings(boolean awaitSetting) throws IOException {
         try (ApiClient api = new ApiClient(Kubeconfig.read(folder.kubeconfig()))) {
+            if (awaitSetting) {
+                readiness.await(MasterProgram.NAME, () -> IsolationReport.missingSetting(api, zone.allowUnisolated()));
+            }
             return IsolationReport.warnings(api, zone.nodeNames());
         }
     }

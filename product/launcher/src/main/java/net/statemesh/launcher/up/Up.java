@@ -111,7 +111,10 @@ public final class Up {
             ZoneRecord zone = ground(existing, elections, edge);
             Site site = new Site(folder, zone);
             Launch launch = new Launch(site, Product.running(), searchPath());
-            return new Start(site, launch, environment.home(), progress, clock).run(options.bare());
+            boolean isolationChanged = existing.filter(
+                            before -> !before.allowUnisolated().equals(zone.allowUnisolated()))
+                    .isPresent();
+            return new Start(site, launch, environment.home(), progress, clock).run(options.bare(), isolationChanged);
         } catch (IOException | RuntimeException e) {
             if (!ranBefore) {
                 stopAgain(e);
