@@ -106,7 +106,7 @@ class SourcePlansTest extends SourcesFixture {
     @CsvSource(
             delimiter = '|',
             value = {
-                "shop --image shop:1 --start-command run|need sources",
+                "shop --image shop:1 --start-command run|require source code",
                 ". --image shop:1|does not go with --image",
                 "https://me:hush@127.0.0.1/shop.git|NAME is an address",
                 "shop https://me:hush@127.0.0.1/shop.git|127.0.0.1/shop.git",
