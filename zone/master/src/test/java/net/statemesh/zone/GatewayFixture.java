@@ -20,8 +20,12 @@ public record GatewayFixture(KubernetesClient admin, String namespace) {
 
     /** Returns when the master has made its class, and accepted it. */
     public void install() {
-        for (String kind :
-                List.of(GatewayApi.CLASS, GatewayApi.GATEWAY, GatewayApi.HTTP_ROUTE, GatewayApi.GRPC_ROUTE)) {
+        for (String kind : List.of(
+                GatewayApi.CLASS,
+                GatewayApi.GATEWAY,
+                GatewayApi.HTTP_ROUTE,
+                GatewayApi.GRPC_ROUTE,
+                GatewayApi.BACKEND_TLS_POLICY)) {
             admin.resource("""
                     apiVersion: apiextensions.k8s.io/v1
                     kind: CustomResourceDefinition
@@ -50,7 +54,7 @@ public record GatewayFixture(KubernetesClient admin, String namespace) {
     }
 
     private static String plural(String kind) {
-        return kind.toLowerCase(Locale.ROOT) + (kind.endsWith("s") ? "es" : "s");
+        return kind.toLowerCase(Locale.ROOT).replace("policy", "policie") + (kind.endsWith("s") ? "es" : "s");
     }
 
     private NonNamespaceOperation<
@@ -73,6 +77,19 @@ public record GatewayFixture(KubernetesClient admin, String namespace) {
         objects(kind)
                 .resource(admin.getKubernetesSerialization().unmarshal("---\n" + text, GenericKubernetesResource.class))
                 .serverSideApply();
+    }
+
+    /** Applies a BackendTLSPolicy for a Service that a route uses, and waits until the master has accepted it. */
+    public void requireTls(String service) {
+        apply(
+                GatewayApi.BACKEND_TLS_POLICY,
+                service,
+                "targetRefs: [{kind: Service, name: " + service
+                        + "}], validation: {hostname: backend.test, wellKnownCACertificates: System}");
+        await().until(() -> status(GatewayApi.BACKEND_TLS_POLICY, service)
+                .at("/ancestors/0/conditions/0/status")
+                .asText()
+                .equals("True"));
     }
 
     public void delete(String kind, String name) {

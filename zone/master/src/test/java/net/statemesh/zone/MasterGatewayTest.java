@@ -4,13 +4,18 @@ package net.statemesh.zone;
 import static net.statemesh.zone.TestZone.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.networking.v1.Ingress;
 import java.util.List;
 import net.statemesh.api.Hostnames;
 import net.statemesh.api.application.Phase;
+import net.statemesh.api.ingress.Branch;
 import net.statemesh.api.ingress.IngressNames;
+import net.statemesh.api.ingress.IngressRules;
 import net.statemesh.api.project.ProjectSpec;
+import net.statemesh.api.route.BackendTls;
 import net.statemesh.zone.plan.gateway.GatewayApi;
+import net.statemesh.zone.plan.gateway.RoutePlanFixture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -69,6 +74,44 @@ class MasterGatewayTest extends MasterFixture {
         api.delete(ROUTE, "shop");
         await().until(() -> ingresses().isEmpty());
         awaitAttached(0);
+    }
+
+    @Test
+    void backendTlsPolicyReachesTheIngress() {
+        api.apply(ROUTE, "shop", TO_SHOP);
+        api.requireTls("shop");
+
+        await().untilAsserted(() -> assertThat(
+                        IngressRules.branchesOf(ingresses().getFirst())
+                                .getFirst()
+                                .backends())
+                .containsExactly(new Branch.Backend("shop", 8080, 1, new BackendTls("backend.test", null))));
+    }
+
+    @Test
+    void routeStaysClosedUntilTheGatewaysCaBundleExists() {
+        api.apply(
+                GatewayApi.GATEWAY,
+                "partners",
+                "gatewayClassName: statemesh, listeners: [{name: web, port: 443, protocol: HTTPS}], "
+                        + "tls: {frontend: {default: {validation: {caCertificateRefs: [{kind: ConfigMap, name: ca}]}}}}");
+        api.apply(ROUTE, "shop", TO_SHOP.replace("edge", "partners"));
+        api.awaitVerdict(ROUTE, "shop", "ConfigMap 'ca' must exist");
+
+        zone.admin()
+                .configMaps()
+                .inNamespace(project)
+                .resource(new ConfigMapBuilder()
+                        .withNewMetadata()
+                        .withName("ca")
+                        .endMetadata()
+                        .addToData("ca.crt", RoutePlanFixture.CA)
+                        .build())
+                .create();
+
+        api.awaitVerdict(ROUTE, "shop", "served at");
+        assertThat(IngressRules.rulesOf(ingresses().getFirst()).orElseThrow().clientAuthority())
+                .isEqualTo(RoutePlanFixture.CA);
     }
 
     @Test

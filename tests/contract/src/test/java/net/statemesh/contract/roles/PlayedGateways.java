@@ -21,7 +21,11 @@ record PlayedGateways(PlayedCloud zone, String project) {
                 GatewayApi.GATEWAY,
                 NAME,
                 "gatewayClassName: played-route, listeners: [{name: web, port: 443, protocol: HTTPS}]");
-        api.apply(GatewayApi.GRPC_ROUTE, NAME, "parentRefs: [{name: played-route}]");
+        api.apply(
+                GatewayApi.GRPC_ROUTE,
+                NAME,
+                "parentRefs: [{name: played-route}], rules: [{backendRefs: [{name: played-route, port: 443}]}]");
+        api.requireTls(NAME);
         api.awaitVerdict(GatewayApi.GRPC_ROUTE, NAME, "served at");
         for (int status : List.of(HttpURLConnection.HTTP_MOVED_PERM, HttpURLConnection.HTTP_MOVED_TEMP)) {
             api.apply(

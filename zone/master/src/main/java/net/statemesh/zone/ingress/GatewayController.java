@@ -20,6 +20,7 @@ import net.statemesh.api.ingress.IngressClasses;
 import net.statemesh.daemon.Daemon;
 import net.statemesh.zone.cache.ChangeHandler;
 import net.statemesh.zone.cache.ZoneCache;
+import net.statemesh.zone.plan.gateway.BackendTlsPolicies;
 import net.statemesh.zone.plan.gateway.GatewayApi;
 import net.statemesh.zone.plan.gateway.GatewayStatus;
 import net.statemesh.zone.plan.gateway.RoutePlan;
@@ -28,7 +29,7 @@ import net.statemesh.zone.queue.Workers;
 
 /** Keeps an Ingress for each route of the Gateway API that a Gateway of the zone takes, and the status of routes, Gateways and classes. */
 public final class GatewayController implements AutoCloseable {
-    /** For the definitions, which a cluster may get at any time. */
+    /** How often to look for newly installed CRDs and for changed CA bundles. */
     private static final Duration LOOKS = Duration.ofSeconds(10);
 
     private final KubernetesClient client;
@@ -36,6 +37,7 @@ public final class GatewayController implements AutoCloseable {
     private final Supplier<ZoneSettings> zone;
     private final InstantSource clock;
     private final GatewayObjects objects;
+    private final GatewayReferences references;
     private final WorkQueue<Key> queue = new WorkQueue<>();
     private final Workers<Key> worker;
     private final Daemon looks;
@@ -51,6 +53,7 @@ public final class GatewayController implements AutoCloseable {
         this.zone = zone;
         this.clock = clock;
         objects = new GatewayObjects(client);
+        references = new GatewayReferences(client, cache, objects, zone);
         cache.everyService().listen(this::addRoutesIn, this::judgeAll);
         cache.namespaces()
                 .addEventHandler(ChangeHandler.of(
@@ -62,6 +65,7 @@ public final class GatewayController implements AutoCloseable {
 
     private Duration look() {
         objects.look(this::add, this::addDependents, this::judgeAll);
+        references.refresh(this::judgeAll);
         return LOOKS;
     }
 
@@ -69,8 +73,14 @@ public final class GatewayController implements AutoCloseable {
         switch (object.getKind()) {
             case GatewayApi.CLASS -> judgeAll();
             case GatewayApi.GATEWAY ->
-                objects.routesOf(Cache.metaNamespaceKeyFunc(object)).forEach(this::add);
-            default -> objects.gatewaysOf(object).forEach(gateway -> queue.add(new Key(GatewayApi.GATEWAY, gateway)));
+                objects.routesOf(Cache.metaNamespaceKeyFunc(object))
+                        .map(route -> route.getMetadata().getNamespace())
+                        .distinct()
+                        .forEach(this::addRoutesIn);
+            default -> {
+                objects.gatewaysOf(object).forEach(gateway -> queue.add(new Key(GatewayApi.GATEWAY, gateway)));
+                addRoutesIn(object.getMetadata().getNamespace());
+            }
         }
     }
 
@@ -80,6 +90,7 @@ public final class GatewayController implements AutoCloseable {
 
     private void addRoutesIn(String namespace) {
         objects.routesIn(namespace).forEach(this::add);
+        objects.policiesIn(namespace).forEach(this::add);
     }
 
     /** Its own route may be gone; the others may have waited for its name or for one of its paths. */
@@ -103,8 +114,9 @@ public final class GatewayController implements AutoCloseable {
     }
 
     private void reconcile(Key key) {
-        // half a picture would take Ingresses away; when the rest is there, everything comes again
+        // An incomplete view would delete Ingresses. Every object is queued again when the view is complete.
         if (!Stream.of(GatewayApi.CLASS, GatewayApi.GATEWAY, key.kind()).allMatch(objects::knows)
+                || !objects.knowsPolicies()
                 || !cache.everyService().areKnown()) {
             return;
         }
@@ -121,6 +133,16 @@ public final class GatewayController implements AutoCloseable {
                                                 .map(this::plan)
                                                 .toList(),
                                         zone.get(),
+                                        references,
+                                        clock.instant())));
+            case GatewayApi.BACKEND_TLS_POLICY ->
+                objects.find(key.kind(), key.name())
+                        .ifPresent(policy -> objects.writeStatus(
+                                policy,
+                                BackendTlsPolicies.status(
+                                        policy,
+                                        gateway -> ownGateway(gateway).isPresent(),
+                                        references,
                                         clock.instant())));
             default -> reconcileRoute(key);
         }
@@ -151,7 +173,7 @@ public final class GatewayController implements AutoCloseable {
                         .getByKey(route.at("/metadata/namespace").asText()))
                 .map(namespace -> namespace.getMetadata().getLabels())
                 .orElse(Map.of());
-        return new RoutePlan(route, this::ownGateway, labels);
+        return new RoutePlan(route, this::ownGateway, labels, references);
     }
 
     /** One step at a time: what is written brings the route back here. */

@@ -12,6 +12,7 @@ import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import io.fabric8.kubernetes.client.informers.cache.Cache;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -24,13 +25,17 @@ import net.statemesh.zone.cache.ChangeHandler;
 import net.statemesh.zone.plan.gateway.GatewayApi;
 import org.jspecify.annotations.Nullable;
 
-/** The objects of the Gateway API, from the moment on at which somebody has installed its definitions. */
+/** Watches the Gateway API's objects, starting as soon as their CRDs are installed. */
 final class GatewayObjects implements AutoCloseable {
     private static final long NO_RESYNC = 0;
     private static final String BY_GATEWAY = "gateway";
     private static final String API = GatewayApi.GROUP + "/" + GatewayApi.VERSION;
-    private static final List<String> KINDS =
-            List.of(GatewayApi.CLASS, GatewayApi.GATEWAY, GatewayApi.HTTP_ROUTE, GatewayApi.GRPC_ROUTE);
+    private static final List<String> KINDS = List.of(
+            GatewayApi.CLASS,
+            GatewayApi.GATEWAY,
+            GatewayApi.HTTP_ROUTE,
+            GatewayApi.GRPC_ROUTE,
+            GatewayApi.BACKEND_TLS_POLICY);
 
     private final KubernetesClient client;
     private final Map<String, Watched> kinds = new ConcurrentHashMap<>();
@@ -51,6 +56,7 @@ final class GatewayObjects implements AutoCloseable {
     void look(
             Consumer<GenericKubernetesResource> touched, Consumer<GenericKubernetesResource> changed, Runnable listed) {
         APIResourceList offered = kinds.size() == KINDS.size() ? null : client.getApiResources(API);
+        Map<String, Watched> found = new HashMap<>();
         for (APIResource resource : offered == null ? List.<APIResource>of() : offered.getResources()) {
             if (KINDS.contains(resource.getKind())
                     && !resource.getName().contains("/")
@@ -68,9 +74,13 @@ final class GatewayObjects implements AutoCloseable {
                             }
                         },
                         changed));
-                kinds.put(resource.getKind(), new Watched(type, informer));
-                var _ = informer.start().whenComplete((_, _) -> listed.run());
+                found.put(resource.getKind(), new Watched(type, informer));
             }
+        }
+        // All kinds are registered first, so that no route is planned before its policies are known.
+        kinds.putAll(found);
+        for (Watched each : found.values()) {
+            var _ = each.informer().start().whenComplete((_, _) -> listed.run());
         }
     }
 
@@ -84,17 +94,30 @@ final class GatewayObjects implements AutoCloseable {
         return kinds.values().stream().flatMap(watched -> watched.informer().getStore().list().stream());
     }
 
+    Stream<GenericKubernetesResource> all(String kind) {
+        return Stream.ofNullable(kinds.get(kind)).flatMap(watched -> watched.informer().getStore().list().stream());
+    }
+
+    /** Whether all BackendTLSPolicies are known, which includes a cluster without that CRD. */
+    boolean knowsPolicies() {
+        return !kinds.containsKey(GatewayApi.BACKEND_TLS_POLICY) || knows(GatewayApi.BACKEND_TLS_POLICY);
+    }
+
+    Stream<GenericKubernetesResource> policiesIn(String namespace) {
+        return indexed(List.of(GatewayApi.BACKEND_TLS_POLICY), Cache.NAMESPACE_INDEX, namespace);
+    }
+
     /** @param gateway {@code namespace/name} */
     Stream<GenericKubernetesResource> routesOf(String gateway) {
-        return routes(BY_GATEWAY, gateway);
+        return indexed(GatewayApi.ROUTES, BY_GATEWAY, gateway);
     }
 
     Stream<GenericKubernetesResource> routesIn(String namespace) {
-        return routes(Cache.NAMESPACE_INDEX, namespace);
+        return indexed(GatewayApi.ROUTES, Cache.NAMESPACE_INDEX, namespace);
     }
 
-    private Stream<GenericKubernetesResource> routes(String index, String key) {
-        return GatewayApi.ROUTES.stream()
+    private Stream<GenericKubernetesResource> indexed(List<String> wanted, String index, String key) {
+        return wanted.stream()
                 .map(kinds::get)
                 .filter(Objects::nonNull)
                 .flatMap(watched -> ConsistentIndex.read(watched.informer().getIndexer(), index, key).stream());

@@ -85,6 +85,8 @@ public final class Roles {
                 // one for each route of the Gateway API
                 rule("networking.k8s.io", "ingresses", "create", "update", "delete"),
                 rule(GatewayApi.GROUP, "gatewayclasses", "list", "watch", "create"),
+                rule(GatewayApi.GROUP, List.of("backendtlspolicies"), FOLLOW),
+                rule(GatewayApi.GROUP, "backendtlspolicies/status", "update"),
                 rule(GatewayApi.GROUP, List.of("gateways", "httproutes", "grpcroutes"), FOLLOW),
                 rule(
                         GatewayApi.GROUP,

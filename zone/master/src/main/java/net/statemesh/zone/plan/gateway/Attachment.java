@@ -10,16 +10,27 @@ import net.statemesh.zone.plan.LabelSelectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What comes of one item of a route's {@code parentRefs}.
+ * The result of one item of a route's {@code parentRefs}.
  *
- * @param listeners names of those that take the route
- * @param hosts what listeners and route have in common; an empty one stands for a generated name
- * @param refusal why no listener takes it
+ * @param listeners those that accept the route
+ * @param namedHosts the hostnames of the selected listeners, if they reject the route
+ * @param refusal why no listener accepts the route
  */
 record Attachment(
-        List<String> listeners,
-        List<String> hosts,
+        List<Listener> listeners,
+        List<String> namedHosts,
         @Nullable Finding refusal) {
+    /** @param hosts the intersection of the listener's and the route's hostnames; an empty one stands for a generated name */
+    record Listener(JsonNode gateway, JsonNode spec, List<String> hosts) {
+        String name() {
+            return spec.path("name").asText();
+        }
+
+        boolean isHttps() {
+            return spec.path("protocol").asText().equals("HTTPS");
+        }
+    }
+
     private static final ObjectMapper JSON = new ObjectMapper();
 
     /** @param labels of the route's namespace */
@@ -30,7 +41,10 @@ record Attachment(
                         && isSameOrUnsaid(parent.path("port"), listener.path("port")))
                 .toList();
         if (named.isEmpty()) {
-            return refused("NoMatchingParent", "the Gateway has no listener of that sectionName and port");
+            return refused(
+                    gateway.at("/spec/listeners").valueStream().toList(),
+                    "NoMatchingParent",
+                    "the Gateway has no listener with that sectionName and port");
         }
         List<JsonNode> open = named.stream()
                 .filter(listener ->
@@ -38,27 +52,28 @@ record Attachment(
                 .toList();
         if (open.isEmpty()) {
             return refused(
+                    named,
                     "NotAllowedByListeners",
-                    "no listener for HTTP or HTTPS allows routes of this kind and namespace; see allowedRoutes of the Gateway");
+                    "no HTTP or HTTPS listener allows routes of this kind from this namespace; see the Gateway's allowedRoutes");
         }
-        List<JsonNode> taking = open.stream()
-                .filter(listener -> !hosts(route, listener).isEmpty())
+        List<Listener> taking = open.stream()
+                .map(listener -> new Listener(gateway, listener, hosts(route, listener)))
+                .filter(listener -> !listener.hosts().isEmpty())
                 .toList();
         return taking.isEmpty()
-                ? refused("NoMatchingListenerHostname", "none of its hostnames fits that of a listener")
-                : new Attachment(
-                        taking.stream()
-                                .map(listener -> listener.path("name").asText())
-                                .toList(),
-                        taking.stream()
-                                .flatMap(listener -> hosts(route, listener).stream())
-                                .distinct()
-                                .toList(),
-                        null);
+                ? refused(
+                        open,
+                        "NoMatchingListenerHostname",
+                        "no hostname of the route matches the hostname of a listener")
+                : new Attachment(taking, List.of(), null);
     }
 
-    private static Attachment refused(String reason, String message) {
-        return new Attachment(List.of(), List.of(), Finding.refused(reason, message));
+    private static Attachment refused(List<JsonNode> selected, String reason, String message) {
+        List<String> hosts = selected.stream()
+                .map(listener -> listener.path("hostname").asText())
+                .filter(host -> !host.isEmpty())
+                .toList();
+        return new Attachment(List.of(), hosts, Finding.refused(reason, message));
     }
 
     private static boolean isSameOrUnsaid(JsonNode wanted, JsonNode found) {

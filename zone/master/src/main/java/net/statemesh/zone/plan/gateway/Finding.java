@@ -8,10 +8,11 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 
-/** A condition of the Gateway API, without what only its object knows. */
+/** A Gateway API condition without its generation and transition time. */
 record Finding(String type, boolean holds, String reason, String message) {
     static final String ACCEPTED = "Accepted";
     static final String PROGRAMMED = "Programmed";
+    static final String PARTIALLY_INVALID = "PartiallyInvalid";
     static final String RESOLVED = "ResolvedRefs";
 
     private static final int MAX_MESSAGE_CHARS = 4096;
@@ -24,7 +25,7 @@ record Finding(String type, boolean holds, String reason, String message) {
         return new Finding(ACCEPTED, false, reason, message);
     }
 
-    /** @param before conditions of the same place, whose times stay where nothing has turned */
+    /** @param before the previous conditions, whose transition times are kept if their status is unchanged */
     static ArrayNode conditions(List<Finding> findings, JsonNode object, JsonNode before, Instant now) {
         ArrayNode conditions = JsonNodeFactory.instance.arrayNode();
         for (Finding finding : findings) {

@@ -7,24 +7,27 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.text.ParseException;
 import java.util.List;
+import java.util.Optional;
 import net.statemesh.api.route.RouteRules;
 import net.statemesh.api.route.RulesJson;
 import org.jspecify.annotations.Nullable;
 
-/** The filters and timeouts of one rule of a route, as rules of the router. IllegalArgumentException for what it cannot do. */
+/** Translates the filters and timeouts of one rule into router rules. Throws IllegalArgumentException for what routers cannot do. */
 final class RouteFilters {
     private static final int REDIRECT_STATUS = 302;
-    private static final int HTTPS_PORT = 443;
+    private static final int CORS_MAX_AGE_SECONDS = 5;
     private static final long MILLIS_PER_SECOND = 1000;
-    private static final String HTTPS = "https";
 
     private final ObjectNode rules = JsonNodeFactory.instance.objectNode();
     private final String matchedPath;
+    private final int httpsPort;
     private boolean wholePath;
-    private boolean onlyLeadsToHttps;
+    private @Nullable RouteRedirect redirect;
+    private @Nullable Integer timeoutMillis;
 
-    RouteFilters(JsonNode rule, String matchedPath) {
+    RouteFilters(JsonNode rule, String matchedPath, int httpsPort) {
         this.matchedPath = matchedPath;
+        this.httpsPort = httpsPort;
         rule.path("filters").forEach(this::read);
         timeout(rule.path("timeouts"));
         if (rule.has("sessionPersistence")) {
@@ -37,13 +40,13 @@ final class RouteFilters {
         switch (type) {
             case "RequestHeaderModifier" -> headers("requestHeaders", filter.path("requestHeaderModifier"));
             case "ResponseHeaderModifier" -> headers("responseHeaders", filter.path("responseHeaderModifier"));
-            case "RequestRedirect" -> redirect(filter.path("requestRedirect"));
+            case "RequestRedirect" -> readRedirect(filter.path("requestRedirect"));
             case "URLRewrite" -> rewrite(filter.path("urlRewrite"));
             case "CORS" -> cors(filter.path("cors"));
             default ->
                 throw new IllegalArgumentException(
-                        "a filter is " + type
-                                + ": accepted are RequestHeaderModifier, ResponseHeaderModifier, RequestRedirect, URLRewrite and CORS");
+                        "the filter " + type
+                                + " is not supported; the supported filters are RequestHeaderModifier, ResponseHeaderModifier, RequestRedirect, URLRewrite and CORS");
         }
     }
 
@@ -66,37 +69,30 @@ final class RouteFilters {
         }
     }
 
-    private void redirect(JsonNode redirect) {
-        String scheme = redirect.path("scheme").asText(HTTPS);
-        String origin = "";
-        if (redirect.has("hostname")) {
-            origin = scheme + "://" + redirect.path("hostname").asText()
-                    + (redirect.has("port") ? ":" + redirect.path("port").asInt() : "");
-        } else if (!scheme.equals(HTTPS) || redirect.path("port").asInt(HTTPS_PORT) != HTTPS_PORT) {
-            throw new IllegalArgumentException(
-                    "a redirect has no hostname: accepted without one is the scheme https, at its usual port");
-        }
-        onlyLeadsToHttps = origin.isEmpty() && !redirect.has("path");
+    private void readRedirect(JsonNode filter) {
+        redirect = new RouteRedirect(
+                filter, matchedPath, filter.has("path") ? path(filter.path("path")) : matchedPath, httpsPort);
         rules.putObject("redirect")
-                .put("to", origin + (redirect.has("path") ? path(redirect.path("path")) : matchedPath))
-                .put("status", redirect.path("statusCode").asInt(REDIRECT_STATUS));
+                .put("to", redirect.target())
+                .put("status", filter.path("statusCode").asInt(REDIRECT_STATUS));
     }
 
     private String path(JsonNode modifier) {
         wholePath = modifier.path("type").asText().equals("ReplaceFullPath");
         String path = modifier.path(wholePath ? "replaceFullPath" : "replacePrefixMatch")
                 .asText();
-        // a prefix is one of whole elements, with or without the slash at its end
+        // A prefix consists of whole path segments, so a trailing slash makes no difference.
         String meant = wholePath ? path : path.replaceFirst("/$", "");
         return meant.isEmpty() ? "/" : meant;
     }
 
     private void cors(JsonNode cors) {
         ObjectNode rule = rules.putObject("cors")
-                .put("credentials", cors.path("allowCredentials").asBoolean());
+                .put("credentials", cors.path("allowCredentials").asBoolean())
+                .put("maxAgeSeconds", cors.path("maxAge").asInt(CORS_MAX_AGE_SECONDS));
         cors.path("allowOrigins").forEach(rule.putArray("origins")::add);
         cors.path("exposeHeaders").forEach(rule.putArray("exposeHeaders")::add);
-        // the router takes an empty list for all, and the Gateway API for those that every page may use
+        // An empty list allows everything in the router, but only the CORS-safelisted values in the Gateway API.
         allowed(cors.path("allowMethods"), "GET", rule.putArray("methods"));
         allowed(cors.path("allowHeaders"), "Accept", rule.putArray("headers"));
     }
@@ -120,17 +116,25 @@ final class RouteFilters {
                     .getDuration()
                     .toMillis();
             long seconds = Math.ceilDiv(millis, MILLIS_PER_SECOND);
+            if (millis % MILLIS_PER_SECOND != 0 && seconds <= RouteRules.MAX_TIMEOUT_SECONDS) {
+                timeoutMillis = Math.toIntExact(millis);
+            }
             rules.put(
                     "timeoutSeconds",
                     seconds == 0 ? RouteRules.MAX_TIMEOUT_SECONDS : Math.min(seconds, RouteRules.MAX_TIMEOUT_SECONDS));
         } catch (ParseException e) {
-            throw new IllegalArgumentException("a timeout is '" + written + "': accepted is a duration such as 30s", e);
+            throw new IllegalArgumentException("a timeout is '" + written + "', but must be a duration such as 30s", e);
         }
     }
 
-    /** Routers do that for every request in plain HTTP; over HTTPS it would lead to itself. */
-    boolean onlyLeadsToHttps() {
-        return onlyLeadsToHttps;
+    Optional<RouteRedirect> redirect() {
+        return Optional.ofNullable(redirect);
+    }
+
+    /** Set only if the timeout is not a whole number of seconds. */
+    @Nullable
+    Integer timeoutMillis() {
+        return timeoutMillis;
     }
 
     boolean isForWholePath() {

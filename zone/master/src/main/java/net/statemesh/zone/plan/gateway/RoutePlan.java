@@ -27,40 +27,67 @@ import net.statemesh.api.Hostnames;
 import net.statemesh.api.ingress.Branch;
 import net.statemesh.api.ingress.IngressClasses;
 import net.statemesh.api.ingress.IngressNames;
-import net.statemesh.api.ingress.IngressRules;
 import net.statemesh.zone.plan.ingress.HostClaims;
 import net.statemesh.zone.plan.ingress.IngressVerdict;
 import org.jspecify.annotations.Nullable;
 
-/** One HTTPRoute or GRPCRoute: the Ingress that serves it, and what its owner is told. */
+/** Plans one HTTPRoute or GRPCRoute: the Ingress that serves it, and its status. */
 public final class RoutePlan {
     private static final int MAX_NAME_CHARS = 200;
-    private static final String UNSUPPORTED = "UnsupportedValue";
 
     private final JsonNode route;
-    private final Map<JsonNode, Attachment> parents = new LinkedHashMap<>();
-    private List<Branch> branches = List.of();
-    private @Nullable String flaw;
+    private final Function<String, Optional<JsonNode>> gateways;
+    private final Map<String, String> labels;
+    private final References references;
+    private final Map<JsonNode, Attachment> parents;
+    private @Nullable RouteTranslation translation;
+
+    /** For a route that refers to nothing but Gateways and Services. */
+    public RoutePlan(JsonNode route, Function<String, Optional<JsonNode>> gateways, Map<String, String> labels) {
+        this(route, gateways, labels, References.NONE);
+    }
 
     /**
-     * @param gateways those of the zone, by {@code namespace/name}
-     * @param labels of the route's namespace
+     * @param gateways the zone's Gateways, by {@code namespace/name}
+     * @param labels the labels of the route's namespace
      */
-    public RoutePlan(JsonNode route, Function<String, Optional<JsonNode>> gateways, Map<String, String> labels) {
+    public RoutePlan(
+            JsonNode route,
+            Function<String, Optional<JsonNode>> gateways,
+            Map<String, String> labels,
+            References references) {
         this.route = route;
-        for (JsonNode parent : route.at("/spec/parentRefs")) {
-            GatewayApi.gatewayOf(route, parent)
+        this.gateways = gateways;
+        this.labels = labels;
+        this.references = references;
+        parents = attachments(route);
+    }
+
+    private Map<JsonNode, Attachment> attachments(JsonNode of) {
+        Map<JsonNode, Attachment> found = new LinkedHashMap<>();
+        for (JsonNode parent : of.at("/spec/parentRefs")) {
+            GatewayApi.gatewayOf(of, parent)
                     .flatMap(gateways)
-                    .ifPresent(gateway -> parents.put(parent, Attachment.of(route, parent, gateway, labels)));
+                    .ifPresent(gateway -> found.put(parent, Attachment.of(of, parent, gateway, labels)));
         }
-        try {
-            branches = RouteBranches.of(route);
-            Ingress made = ingress();
-            IngressRules.rulesOf(made);
-            IngressRules.branchesOf(made);
-        } catch (IllegalArgumentException e) {
-            flaw = String.valueOf(e.getMessage());
+        return found;
+    }
+
+    /** Computed on demand, because the status of a Gateway needs only the attachments of its routes. */
+    private RouteTranslation translation() {
+        if (translation == null) {
+            translation = RouteTranslation.of(route, parents.values(), this::hasHttpsRoute, references);
         }
+        return translation;
+    }
+
+    private boolean hasHttpsRoute(String host) {
+        return !host.isEmpty()
+                && references.routes(GatewayApi.namespace(route)).stream()
+                        .flatMap(other -> attachments(other).values().stream())
+                        .flatMap(parent -> parent.listeners().stream())
+                        .anyMatch(listener ->
+                                listener.isHttps() && listener.hosts().contains(host));
     }
 
     /** Of the Ingress that serves a route. */
@@ -77,12 +104,12 @@ public final class RoutePlan {
                 .findFirst();
     }
 
-    /** What should be there under {@link #ingressName}, where {@code present} is: a route that cannot be served leaves it as it is. */
+    /** The Ingress that should exist under {@link #ingressName}. An Ingress that does not belong to a route is left as it is. */
     public Optional<Ingress> wanted(@Nullable Ingress present) {
-        if (present != null && (routeOf(present).isEmpty() || (flaw != null && !hosts().isEmpty()))) {
+        if (present != null && routeOf(present).isEmpty()) {
             return Optional.of(present);
         }
-        if (hosts().isEmpty() || branches.isEmpty() || flaw != null) {
+        if (translation().hosts().isEmpty() || translation().branches().isEmpty()) {
             return Optional.empty();
         }
         Ingress made = ingress();
@@ -100,21 +127,12 @@ public final class RoutePlan {
                 .build();
     }
 
-    private List<String> hosts() {
-        return parents.values().stream()
-                .flatMap(parent -> parent.hosts().stream())
-                .distinct()
-                .toList();
-    }
-
-    /** Its own rules have no paths: a router that knows no branches serves nothing, rather than too much. */
+    /** Its rules have no paths, so a router that does not know the branches annotation serves nothing rather than too much. */
     private Ingress ingress() {
         String kind = GatewayApi.kind(route);
-        Map<String, String> annotations = new HashMap<>(Map.of(Annotations.BRANCHES, Branch.write(branches)));
-        Optional.ofNullable(route.at("/metadata/annotations")
-                        .path(Annotations.RULES)
-                        .textValue())
-                .ifPresent(rules -> annotations.put(Annotations.RULES, rules));
+        Map<String, String> annotations = new HashMap<>(
+                Map.of(Annotations.BRANCHES, Branch.write(translation().branches())));
+        Optional.ofNullable(translation().rules()).ifPresent(rules -> annotations.put(Annotations.RULES, rules));
         return new IngressBuilder()
                 .withNewMetadata()
                 .withNamespace(GatewayApi.namespace(route))
@@ -130,7 +148,7 @@ public final class RoutePlan {
                 .endMetadata()
                 .withNewSpec()
                 .withIngressClassName(IngressClasses.NAME)
-                .withRules(hosts().stream()
+                .withRules(translation().hosts().stream()
                         .map(host -> new IngressRule(host.isEmpty() ? null : host, null))
                         .toList())
                 .endSpec()
@@ -138,7 +156,7 @@ public final class RoutePlan {
     }
 
     /**
-     * With what other controllers have written; empty while the Ingress waits for its hosts.
+     * The status, including the entries of other controllers. Empty while the Ingress waits for its hosts.
      *
      * @param ingress as {@link #wanted} has it
      * @param services of its namespace, by name
@@ -148,50 +166,54 @@ public final class RoutePlan {
         JsonNode before = route.at("/status/parents");
         ObjectNode status = JsonNodeFactory.instance.objectNode();
         ArrayNode entries = status.putArray("parents");
-        before.valueStream().filter(entry -> !isOurs(entry)).forEach(entries::add);
+        before.valueStream().filter(entry -> !GatewayApi.isOwnEntry(entry)).forEach(entries::add);
         if (parents.isEmpty() && entries.size() == before.size()) {
             return Optional.empty();
         }
         return acceptance(ingress, claims, services).map(accepted -> {
-            Finding references = RouteBranches.references(route, services);
+            Finding resolved = new RouteBackends(route, references).finding(services);
             parents.forEach((parent, attachment) -> {
                 JsonNode old = before.valueStream()
-                        .filter(entry ->
-                                isOurs(entry) && entry.path("parentRef").equals(parent))
+                        .filter(entry -> GatewayApi.isOwnEntry(entry)
+                                && entry.path("parentRef").equals(parent))
                         .findFirst()
                         .orElse(MissingNode.getInstance());
-                List<Finding> findings =
-                        List.of(Objects.requireNonNullElse(attachment.refusal(), accepted), references);
+                List<Finding> findings = findings(Objects.requireNonNullElse(attachment.refusal(), accepted), resolved);
                 entries.addObject()
                         .put("controllerName", GatewayApi.CONTROLLER)
                         .<ObjectNode>set("parentRef", parent)
                         .set("conditions", Finding.conditions(findings, route, old.path("conditions"), now));
             });
-            // another controller may put its own last
-            return Set.copyOf(entries.valueStream().toList())
-                            .equals(Set.copyOf(before.valueStream().toList()))
-                    ? route.path("status")
-                    : status;
+            return GatewayApi.haveSameItems(entries, before) ? route.path("status") : status;
         });
     }
 
-    private static boolean isOurs(JsonNode entry) {
-        return entry.path("controllerName").asText().equals(GatewayApi.CONTROLLER);
+    private List<Finding> findings(Finding accepted, Finding resolved) {
+        if (!accepted.holds() || translation().problems().isEmpty()) {
+            return List.of(accepted, resolved);
+        }
+        // The Gateway API prescribes the first two words.
+        String message = "Dropped Rule, whose requests get status 500: " + problems();
+        return List.of(accepted, resolved, new Finding(Finding.PARTIALLY_INVALID, true, Unsupported.VALUE, message));
+    }
+
+    private String problems() {
+        return String.join("; ", translation().problems());
     }
 
     private Optional<Finding> acceptance(
             @Nullable Ingress ingress, HostClaims claims, Function<String, @Nullable Service> services) {
         if (ingress != null && routeOf(ingress).isEmpty()) {
             return Optional.of(Finding.refused(
-                    UNSUPPORTED,
-                    "the Ingress '" + ingress.getMetadata().getName() + "' is in the way: rename it, or the route"));
+                    Unsupported.VALUE,
+                    "the Ingress '" + ingress.getMetadata().getName() + "' is in the way; rename it or the route"));
         }
-        if (flaw != null) {
+        if (!translation().problems().isEmpty() && !translation().servesAnything()) {
             return Optional.of(
-                    Finding.refused(UNSUPPORTED, flaw + (ingress == null ? "" : ". It is served as it was before")));
+                    Finding.refused(Unsupported.VALUE, problems() + ". Requests to the route's paths get status 500"));
         }
         if (ingress == null) {
-            return Optional.of(Finding.holding(Finding.ACCEPTED, "routers lead from HTTP to HTTPS by themselves"));
+            return Optional.of(Finding.holding(Finding.ACCEPTED, "routers already redirect HTTP to HTTPS"));
         }
         IngressVerdict verdict = IngressVerdict.of(ingress, claims, services);
         String warnings = verdict.warnings().stream()
@@ -199,18 +221,19 @@ public final class RoutePlan {
                 .collect(Collectors.joining());
         String urls = verdict.hosts().stream().map(claims.zone()::httpsUrl).collect(Collectors.joining(", "));
         Finding finding = urls.isEmpty()
-                ? Finding.refused(UNSUPPORTED, "nothing is served" + warnings)
+                ? Finding.refused(Unsupported.VALUE, "nothing is served" + warnings)
                 : Finding.holding(Finding.ACCEPTED, "served at " + urls + warnings);
         return Optional.of(finding).filter(_ -> verdict.hosts().equals(IngressNames.held(ingress)));
     }
 
-    /** The names of those listeners of a Gateway that take it. */
+    /** The names of the listeners of a Gateway that accept the route. */
     Set<String> listenersOf(String gateway) {
         return parents.entrySet().stream()
                 .filter(parent -> GatewayApi.gatewayOf(route, parent.getKey())
                         .filter(gateway::equals)
                         .isPresent())
                 .flatMap(parent -> parent.getValue().listeners().stream())
+                .map(Attachment.Listener::name)
                 .collect(Collectors.toSet());
     }
 }

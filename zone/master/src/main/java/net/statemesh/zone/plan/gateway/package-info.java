@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** What the zone makes of the Gateway API's objects: an Ingress for each route, and the status of all. */
+/** Translates each Gateway API route into an Ingress, and computes the status of routes, Gateways and policies. Start with {@code RoutePlan}. */
 @NullMarked
 package net.statemesh.zone.plan.gateway;
 

@@ -29,6 +29,8 @@ class DomainCheckTest {
                                  | 192.0.2.1             | other-y.z.net|            | false | add  _statemesh.a.org. TXT "shop-x.z.net"
                                  |                       | shop-x.z.net |            | true  | add  a.org. A 192.0.2.1
                                  | 192.0.2.1 2001:db8::1 | shop-x.z.net |            | true  | remove  a.org. AAAA 2001:db8::1
+                                 | 198.51.100.7          | shop-x.z.net |            | true  |
+            cdn.org              | 198.51.100.7          | shop-x.z.net |            | true  |
             shop-x.z.net         | 192.0.2.1             |              | other.ca   | true  | add  a.org. CAA 0 issue "ca.example"
             """)
     void saysExactlyWhatIsMissing(
@@ -43,6 +45,20 @@ class DomainCheckTest {
 
         assertThat(DomainCheck.of("a.org", found, TARGET))
                 .isEqualTo(new DomainCheck(proven, Stream.ofNullable(missing).toList()));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            198.51.100.7          |          | true
+            192.0.2.1 2001:db8::1 |          | true
+                                  |          | false
+            192.0.2.1             | other.ca | false
+            """)
+    void onlyAMissingAddressOrCaaPreventsAnOrder(String addresses, String authorities, boolean allowed) {
+        DomainCheck.Records found =
+                new DomainCheck.Records(List.of(), words(addresses), List.of(TARGET.host()), words(authorities));
+
+        assertThat(DomainCheck.allowsOrder(found, TARGET)).isEqualTo(allowed);
     }
 
     @Test

@@ -7,66 +7,21 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.networking.v1.Ingress;
 import io.fabric8.kubernetes.api.model.networking.v1.IngressBuilder;
-import io.fabric8.kubernetes.client.utils.Serialization;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import net.statemesh.api.Annotations;
-import net.statemesh.api.ZoneSettings;
 import net.statemesh.api.ingress.Branch;
 import net.statemesh.api.ingress.IngressRules;
 import net.statemesh.api.route.RequestMatch;
 import net.statemesh.api.route.RulesJson;
 import net.statemesh.zone.plan.ingress.HostClaims;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class RoutePlanTest {
-    private static final ZoneSettings ZONE = new ZoneSettings("z", "test", 443, 80, "");
-    private static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
-    private static final String WEB = "{name: web, port: 80, protocol: HTTP}";
-
-    private static JsonNode yaml(String text) {
-        return Serialization.unmarshal("---\n" + text, JsonNode.class);
-    }
-
-    private static JsonNode route(String kind, String parent, String spec) {
-        return yaml(
-                "{kind: %s, metadata: {namespace: team, name: shop, uid: u, generation: 3}, spec: {parentRefs: [%s], %s}}"
-                        .formatted(kind, parent, spec));
-    }
-
-    private static RoutePlan plan(JsonNode route, String listeners) {
-        return new RoutePlan(
-                route,
-                key -> Optional.of(yaml("{metadata: {namespace: %s, name: edge}, spec: {listeners: [%s]}}"
-                                .formatted(key.substring(0, key.indexOf('/')), listeners)))
-                        .filter(_ -> key.endsWith("/edge")),
-                Map.of("tier", "gold"));
-    }
-
-    private static RoutePlan plan(String spec) {
-        return plan(route("HTTPRoute", "{name: edge}", spec), WEB);
-    }
-
-    private static List<Branch> branches(RoutePlan plan) {
-        return IngressRules.branchesOf(plan.wanted(null).orElseThrow());
-    }
-
-    private static JsonNode status(RoutePlan plan, @Nullable Ingress present) {
-        return plan.status(present, new HostClaims(List.of(), List.of(), ZONE), _ -> null, NOW)
-                .orElseThrow();
-    }
-
-    private static JsonNode condition(RoutePlan plan, int index) {
-        return status(plan, null).at("/parents/0/conditions/" + index);
-    }
-
+class RoutePlanTest extends RoutePlanFixture {
     @Test
     void eachMatchIsABranchWithTheBackendsOfItsRule() {
         RoutePlan plan = plan("""
@@ -96,9 +51,12 @@ class RoutePlanTest {
             filters: [{type: ResponseHeaderModifier, responseHeaderModifier: {add: [{name: A, value: b}]}}] | {responseHeaders: {add: {A: 'b'}}}
             filters: [{type: URLRewrite, urlRewrite: {hostname: in.test, path: {type: ReplacePrefixMatch, replacePrefixMatch: /new/}}}] | {requestHeaders: {set: {Host: 'in.test'}}, rewritePath: '/new'}
             filters: [{type: URLRewrite, urlRewrite: {path: {type: ReplacePrefixMatch, replacePrefixMatch: ''}}}] | {rewritePath: '/'}
-            filters: [{type: RequestRedirect, requestRedirect: {hostname: out.test, port: 8443}}] | {redirect: {to: 'https://out.test:8443/old', status: 302}}
+            filters: [{type: RequestRedirect, requestRedirect: {hostname: out.test, port: 9443}}] | {redirect: {to: 'https://out.test:9443/old', status: 302}}
             filters: [{type: RequestRedirect, requestRedirect: {statusCode: 301, path: {type: ReplaceFullPath, replaceFullPath: /new/}}}] | {redirect: {to: '/new/', status: 301}}
-            filters: [{type: CORS, cors: {allowOrigins: ['https://a.test'], allowMethods: ['*']}}] | {cors: {origins: ['https://a.test'], headers: ['Accept'], credentials: false}}
+            filters: [{type: CORS, cors: {allowOrigins: ['https://a.test'], allowMethods: ['*']}}] | {cors: {origins: ['https://a.test'], headers: ['Accept'], credentials: false, maxAgeSeconds: 5}}
+            filters: [{type: CORS, cors: {allowOrigins: ['*'], allowMethods: ['*'], allowHeaders: ['*'], maxAge: 60}}] | {cors: {origins: ['*'], credentials: false, maxAgeSeconds: 60}}
+            filters: [{type: RequestRedirect, requestRedirect: {hostname: out.test}}] | {redirect: {to: 'https://out.test:8443/old', status: 302}}
+            filters: [{type: RequestRedirect, requestRedirect: {scheme: https, hostname: out.test}}] | {redirect: {to: 'https://out.test/old', status: 302}}
             timeouts: {request: 1m30s}, sessionPersistence: {} | {timeoutSeconds: 90, sticky: true}
             timeouts: {request: 10s, backendRequest: 500ms} | {timeoutSeconds: 1}
             timeouts: {request: 0s} | {timeoutSeconds: 604800}
@@ -146,35 +104,24 @@ class RoutePlanTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
-            filters: [{type: ExternalAuth}] | spec.rules[1]: a filter is ExternalAuth
-            matches: [{path: {type: RegularExpression, value: /a.*}}] | accepted are Exact and PathPrefix
-            matches: [{headers: [{type: RegularExpression, name: a, value: b}]}] | accepted is Exact
-            backendRefs: [{name: a, filters: [{type: CORS}]}] | accepted are those of the rule
-            filters: [{type: RequestRedirect, requestRedirect: {scheme: http}}] | a redirect has no hostname
-            filters: [{type: RequestHeaderModifier, requestHeaderModifier: {set: [{name: Content-Length, value: '1'}]}}] | Content-Length
-            """)
-    void whatCannotBeDoneIsNamedAndChangesNothing(String rule, String words) {
-        RoutePlan plan = plan("rules: [{}, {" + rule + "}]");
-        Ingress before = plan("rules: [{}]").wanted(null).orElseThrow();
-
-        assertThat(plan.wanted(null)).isEmpty();
-        assertThat(plan.wanted(before)).contains(before);
-        assertThat(condition(plan, 0).toString())
-                .contains("False", "UnsupportedValue", words, "\"observedGeneration\":3");
-    }
-
-    @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            {name: a, namespace: other} | RefNotPermitted | 0
-            {name: a, kind: Bucket}     | InvalidKind     | 0
-            {name: a}                   | BackendNotFound | 1
+            {name: a, namespace: other, weight: 3} | RefNotPermitted | ''
+            {name: a, kind: Bucket, weight: 3}     | InvalidKind     | ''
+            {name: a, weight: 3}                   | BackendNotFound | a
             """)
-    void pathOfABadBackendStaysAndLeadsNowhere(String backend, String reason, int backends) {
+    void badBackendKeepsItsShareOfTheRequests(String backend, String reason, String service) {
         RoutePlan plan = plan("rules: [{backendRefs: [" + backend + "]}]");
 
-        assertThat(branches(plan).getFirst().backends()).hasSize(backends);
+        assertThat(branches(plan).getFirst().backends()).containsExactly(new Branch.Backend(service, 0, 3));
         assertThat(condition(plan, 1).path("reason").asText()).isEqualTo(reason);
+    }
+
+    @Test
+    void timeoutKeepsItsMilliseconds() {
+        assertThat(branches(plan("rules: [{timeouts: {request: 500ms}}]"))
+                        .getFirst()
+                        .timeoutMillis())
+                .isEqualTo(500);
     }
 
     @ParameterizedTest
@@ -198,6 +145,7 @@ class RoutePlanTest {
                 "{name: web, port: 80, protocol: HTTP, " + listener + "}");
 
         assertThat(plan.wanted(null)
+                        .filter(_ -> branches(plan).getFirst().refused() == null)
                         .map(ingress -> ingress.getSpec().getRules().stream()
                                 .map(rule -> Objects.requireNonNullElse(rule.getHost(), "generated"))
                                 .collect(Collectors.joining(" ")))

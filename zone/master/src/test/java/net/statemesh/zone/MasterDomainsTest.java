@@ -1,0 +1,160 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.zone;
+
+import static net.statemesh.zone.TestZone.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.fabric8.kubernetes.client.dsl.Resource;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.UUID;
+import net.statemesh.api.Hostnames;
+import net.statemesh.api.domain.CustomDomain;
+import net.statemesh.api.domain.DomainStatus;
+import net.statemesh.api.project.ProjectSpec;
+import net.statemesh.zone.plan.certificate.DomainClaim;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Verification of custom domains against a real API server and a DNS server on loopback. */
+class MasterDomainsTest extends MasterFixture {
+    private FakeResolver dns;
+    private String name;
+
+    @BeforeAll
+    void useResolver() throws IOException {
+        dns = new FakeResolver();
+        Map<String, String> settings =
+                new HashMap<>(TestZone.SETTINGS.toConfigMap().getData());
+        settings.putAll(Map.of("resolver", dns.address(), "addresses", "192.0.2.1"));
+        zone.killMaster();
+        zone.rawSettings(settings);
+        zone.startMaster();
+    }
+
+    @AfterAll
+    void stopResolver() {
+        dns.close();
+    }
+
+    @BeforeEach
+    void newName() {
+        name = project + ".example";
+    }
+
+    private String deploy(String namespace) {
+        zone.deploy(namespace, "shop", web("web:1").build());
+        String id = await().until(
+                        () -> zone.application(namespace, "shop").getStatus().id(), found -> found != null);
+        return Hostnames.generated("shop", id, TestZone.SETTINGS);
+    }
+
+    private String rival() {
+        zone.addProject(project + "-next", ProjectSpec.ownedBy("bob"));
+        return project + "-next";
+    }
+
+    private String projectHost(String namespace) {
+        return DomainClaim.projectHost(
+                zone.admin()
+                        .namespaces()
+                        .withName(namespace)
+                        .get()
+                        .getMetadata()
+                        .getUid(),
+                TestZone.SETTINGS);
+    }
+
+    private Resource<CustomDomain> domain(String namespace) {
+        return zone.admin().resources(CustomDomain.class).inNamespace(namespace).withName(name);
+    }
+
+    /** Adds the domain or asks for a new check, and returns the result. */
+    private DomainStatus check(String namespace, String application) {
+        CustomDomain domain = new CustomDomain();
+        domain.setMetadata(
+                new ObjectMetaBuilder().withNamespace(namespace).withName(name).build());
+        domain.setSpec(new CustomDomain.Spec(application, UUID.randomUUID().toString()));
+        Long generation =
+                zone.admin().resource(domain).serverSideApply().getMetadata().getGeneration();
+        return await().until(
+                        () -> domain(namespace).get().getStatus(),
+                        status -> status != null && generation.equals(status.observedGeneration()));
+    }
+
+    @Test
+    void cnameMovesADomainAwayFromALeftoverTxtRecord() throws IOException {
+        String next = rival();
+        String oldHost = deploy(project);
+        String newHost = deploy(next);
+        dns.publish(name + " A 192.0.2.1", "_statemesh." + name + " TXT " + oldHost);
+        assertThat(check(project, "shop").provenFor()).isEqualTo(oldHost);
+
+        dns.publish(name + " CNAME " + newHost, "_statemesh." + name + " TXT " + oldHost);
+
+        assertThat(check(next, "shop").provenFor()).isEqualTo(newHost);
+        assertThat(domain(project).get().verified()).isFalse();
+        assertThat(domain(project).get().getStatus().message()).contains("another project", newHost);
+    }
+
+    @Test
+    void secondTxtRecordWaitsUntilTheFirstIsRemoved() throws IOException {
+        String next = rival();
+        String first = "_statemesh." + name + " TXT " + projectHost(project);
+        String second = "_statemesh." + name + " TXT " + projectHost(next);
+        dns.publish(name + " A 192.0.2.1", first);
+        check(project, "");
+        dns.publish(name + " A 192.0.2.1", second, first);
+
+        DomainStatus waiting = check(next, "");
+        assertThat(waiting.provenFor()).isNull();
+        assertThat(waiting.missing())
+                .containsExactly("remove  _statemesh." + name + ". TXT \"" + projectHost(project) + "\"");
+
+        dns.publish(name + " A 192.0.2.1", second);
+        assertThat(check(next, "").phase()).isEqualTo(DomainStatus.Stage.SERVING);
+        assertThat(domain(project).get().verified()).isFalse();
+    }
+
+    @Test
+    void domainIsVerifiedWithoutAnApplicationAndCanBeAttachedLater() throws IOException {
+        assertThat(check(project, "").missing()).contains("add  " + name + ". CNAME " + projectHost(project) + ".");
+
+        dns.publish(name + " CNAME " + projectHost(project));
+        assertThat(check(project, "").provenFor()).isEqualTo(projectHost(project));
+        assertThat(check(rival(), "").provenFor()).isNull();
+
+        String host = deploy(project);
+        await().untilAsserted(
+                        () -> assertThat(check(project, "shop").provenFor()).isEqualTo(host));
+    }
+
+    @Test
+    void domainBehindACdnServesOnceTheTxtRecordProvesIt() throws IOException {
+        String proof = "_statemesh." + name + ". TXT \"" + projectHost(project) + "\"";
+        dns.publish(name + " A 198.51.100.7");
+        assertThat(check(project, "").message()).contains("CDN", proof);
+
+        dns.publish(name + " A 198.51.100.7", proof);
+        DomainStatus status = check(project, "");
+
+        assertThat(status.phase()).isEqualTo(DomainStatus.Stage.SERVING);
+        assertThat(status.missing()).isEmpty();
+    }
+
+    @Test
+    void dnsOutageNeitherRevokesNorGrantsADomain() throws IOException {
+        dns.publish(name + " CNAME " + projectHost(project));
+        check(project, "");
+        dns.fail();
+
+        assertThat(check(project, "").phase()).isEqualTo(DomainStatus.Stage.SERVING);
+        DomainStatus other = check(rival(), "");
+        assertThat(other.provenFor()).isNull();
+        assertThat(other.message()).contains("SERVFAIL");
+    }
+}
