@@ -9,6 +9,7 @@ import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -19,9 +20,16 @@ class NativeFormsTest {
     private static final int STEPS = 1000;
     private static final int CAPACITY_LIMBS = 160;
 
-    /** None on a machine without the back end, as in {@link Backends}. */
+    /** The native library exists only for Linux on x86-64. There, a missing library fails the tests instead of leaving them without cases. */
     static IntStream sizes() {
-        return IntStream.of(255, 513, 1024, 2048, Discriminant.MAX_BITS).filter(bits -> Backend.NATIVE.isAvailable());
+        if (!OS.LINUX.isCurrentOs() || !System.getProperty("os.arch").equals("amd64")) {
+            return IntStream.empty();
+        }
+        assertThat(Backend.NATIVE.isAvailable())
+                .withFailMessage(
+                        "The native VDF library cannot be loaded. It needs clang and libgmp at build time, and a CPU with BMI2.")
+                .isTrue();
+        return IntStream.of(255, 513, 1024, 2048, Discriminant.MAX_BITS);
     }
 
     /** Through {@link ClassGroup}, a library that declined everything would pass as well. */
