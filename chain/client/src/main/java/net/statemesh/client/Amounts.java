@@ -31,8 +31,9 @@ public final class Amounts {
         }
         throw new StateMeshException(
                 ChainClientErrors.BAD_VALUE,
-                "'" + text + "' is no amount.",
-                List.of("accepted: a number of MESH with a point, such as 1.5; or of gwei or wei, such as 20gwei"),
+                "'" + text + "' is not an amount.",
+                List.of(
+                        "accepted: a decimal number of MESH, such as 1.5, or a number with the unit gwei or wei, such as 20gwei"),
                 List.of());
     }
 

@@ -71,7 +71,7 @@ public final class ChainClient {
         return poll(() -> call("eth_getTransactionReceipt", hash), receipt -> !receipt.isNull(), PATIENCE)
                 .orElseThrow(() -> new StateMeshException(
                         ChainClientErrors.NOT_IN_TIME,
-                        "The transaction is in no block after " + PATIENCE.toSeconds() + " seconds.",
+                        "The transaction was not included in a block within " + PATIENCE.toSeconds() + " seconds.",
                         List.of(hash),
                         List.of("statemesh chain tx " + hash, "statemesh chain status")));
     }
@@ -116,7 +116,7 @@ public final class ChainClient {
         } catch (IOException | IllegalArgumentException | ClassCastException e) {
             throw new StateMeshException(
                     ChainClientErrors.NO_CHAIN,
-                    "No node of a chain answers at '" + url + "'.",
+                    "No chain node responds at '" + url + "'.",
                     List.of("" + e.getMessage()),
                     List.of("statemesh status", "--rpc URL"),
                     e);

@@ -37,8 +37,8 @@ public record ChainState(
             throw new StateMeshException(
                     ChainClientErrors.NO_CHAIN,
                     status.has("genesis")
-                            ? "The chain's node at '" + node.url() + "' is still catching up."
-                            : "What answers at '" + node.url() + "' is no node of StateMesh's chain.",
+                            ? "The chain node at '" + node.url() + "' is still catching up."
+                            : "The server at '" + node.url() + "' is not a StateMesh chain node.",
                     List.of(),
                     List.of("statemesh chain status --rpc " + node.url()));
         }
@@ -62,7 +62,8 @@ public record ChainState(
                 throw new StateMeshException(
                         ChainClientErrors.NO_TOWERS,
                         "The chain at '" + node.url() + "' has no Time Towers.",
-                        List.of("it began without them; its zones use all their nodes, without elections"),
+                        List.of(
+                                "its genesis has no tower contract, so its zones use all their nodes without elections"),
                         List.of("a new zone has a chain with towers: statemesh up --zone NAME"));
             }
             return output;

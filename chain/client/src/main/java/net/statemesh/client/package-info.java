@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-/** What programs need to use the chain: keys in files, amounts, a node's JSON-RPC, the registry of Time Towers. */
+/**
+ * The client library for the chain: key files, amounts, JSON-RPC calls, and queries of the Time Tower registry. Start with
+ * {@code ChainClient}.
+ */
 @NullMarked
 package net.statemesh.client;
 

@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-/** The chain's own contracts: where they are, their bytecode, and the node's calls to them. */
+/**
+ * The system contracts for staking, Time Towers and the faucet: their addresses, their checked-in bytecode, and the encoding of
+ * calls to them. Start with the Solidity sources in {@code src/main/solidity}.
+ */
 @NullMarked
 package net.statemesh.contracts;
 

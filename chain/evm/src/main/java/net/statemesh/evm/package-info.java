@@ -1,5 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Ethereum's execution at the Cancun level: a transaction, a block's context and a world state in; receipts and a new state out. */
+/**
+ * An Ethereum Virtual Machine at the Cancun level. It executes a transaction in a block context on a world state, without I/O,
+ * clocks or threads. Start with {@link net.statemesh.evm.TransactionExecutor}; {@code docs/internals/evm.md} explains the
+ * design.
+ */
 @NullMarked
 package net.statemesh.evm;
 

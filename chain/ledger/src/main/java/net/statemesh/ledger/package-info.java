@@ -1,5 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-/** The chain as a book: what its blocks did, and what they left. No clock, no threads; all reading and writing goes through {@link net.statemesh.ledger.store.KeyValueStore}. */
+/**
+ * Executes blocks and stores them with their receipts and state history, which supports queries of earlier states, pruning and
+ * rollback. It uses no clocks or threads, and all I/O goes through {@link net.statemesh.ledger.store.KeyValueStore}. Start with
+ * {@link net.statemesh.ledger.Ledger}.
+ */
 @NullMarked
 package net.statemesh.ledger;
 

@@ -88,13 +88,13 @@ public final class Operator {
                 || !tower.node().equals(config.node())) {
             throw new StateMeshException(
                     TowerErrors.OTHER_TOWER,
-                    "The account " + address() + " has a tower for another machine; a key has one tower.",
+                    "The account " + address() + " has a tower for another machine, and a key can have only one tower.",
                     List.of(
                             "on the chain: " + tower.node() + " in " + tower.zone() + ", node key " + tower.nodeKey(),
                             "here: " + config.node() + " in " + config.zone() + ", node key " + nodeKey()),
                     List.of(
-                            "give this machine an operator's key of its own",
-                            "or move the tower here: both keys, with its names"));
+                            "use a separate operator key for this machine",
+                            "or move the tower here: copy both keys, and use the same zone and node names"));
         }
     }
 
@@ -153,7 +153,7 @@ public final class Operator {
         if (!chain.node().awaitReceipt(hash).path("status").asText().equals("0x1")) {
             throw new StateMeshException(
                     ChainClientErrors.REFUSED,
-                    "The chain has changed meanwhile, and refused the transaction.",
+                    "The chain rejected the transaction, because its state changed in the meantime.",
                     List.of(hash),
                     List.of("try it again"));
         }

@@ -47,8 +47,7 @@ final class ProofWork {
         byte[] proof = compute(evaluation());
         if (!verifier.verify(task.statement(), proof)) {
             write(folder::dropCheckpoint);
-            throw new IllegalStateException(
-                    "this machine has computed a wrong proof: check its memory and its processor");
+            throw new IllegalStateException("this machine computed an invalid proof: check its memory and CPU");
         }
         write(() -> folder.keep(task, proof));
         return proof;

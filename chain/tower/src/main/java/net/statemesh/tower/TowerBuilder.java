@@ -77,7 +77,7 @@ final class TowerBuilder {
                     TowerErrors.HAS_LEFT,
                     "The tower of " + operator.address() + " has left at height " + tower.height() + ".",
                     List.of(),
-                    List.of("begin a new one: statemesh node join"));
+                    List.of("register a new tower: statemesh node join"));
         }
         TowerViews towers = chain.towers();
         ZoneElection zone = new ZoneElection(towers.electionOf(tower.zone()), towers.clock(), known.rules);

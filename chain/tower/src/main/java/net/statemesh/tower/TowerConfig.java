@@ -90,7 +90,7 @@ public record TowerConfig(
     private static StateMeshException wrong(String sentence) {
         return new StateMeshException(
                 TowerErrors.BAD_CONFIG,
-                "The configuration of the Tower Service cannot be used: " + sentence,
+                "The configuration of the Tower Service is invalid: " + sentence,
                 List.of(),
                 List.of("correct it: docs/chain/towers.md lists all fields"));
     }

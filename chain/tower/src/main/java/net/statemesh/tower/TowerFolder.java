@@ -53,7 +53,7 @@ final class TowerFolder implements AutoCloseable {
                     TowerErrors.BAD_FOLDER,
                     "The Tower Service cannot start in '" + folder + "'.",
                     List.of(e instanceof IOException ? e.toString() : "another Tower Service uses this folder"),
-                    List.of("mend that, or name another folder"),
+                    List.of("fix the cause, or configure another folder"),
                     e);
         }
     }
@@ -65,7 +65,7 @@ final class TowerFolder implements AutoCloseable {
         byte[] head = read(0, FORMAT.length);
         if (!Arrays.equals(head, FORMAT)) {
             if (ANY_FORMAT.matcher(new String(head, StandardCharsets.US_ASCII)).matches()) {
-                throw new IOException("a later version of StateMesh has written its proofs");
+                throw new IOException("its proofs were written by a later version of StateMesh");
             }
             write(0, FORMAT);
         }

@@ -83,7 +83,7 @@ final class TowerHealth implements MeterBinder {
                 "sentence.epochs",
                 "Epochs of jail still to serve",
                 last -> last.tower.judgement().sentenceEpochs());
-        gauge(registry, "behind.slots", "Slots since that of the latest proof", Sight::slotsBehind);
+        gauge(registry, "behind.slots", "Slots since the last accepted proof", Sight::slotsBehind);
     }
 
     private void gauge(MeterRegistry registry, String name, String meaning, Function<Sight, Number> value) {

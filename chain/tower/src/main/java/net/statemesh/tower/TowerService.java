@@ -56,7 +56,7 @@ public final class TowerService implements AutoCloseable {
                     TowerErrors.BAD_CONFIG,
                     "The Tower Service cannot listen at statusListen '" + config.statusListen() + "'.",
                     List.of(e.toString()),
-                    List.of("name a free port at an address of this machine"),
+                    List.of("configure a free port on an address of this machine"),
                     e);
         }
     }

@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-/** The Tower Service: builds one operator's Time Tower. {@code docs/chain/towers.md} has the rules. */
+/**
+ * The Tower Service, which computes one operator's Time Tower proofs and submits one to the chain in each slot. Start with
+ * {@code TowerService}; {@code docs/chain/towers.md} describes the rules.
+ */
 @NullMarked
 package net.statemesh.tower;
 

@@ -144,7 +144,7 @@ class TowerServiceTest {
     @Test
     void towerOutlivesItsChainsAbsenceItsOwnEndAndTheLossOfItsProofs() throws IOException {
         TowerService service = start(config);
-        awaitWord(service, "No node of a chain answers");
+        awaitWord(service, "No chain node responds");
         ValidatorProcess node = startChain();
         awaitGrowth();
 

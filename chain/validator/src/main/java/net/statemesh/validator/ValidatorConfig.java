@@ -59,7 +59,7 @@ public record ValidatorConfig(
 
     public ValidatorConfig {
         if (folder == null || network == null) {
-            throw wrong((folder == null ? "folder" : "network") + " is missing; accepted is a path");
+            throw wrong((folder == null ? "folder" : "network") + " is missing; it must be a path");
         }
         peers = peers == null ? List.of() : List.copyOf(peers);
         for (String peer : peers) {
@@ -70,7 +70,7 @@ public record ValidatorConfig(
             }
         }
         if (statesKept < 0 || epochsKept < 0 || snapshotEpochs < 0) {
-            throw wrong("statesKept, epochsKept and snapshotEpochs are positive, or absent");
+            throw wrong("statesKept, epochsKept and snapshotEpochs must be positive if they are set");
         }
         address("gossipListen", gossipListen, "127.0.0.1:0");
         rpc(rpcListen);
@@ -100,7 +100,7 @@ public record ValidatorConfig(
     private static InetSocketAddress address(String field, @Nullable String text, String otherwise) {
         return ListenAddress.parse(text == null ? otherwise : text)
                 .orElseThrow(
-                        () -> wrong(field + " is '" + text + "'; accepted is address:port, for example " + otherwise));
+                        () -> wrong(field + " is '" + text + "'; it must be address:port, for example " + otherwise));
     }
 
     /** Reads a file; the error names what is wrong in it. */
@@ -129,7 +129,7 @@ public record ValidatorConfig(
     private static StateMeshException wrong(String sentence) {
         return new StateMeshException(
                 ValidatorErrors.BAD_CONFIG,
-                "The configuration of the chain's node cannot be used: " + sentence,
+                "The configuration of the chain node is invalid: " + sentence,
                 List.of(),
                 List.of("correct it: docs/chain/chain.md lists all fields"));
     }

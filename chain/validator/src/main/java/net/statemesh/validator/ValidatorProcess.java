@@ -93,14 +93,14 @@ public final class ValidatorProcess implements AutoCloseable {
         } catch (IOException | WrongChainException e) {
             throw new StateMeshException(
                     ValidatorErrors.BAD_STORE,
-                    "The chain's node cannot start in '" + config.folder() + "'.",
+                    "The chain node cannot start in '" + config.folder() + "'.",
                     List.of("" + e.getMessage()),
                     e instanceof BindException || e.getCause() instanceof BindException
                             ? List.of(
-                                    "end the process that has the port, or name another one in gossipListen, rpcListen or statusListen")
+                                    "stop the process that uses the port, or set another port in gossipListen, rpcListen or statusListen")
                             : List.of(
-                                    "end the process that uses the folder, or name another one",
-                                    "take the network's file with which this chain has begun"));
+                                    "stop the process that uses the folder, or configure another folder",
+                                    "use the network file with which this chain was created"));
         }
     }
 

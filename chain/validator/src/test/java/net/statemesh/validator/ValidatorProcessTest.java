@@ -81,7 +81,7 @@ class ValidatorProcessTest {
             value = {
                 "maxNodes | 5000 | towers: RuleOutOfBounds: rule maxNodes, value 5000, least 1, most 3300",
                 "graceSlots | 300 | /towers/rules/graceSlots is 300; it has to be below 2^8",
-                "slotSeconds | -1 | /towers/rules/slotSeconds is -1; no number of a network is negative"
+                "slotSeconds | -1 | /towers/rules/slotSeconds is -1; it must not be negative"
             })
     void ruleThatTheContractRefusesIsNamed(String rule, int value, String words, @TempDir Path folder)
             throws Exception {

@@ -37,7 +37,7 @@ class ChainCommandsTest {
     void statusShowsRefusedEventsAndANodeWithoutAnAddress() throws Exception {
         String refusing = status("\"node\":\"ab12\",\"disagreement\":\"event 7 is signed by somebody else\"");
         assertThat(refusing)
-                .contains("this node is ab12, which tells nobody its address\n")
+                .contains("this node is ab12, which does not advertise its address\n")
                 .contains("Refused      event 7 is signed by somebody else\n");
         assertThat(status("\"node\":\"ab12@127.0.0.1:5050\",\"disagreement\":null"))
                 .contains("this node is ab12@127.0.0.1:5050\n")

@@ -147,8 +147,8 @@ final class CatchingUp {
     @Nullable
     String trouble(EpochRecord epoch) {
         return isForgotten && incomplete == epoch.number()
-                ? "peers that are further do not have all events of epoch " + incomplete
-                        + " any more; where none has them, begin with a snapshot (docs/chain/chain.md)"
+                ? "the peers that are ahead do not have all events of epoch " + incomplete
+                        + " any more; if no node has them, start from a snapshot (docs/chain/chain.md)"
                 : null;
     }
 

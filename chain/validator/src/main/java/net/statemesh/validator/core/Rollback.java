@@ -38,7 +38,7 @@ public final class Rollback {
                 first = each.number();
             }
             throw new IllegalArgumentException(
-                    "there is no way back to epoch " + number + "; accepted: " + first + " to " + last);
+                    "cannot roll back to epoch " + number + "; accepted: " + first + " to " + last);
         }
         Ledger ledger = Ledger.open(store, engine, network.genesis()); // first: another network's file changes nothing
         store.write(new Writes().put(Table.META, UNDER_WAY, Keys.of(number)), Durability.POWER);

@@ -91,9 +91,9 @@ public final class EventCodec {
             ByteBuffer in = ByteBuffer.wrap(bytes);
             Head head = head(encoded, in);
             Address signer = recovery.recover(head.hash, head.parity & 1, head.r, head.s)
-                    .orElseThrow(() -> new MalformedEventException("no key made an event's signature"));
+                    .orElseThrow(() -> new MalformedEventException("an event has an invalid signature"));
             if (!Keccak256.hash(bytes, in.position(), in.remaining()).equals(head.payloadHash)) {
-                throw new MalformedEventException("an event has other transactions than its creator has signed");
+                throw new MalformedEventException("an event's transactions differ from those that its creator signed");
             }
             return new SignedEvent(head.event, head.anchor, head.createdMillis, payload(bytes, in), signer, encoded);
         } catch (BufferUnderflowException | IllegalArgumentException e) {

@@ -78,9 +78,8 @@ public record NetworkDescription(
             if (discriminantBits < HashedForm.MIN_BITS
                     || discriminantBits > Discriminant.MAX_BITS
                     || discriminantBits % Short.SIZE != 0) {
-                throw new IllegalArgumentException(
-                        "discriminantBits is " + discriminantBits + "; accepted is a multiple of 16 from "
-                                + HashedForm.MIN_BITS + " to " + Discriminant.MAX_BITS);
+                throw new IllegalArgumentException("discriminantBits is " + discriminantBits
+                        + "; it must be a multiple of 16 from " + HashedForm.MIN_BITS + " to " + Discriminant.MAX_BITS);
             }
         }
     }

@@ -77,7 +77,7 @@ public final class NetworkFile {
     public static NetworkDescription read(Path file) {
         try {
             if (!(JSON.readTree(Files.readAllBytes(file)) instanceof ObjectNode fields)) {
-                throw wrong(file, "it holds no JSON object");
+                throw wrong(file, "it is not a JSON object");
             }
             requireInRange(file, "", fields);
             fields.putIfAbsent("towers", fields.nullNode()); // version 1 had none
@@ -91,7 +91,7 @@ public final class NetworkFile {
 
     private static void requireInRange(Path file, String pointer, JsonNode value) {
         if (value.isNumber() && value.doubleValue() < 0) {
-            throw wrong(file, pointer + " is " + value + "; no number of a network is negative");
+            throw wrong(file, pointer + " is " + value + "; it must not be negative");
         }
         Integer bits = BITS.get(pointer);
         if (bits != null && value.asText().matches("\\d+") && new BigInteger(value.asText()).bitLength() > bits) {
@@ -116,7 +116,7 @@ public final class NetworkFile {
                 ValidatorErrors.BAD_NETWORK,
                 "The network '" + file + "' cannot be used.",
                 List.of(problem),
-                List.of("take the file from somebody who is part of the network: all nodes need the same one"));
+                List.of("copy the file from a node of the network, because all nodes need the same one"));
     }
 
     public static String toJson(NetworkDescription network) {

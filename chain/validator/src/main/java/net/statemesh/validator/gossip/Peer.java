@@ -83,7 +83,7 @@ final class Peer implements AutoCloseable {
         try {
             return others.lines().map(PeerAddress::of).toList();
         } catch (IllegalArgumentException e) {
-            throw new IOException("it names a peer wrongly: " + e.getMessage(), e);
+            throw new IOException("it sent an invalid peer address: " + e.getMessage(), e);
         }
     }
 
@@ -116,7 +116,7 @@ final class Peer implements AutoCloseable {
                 }
                 byte[] message = in.readNBytes(length);
                 if (message.length < length) {
-                    throw new EOFException("it ended in the middle of a message");
+                    throw new EOFException("it closed the connection in the middle of a message");
                 }
                 hearer.heard(codec.decode(message), length);
                 readingBytes = 0;

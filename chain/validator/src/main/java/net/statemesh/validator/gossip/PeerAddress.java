@@ -22,8 +22,9 @@ public record PeerAddress(String id, String host, int port) {
     public static PeerAddress of(String text) {
         Matcher parts = FORM.matcher(text.strip());
         if (!parts.matches() || Integer.parseInt(parts.group(3)) > MAX_PORT) {
-            throw new IllegalArgumentException("'" + text
-                    + "' is no peer; accepted: ID@HOST:PORT, as `statemesh chain status` of that node shows it");
+            throw new IllegalArgumentException(
+                    "'" + text
+                            + "' is not a peer address; it must be ID@HOST:PORT, as `statemesh chain status` shows it for that node");
         }
         return new PeerAddress(parts.group(1), parts.group(2), Integer.parseInt(parts.group(3)));
     }

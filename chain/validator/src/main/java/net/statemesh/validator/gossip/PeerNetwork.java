@@ -183,10 +183,10 @@ public final class PeerNetwork implements Outbox, AutoCloseable {
         try {
             Peer peer = new Peer(numbers.incrementAndGet(), socket, isIncoming);
             if (expected != null && !peer.id.equals(expected.id())) {
-                throw new IOException(expected + " answers with the key " + peer.id);
+                throw new IOException(expected + " presented the key " + peer.id);
             }
             if (!hasPlaceFor(peer.id)) {
-                throw new IOException("this node has " + MAX_PEERS + " peers, which is the most");
+                throw new IOException("this node has " + MAX_PEERS + " peers, which is the limit");
             }
             peer.greet(genesis, told()).stream()
                     .filter(other -> !other.id().equals(key.id()))

@@ -44,7 +44,7 @@ public final class NodeFigures implements MeterBinder, BlockListener {
     @Override
     public void bindTo(MeterRegistry registry) {
         Gauge.builder("statemesh.chain.head", () -> head)
-                .description("number of the newest block since the start")
+                .description("number of the latest block since the node started")
                 .register(registry);
         Gauge.builder("statemesh.chain.epoch", () -> node.status().epoch().number())
                 .description("the running epoch")
@@ -53,10 +53,10 @@ public final class NodeFigures implements MeterBinder, BlockListener {
                 .description("connected nodes")
                 .register(registry);
         Gauge.builder("statemesh.chain.waiting", () -> node.pool().size())
-                .description("transactions that wait for a block")
+                .description("pending transactions")
                 .register(registry);
         Gauge.builder("statemesh.chain.rpc.connections", rpc::connections)
-                .description("open connections of the JSON-RPC")
+                .description("open JSON-RPC connections")
                 .register(registry);
         count(registry, "statemesh.chain.blocks", "blocks since the start", blocks);
         count(registry, "statemesh.chain.transactions", "transactions in blocks since the start", transactions);
@@ -65,15 +65,15 @@ public final class NodeFigures implements MeterBinder, BlockListener {
                         "statemesh.chain.refused.events",
                         node,
                         each -> each.status().refusedEvents())
-                .description("events of other nodes that this one has refused since the start")
+                .description("events from other nodes that this node has rejected since it started")
                 .register(registry);
         FunctionCounter.builder("statemesh.chain.rpc.requests", dispatcher, Dispatcher::answered)
                 .tag("outcome", "answered")
-                .description("requests of the JSON-RPC")
+                .description("JSON-RPC requests")
                 .register(registry);
         FunctionCounter.builder("statemesh.chain.rpc.requests", dispatcher, Dispatcher::failed)
                 .tag("outcome", "failed")
-                .description("requests of the JSON-RPC")
+                .description("JSON-RPC requests")
                 .register(registry);
     }
 

@@ -80,8 +80,8 @@ public final class TransactionPool {
         if (before != null && !before.yieldsTo(transaction)) {
             throw new RefusedTransactionException("replacement transaction underpriced: "
                     + (before.isTaken
-                            ? "the one with this nonce is on its way into a block"
-                            : "a replacement pays at least a tenth more, as a tip and at most"));
+                            ? "the transaction with this nonce is already being included in a block"
+                            : "raise both maxPriorityFeePerGas and maxFeePerGas by at least 10%"));
         }
         requireRoom(queue, transaction, before);
         if (before != null) {
@@ -112,16 +112,16 @@ public final class TransactionPool {
             throws RefusedTransactionException {
         if (before == null && queue.size() >= limits.perSender()) {
             throw new RefusedTransactionException("txpool is full: " + queue.sender + " has " + limits.perSender()
-                    + " transactions waiting, which is the most for one account");
+                    + " pending transactions, which is the limit for one account");
         }
         if (before == null && byHash.size() >= limits.transactions()) {
             throw new RefusedTransactionException("txpool is full: " + limits.transactions()
-                    + " transactions are waiting, which is the most; try again after the next blocks");
+                    + " transactions are pending, which is the limit; retry after the next blocks");
         }
         long replaced = before == null ? 0 : bytes(before);
         if (bytes - replaced + transaction.encoded().size() > limits.bytes()) {
-            throw new RefusedTransactionException("txpool is full: " + bytes + " bytes are waiting, and "
-                    + limits.bytes() + " are the most; try again after the next blocks");
+            throw new RefusedTransactionException("txpool is full: " + bytes + " bytes are pending, and "
+                    + limits.bytes() + " are the limit; retry after the next blocks");
         }
     }
 

@@ -44,7 +44,7 @@ record CallRequest(
         Bytes input = field(object, "input", Hex::toBytes);
         Bytes data = field(object, "data", Hex::toBytes);
         if (input != null && data != null && !input.equals(data)) {
-            throw new IllegalArgumentException("input and data differ; name one of them");
+            throw new IllegalArgumentException("input and data differ; set only one of them");
         }
         Word gasPrice = field(object, "gasPrice", Hex::toNumber);
         Word maxFee = field(object, "maxFeePerGas", Hex::toNumber);

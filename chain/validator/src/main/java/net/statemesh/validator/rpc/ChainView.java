@@ -108,8 +108,8 @@ final class ChainView implements AutoCloseable {
         if (block.number() < oldest) {
             throw new RpcException(
                     RpcException.REFUSED,
-                    "the state of block " + block.number() + " is not kept any more; the oldest one is that of block "
-                            + oldest);
+                    "the state of block " + block.number()
+                            + " has been pruned; the oldest available state is that of block " + oldest);
         }
         return new StoredWorld(reading(), block.number());
     }

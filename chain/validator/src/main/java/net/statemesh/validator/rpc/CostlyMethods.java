@@ -65,8 +65,7 @@ final class CostlyMethods {
         } catch (RejectedExecutionException e) {
             throw new RpcException(
                     RpcException.TOO_MUCH,
-                    "too busy: " + MAX_WAITING
-                            + " such requests are waiting, which is the most; try again in a moment");
+                    "too busy: " + MAX_WAITING + " such requests are queued, which is the limit; retry in a moment");
         } catch (InterruptedException e) {
             // who has asked is gone
             answer.cancel(true);
@@ -80,7 +79,7 @@ final class CostlyMethods {
                 case RpcException known -> throw known;
                 case RuntimeException unexpected -> throw unexpected;
                 case Error unexpected -> throw unexpected;
-                case null, default -> throw new IllegalStateException("a question has failed", e);
+                case null, default -> throw new IllegalStateException("a query failed", e);
             }
         }
     }

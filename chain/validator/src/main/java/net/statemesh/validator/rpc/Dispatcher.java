@@ -155,14 +155,14 @@ public final class Dispatcher {
         if (System.nanoTime() - startNanos >= TimeUnit.MILLISECONDS.toNanos(limits.batchMillis)) {
             return new RpcException(
                     RpcException.TOO_MUCH,
-                    "the batch has taken " + limits.batchMillis + " ms, which is the most; ask again for this one");
+                    "the batch has taken " + limits.batchMillis + " ms, which is the limit; resend this request");
         }
         return answerBytes < limits.answerBytes
                 ? null
                 : new RpcException(
                         RpcException.TOO_MUCH,
-                        "the answer to the batch has " + limits.answerBytes
-                                + " bytes, which is the most; ask again for this one");
+                        "the response to the batch has " + limits.answerBytes
+                                + " bytes, which is the limit; resend this request");
     }
 
     /** The answer to what is no request. */
@@ -174,7 +174,7 @@ public final class Dispatcher {
     static byte[] unread(Budget budget) {
         return refusal(new RpcException(
                 RpcException.TOO_MUCH,
-                "too many large answers at once: together they may have " + budget.most
+                "too many large responses at once: together they may have " + budget.most
                         + " bytes; try again in a moment"));
     }
 
@@ -233,7 +233,7 @@ public final class Dispatcher {
         if (method == null && (name.equals("eth_subscribe") || name.equals("eth_unsubscribe"))) {
             throw new RpcException(
                     RpcException.NO_SUCH_METHOD,
-                    "notifications not supported over HTTP: connect with WebSocket, or ask filters (eth_newFilter)");
+                    "notifications not supported over HTTP: connect with WebSocket, or poll a filter (eth_newFilter)");
         }
         if (method == null) {
             throw new RpcException(
@@ -242,7 +242,8 @@ public final class Dispatcher {
         if (!isAllowed.test(name)) {
             throw new RpcException(
                     RpcException.NO_SUCH_METHOD,
-                    "the method " + name + " is not allowed here; rpcMethods in the node's configuration says what is");
+                    "the method " + name
+                            + " is not allowed here; enable it with rpcMethods in the node's configuration");
         }
         return costly.answer(name, () -> answer(method, arguments));
     }
@@ -269,7 +270,7 @@ public final class Dispatcher {
         try {
             return MAPPER.writeValueAsBytes(node);
         } catch (JsonProcessingException e) {
-            throw new IllegalStateException("an answer cannot be written", e);
+            throw new IllegalStateException("a response cannot be written", e);
         }
     }
 

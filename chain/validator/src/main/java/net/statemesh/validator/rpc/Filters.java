@@ -75,7 +75,7 @@ final class Filters {
         methods.put("eth_getFilterLogs", (chain, arguments) -> {
             Filter filter = find(arguments);
             if (filter.query == null) {
-                throw new RpcException(RpcException.REFUSED, "filter not found: it is none for logs");
+                throw new RpcException(RpcException.REFUSED, "filter not found: it is not a log filter");
             }
             return filter.query.search(
                     chain, filter.first, Math.min(filter.last, chain.head().number()));

@@ -43,8 +43,8 @@ final class HttpRequests extends SimpleChannelInboundHandler<FullHttpRequest> {
     protected void channelRead0(ChannelHandlerContext connection, FullHttpRequest request) {
         boolean isKept = HttpUtil.isKeepAlive(request);
         if (request.decoderResult().isFailure()) {
-            String reason = "this is no HTTP request: "
-                    + request.decoderResult().cause().getMessage() + "\n";
+            String reason =
+                    "invalid HTTP request: " + request.decoderResult().cause().getMessage() + "\n";
             byte[] words = reason.getBytes(StandardCharsets.UTF_8);
             turns.add(() ->
                     answer(connection, false, HttpResponseStatus.BAD_REQUEST, "text/plain; charset=utf-8", words));

@@ -46,7 +46,9 @@ final class Inclusions implements BlockListener {
                     }
                 }
                 throw new RpcException(
-                        NOT_YET, "the transaction waits, and was in no block within " + millis + " ms", sent.asText());
+                        NOT_YET,
+                        "the transaction is still pending; it was not included in a block within " + millis + " ms",
+                        sent.asText());
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 throw new RpcException(RpcException.INTERNAL, "interrupted");

@@ -125,7 +125,7 @@ record LogQuery(Set<Address> addresses, List<Set<Word>> topics) {
     private static RpcException tooWide(long first, long last) {
         return new RpcException(
                 RpcException.INVALID_ARGUMENT,
-                "block range too wide: at most " + MAX_BLOCKS + " blocks are looked through. Try with this block range "
+                "block range too wide: at most " + MAX_BLOCKS + " blocks are scanned. Try with this block range "
                         + range(first, last));
     }
 

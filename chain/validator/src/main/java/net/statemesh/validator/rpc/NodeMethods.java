@@ -69,7 +69,7 @@ final class NodeMethods {
                 throw new RpcException(
                         RpcException.TOO_MUCH,
                         "more than " + MAX_CONTENT
-                                + " transactions are waiting; ask for one account (txpool_contentFrom)");
+                                + " transactions are pending; query one account with txpool_contentFrom");
             }
             ObjectNode out = JSON.objectNode();
             out.set("pending", bySender(content.pending()));

@@ -60,7 +60,7 @@ final class UnansweredBytes extends ChannelInboundHandlerAdapter {
                                     connection,
                                     isWebSocket,
                                     "408 Request Timeout",
-                                    "a request has to be there within " + REQUEST_SECONDS + " s"),
+                                    "a request must be received within " + REQUEST_SECONDS + " s"),
                             REQUEST_SECONDS,
                             TimeUnit.SECONDS);
         }

@@ -141,8 +141,8 @@ public final class RocksStore implements KeyValueStore {
                                 + FORMAT + ".",
                         List.of(),
                         List.of(
-                                "use the StateMesh that wrote it, or a newer one",
-                                "name another folder, and let the node fetch the chain anew"));
+                                "use the version of StateMesh that wrote it, or a later one",
+                                "configure another folder, and let the node sync the chain again"));
             }
         } catch (RocksDBException e) {
             throw unusable(folder, e);
@@ -260,7 +260,8 @@ public final class RocksStore implements KeyValueStore {
         try (Checkpoint checkpoint = Checkpoint.create(database)) {
             checkpoint.createCheckpoint(folder.toString());
         } catch (RocksDBException e) {
-            throw new IOException("no copy of the chain's store can be made in " + folder + ": " + e.getMessage(), e);
+            throw new IOException(
+                    "cannot create a snapshot of the chain's store in " + folder + ": " + e.getMessage(), e);
         } finally {
             leave();
         }

@@ -73,7 +73,7 @@ class RequestLimitsTest {
                 List.of(new Dispatcher.Limits(10, 0, 1_000), new Dispatcher.Limits(10, 60_000, 1))) {
             JsonNode answers = new SmallChain(Map.of(), limits).raw(batch(3));
             assertThat(answers.get(0).has("result")).isTrue();
-            assertThat(error(answers.get(1), -32005)).contains("which is the most");
+            assertThat(error(answers.get(1), -32005)).contains("which is the limit");
             assertThat(answers.at("/2/id").asInt()).isEqualTo(1);
         }
     }

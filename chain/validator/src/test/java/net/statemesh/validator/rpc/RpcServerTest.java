@@ -109,7 +109,7 @@ class RpcServerTest {
     void garbageIsNoRequest() throws Exception {
         try (Socket socket = connect()) {
             socket.getOutputStream().write(new byte[] {0x16, 0x03, 0x01, 0x02, 0, 1, 0, 1, '\r', '\n', '\r', '\n'});
-            assertThat(read(socket, 1)).startsWith("HTTP/1.1 400").contains("no HTTP request");
+            assertThat(read(socket, 1)).startsWith("HTTP/1.1 400").contains("invalid HTTP request");
         }
     }
 

@@ -66,7 +66,7 @@ class WaitingTransactionsTest {
         assertThat(chain.ask("eth_sendRawTransaction", signed(3, 1))
                         .at("/error/message")
                         .asText())
-                .contains("txpool is full", "3 transactions", "one account");
+                .contains("txpool is full", "3 pending transactions", "one account");
         assertThat(chain.ask("eth_sendRawTransaction", signed(99, 1))
                         .at("/error/message")
                         .asText())

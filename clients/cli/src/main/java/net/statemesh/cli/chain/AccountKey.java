@@ -18,7 +18,7 @@ final class AccountKey {
     @Option(
             names = "--key",
             paramLabel = "FILE",
-            description = "File with a private key, 64 hexadecimal digits (default: the current zone's account).")
+            description = "File with a private key of 64 hexadecimal digits (default: the current zone's account key).")
     @Nullable
     private Path file;
 

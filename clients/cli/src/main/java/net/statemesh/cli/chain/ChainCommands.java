@@ -12,15 +12,12 @@ public final class ChainCommands {
     public static CommandEntry group() {
         return CommandEntry.group(
                 "chain",
-                "Look at the chain, and pay on it.",
-                leaf("status", "Show how far the chain is, and how its node is.", Status::new),
-                leaf(
-                        "validators",
-                        "List who validates in this epoch, with what share of the vote.",
-                        ListValidators::new),
+                "Inspect the chain and send transactions.",
+                leaf("status", "Show the latest block, the epoch and the health of the chain node.", Status::new),
+                leaf("validators", "List the validators of this epoch and their voting weight.", ListValidators::new),
                 leaf("block", "Show a block.", ShowBlock::new),
-                leaf("tx", "Show a transaction and what became of it.", ShowTransaction::new),
-                leaf("account", "Show what an account has.", ShowAccount::new),
-                leaf("send", "Pay somebody, or call a contract, and wait until that is final.", Send::new));
+                leaf("tx", "Show a transaction and its result.", ShowTransaction::new),
+                leaf("account", "Show an account's balance and nonce.", ShowAccount::new),
+                leaf("send", "Send a transfer or a contract call, and wait until it is final.", Send::new));
     }
 }

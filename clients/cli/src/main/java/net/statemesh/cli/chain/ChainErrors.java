@@ -34,6 +34,6 @@ public final class ChainErrors {
                 NO_CHAIN,
                 "The zone in '" + folder + "' has no chain of its own.",
                 List.of(),
-                List.of("statemesh up --validators 1", "name a node of another chain: --rpc URL"));
+                List.of("statemesh up --validators 1", "to use another chain, set --rpc URL"));
     }
 }

@@ -22,7 +22,7 @@ final class ChainOption {
             names = "--rpc",
             paramLabel = "URL",
             description =
-                    "JSON-RPC of a node of the chain (default: $" + VARIABLE + ", else that of the current zone).")
+                    "JSON-RPC URL of a chain node (default: $" + VARIABLE + ", or else the current zone's chain).")
     @Nullable
     private String rpc;
 

@@ -43,7 +43,7 @@ public final class ListTowers implements Callable<Integer> {
 
     @Option(
             names = {"-w", "--watch"},
-            description = "Show them again whenever they change, until Ctrl-C.")
+            description = "Print the list again whenever it changes, until interrupted.")
     private boolean watch;
 
     @Mixin

@@ -28,13 +28,20 @@ final class Send implements Callable<Integer> {
 
     private final Session session;
 
-    @Parameters(index = "0", paramLabel = "ADDRESS", description = "Who gets it.")
+    @Parameters(index = "0", paramLabel = "ADDRESS", description = "Address of the recipient.")
     private String to = "";
 
-    @Parameters(index = "1", paramLabel = "AMOUNT", description = "In MESH, such as 1.5; or 20gwei, 7wei.")
+    @Parameters(
+            index = "1",
+            paramLabel = "AMOUNT",
+            description = "Amount in MESH, such as 1.5, or with a unit, such as 20gwei or 7wei.")
     private String amount = "";
 
-    @Option(names = "--input", paramLabel = "HEX", defaultValue = "0x", description = "What a contract is called with.")
+    @Option(
+            names = "--input",
+            paramLabel = "HEX",
+            defaultValue = "0x",
+            description = "Call data for a contract, in hexadecimal.")
     private String input = "0x";
 
     @Mixin

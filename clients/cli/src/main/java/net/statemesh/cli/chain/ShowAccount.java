@@ -23,7 +23,10 @@ import picocli.CommandLine.Parameters;
 final class ShowAccount implements Callable<Integer> {
     private final Session session;
 
-    @Parameters(arity = "0..1", paramLabel = "ADDRESS", description = "Default: that of --key.")
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "ADDRESS",
+            description = "Account address (default: the address of --key).")
     @Nullable
     private String address;
 
@@ -70,7 +73,7 @@ final class ShowAccount implements Callable<Integer> {
         }
         throw new StateMeshException(
                 ChainErrors.BAD_VALUE,
-                "'" + address + "' is no address.",
+                "'" + address + "' is not an address.",
                 List.of("accepted: 0x and 40 hexadecimal digits"),
                 List.of());
     }

@@ -24,7 +24,7 @@ final class ShowBlock implements Callable<Integer> {
             arity = "0..1",
             paramLabel = "BLOCK",
             defaultValue = "latest",
-            description = "Its number or hash (default: the newest).")
+            description = "Block number or hash (default: the latest block).")
     private String block = "latest";
 
     @Mixin
@@ -78,7 +78,7 @@ final class ShowBlock implements Callable<Integer> {
         }
         throw new StateMeshException(
                 ChainErrors.BAD_VALUE,
-                "'" + block + "' is no block.",
+                "'" + block + "' is not a block number or hash.",
                 List.of("accepted: a number, a hash, latest or earliest"),
                 List.of());
     }

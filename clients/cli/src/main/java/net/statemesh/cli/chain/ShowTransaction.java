@@ -23,7 +23,7 @@ import picocli.CommandLine.Parameters;
 final class ShowTransaction implements Callable<Integer> {
     private final Session session;
 
-    @Parameters(paramLabel = "HASH", description = "64 hexadecimal digits behind 0x.")
+    @Parameters(paramLabel = "HASH", description = "Transaction hash: 0x and 64 hexadecimal digits.")
     private String hash = "";
 
     @Mixin
@@ -41,9 +41,9 @@ final class ShowTransaction implements Callable<Integer> {
         if (!hash.matches("0x[0-9a-fA-F]{64}")) {
             throw new StateMeshException(
                     ChainErrors.BAD_VALUE,
-                    "'" + hash + "' is no transaction.",
+                    "'" + hash + "' is not a transaction hash.",
                     List.of("accepted: 0x and 64 hexadecimal digits"),
-                    List.of("statemesh chain block lists those of a block"));
+                    List.of("statemesh chain block lists a block's transactions"));
         }
         ChainClient client = chain.client(session);
         JsonNode transaction = client.call("eth_getTransactionByHash", hash);

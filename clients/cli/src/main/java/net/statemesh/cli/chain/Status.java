@@ -72,7 +72,7 @@ final class Status implements Callable<Integer> {
                 "Peers",
                 status.path("peers").asText() + " · this node is "
                         + status.path("node").asText()
-                        + (status.path("node").asText().contains("@") ? "" : ", which tells nobody its address"));
+                        + (status.path("node").asText().contains("@") ? "" : ", which does not advertise its address"));
         facts.say("Waiting", status.path("waitingTransactions").asLong() + " transactions");
         if (status.path("behind").asBoolean()) {
             facts.say("Behind", "catching up with other nodes");

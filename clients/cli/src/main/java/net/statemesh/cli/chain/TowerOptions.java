@@ -30,7 +30,7 @@ final class TowerOptions {
     @Option(
             names = "--rpc",
             paramLabel = "URL",
-            description = "JSON-RPC of a node of the chain (default: that zone's).")
+            description = "JSON-RPC URL of a chain node (default: the zone's chain).")
     private @Nullable String rpc;
 
     /** @param operator of this machine's own tower */
@@ -48,7 +48,7 @@ final class TowerOptions {
                     List.of(),
                     List.of(
                             "on this machine: statemesh up --validators 1",
-                            "on a Kubernetes: statemesh zone install --chain URL"));
+                            "on a Kubernetes cluster: statemesh zone install --chain URL"));
         }
         return new Place(
                 zone == null ? usual.zone : zone,

@@ -40,7 +40,7 @@ public final class TowerStatus extends TowerVerb {
             facts.say("To do", "send the operator " + Amounts.text(lacking) + " or more");
         }
         if (view.zone().missesSlots(tower)) {
-            facts.say("To do", "start its Tower Service; if that runs, its log says what it waits for");
+            facts.say("To do", "start its Tower Service; if it is already running, check its log");
         }
         if (!view.isElected()) {
             facts.say("Next chance", "in " + view.until(nextChance(view)) + ", with a proof in every slot from now on");

@@ -28,7 +28,7 @@ abstract class TowerVerb implements Callable<Integer> {
             arity = "0..1",
             paramLabel = "NODE",
             description =
-                    "Name of the node, a start of it that is unique, or its operator's address (default: this machine, else all).")
+                    "Node name, a unique prefix of it, or the operator's address (default: this machine, or else all nodes).")
     private @Nullable String name;
 
     @Mixin
@@ -99,7 +99,7 @@ abstract class TowerVerb implements Callable<Integer> {
                                     .map(view ->
                                             view.node() + " of " + view.tower().operator())
                                     .toList(),
-                    List.of("name a node of statemesh towers, or its operator's address"));
+                    List.of("specify a node that statemesh towers lists, or its operator's address"));
         }
         return found.getFirst();
     }

@@ -36,7 +36,8 @@ record TowerView(Tower tower, ZoneElection zone, ChainState chain) {
     }
 
     static String noneIn(String zone) {
-        return "No tower stands in the zone " + zone + ". Nodes build them after 'up --elections' or 'node join'.";
+        return "No tower is registered in the zone " + zone
+                + ". Nodes build them after 'up --elections' or 'node join'.";
     }
 
     String node() {

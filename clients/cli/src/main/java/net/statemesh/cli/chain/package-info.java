@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Commands about the chain, through the JSON-RPC of one of its nodes. */
+/**
+ * The commands that inspect the chain and its Time Towers and send transactions, through a chain node's JSON-RPC API. Start
+ * with {@code ChainCommands}.
+ */
 @NullMarked
 package net.statemesh.cli.chain;
 

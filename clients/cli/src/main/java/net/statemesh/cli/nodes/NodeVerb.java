@@ -17,7 +17,7 @@ import picocli.CommandLine.Parameters;
 abstract class NodeVerb implements Callable<Integer> {
     private final Session session;
 
-    @Parameters(paramLabel = "NODE", description = "Name of the node, or a start of it that is unique.")
+    @Parameters(paramLabel = "NODE", description = "Node name or a unique prefix.")
     private String name = "";
 
     @Mixin

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Verbs for nodes. */
+/** The commands that list, inspect, cordon and drain nodes. */
 @NullMarked
 package net.statemesh.cli.nodes;
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Time Tower proofs by hand: {@code statemesh vdf bench|prove|verify}. */
+/** The {@code statemesh vdf} commands, which compute, verify and benchmark Time Tower proofs. Start with {@code VdfCommands}. */
 @NullMarked
 package net.statemesh.cli.vdf;
 
