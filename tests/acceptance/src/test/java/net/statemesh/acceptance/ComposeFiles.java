@@ -52,7 +52,7 @@ abstract class ComposeFiles extends ZoneSubject<Zone> {
         Files.writeString(folder.resolve(".env"), "IMAGE=" + image() + "\nSTORE_PASSWORD=\"" + PASSWORD + "\"\n");
         site(folder.resolve("pages"), "composed");
 
-        Shell.Result first = zone.statemesh("deploy", "-f", folder.toString());
+        Shell.Result first = zone.chartInstaller().statemesh("deploy", "-f", folder.toString());
         assertThat(zone.curl(first.succeeded().strip(), "-f").succeeded()).isEqualTo("composed");
         assertThat(first.all()
                         + zone.kubectl("get", "applications", "-o", "yaml").succeeded())
@@ -64,7 +64,8 @@ abstract class ComposeFiles extends ZoneSubject<Zone> {
         assertThat(in("c-outside", "wget -qO- http://c-front:8080")).isEqualTo("composed");
         assertStoreIsWalled();
 
-        assertThat(zone.statemesh("deploy", "-f", folder.toString(), "-o", "json")
+        assertThat(zone.chartInstaller()
+                        .statemesh("deploy", "-f", folder.toString(), "-o", "json")
                         .json()
                         .findValuesAsText("change"))
                 .containsOnly("unchanged");

@@ -9,11 +9,11 @@ import java.util.concurrent.Callable;
 import net.statemesh.cli.ProjectOption;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.client.ApiClient;
-import net.statemesh.cli.client.ApiPaths;
 import net.statemesh.cli.output.Ages;
 import net.statemesh.cli.output.Listing;
 import net.statemesh.cli.output.Listing.Column;
 import net.statemesh.cli.output.OutputOption;
+import net.statemesh.cli.projects.ProjectLookup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -42,7 +42,7 @@ public final class ListApplications implements Callable<Integer> {
     public Integer call() {
         try (ApiClient api = session.api()) {
             List<ApplicationView> applications = allProjects
-                    ? api.list(ApiPaths.allApplications()).stream()
+                    ? ProjectLookup.allApplications(api).stream()
                             .map(ApplicationView::of)
                             .sorted(Comparator.comparing(ApplicationView::project)
                                     .thenComparing(ApplicationView::name))

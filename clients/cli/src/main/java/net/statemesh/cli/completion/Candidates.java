@@ -9,6 +9,7 @@ import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.client.ApiPaths;
 import net.statemesh.cli.nodes.ZoneNodes;
+import net.statemesh.cli.projects.ProjectLookup;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.OptionSpec;
@@ -80,7 +81,7 @@ public final class Candidates {
         return switch (positionals.getFirst().paramLabel()) {
             case "NODE" -> names(ZoneNodes::names);
             case "NAME", "FROM", "TO" ->
-                names(group.equals("projects") ? ApiPaths.projects() : ApiPaths.applications(project));
+                group.equals("projects") ? names(ProjectLookup::names) : names(ApiPaths.applications(project));
             default -> List.of();
         };
     }
@@ -93,7 +94,7 @@ public final class Candidates {
     private List<String> values(OptionSpec option) {
         List<String> values = new ArrayList<>();
         if (option.longestName().equals("--project")) {
-            return names(ApiPaths.projects());
+            return names(ProjectLookup::names);
         }
         if (option.completionCandidates() != null) {
             option.completionCandidates().forEach(values::add);

@@ -2,7 +2,6 @@
 package net.statemesh.cli.projects;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.util.ArrayList;
 import java.util.List;
 import net.statemesh.api.SystemNames;
 import net.statemesh.api.error.StateMeshException;
@@ -31,6 +30,20 @@ public final class ProjectLookup {
                 : self.readable(ApiPaths.projects(), SystemNames.NAMESPACE);
     }
 
+    /** The names of the {@link #visible} projects, sorted. */
+    public static List<String> names(ApiClient api) {
+        return visible(api).stream().map(ListProjects::name).sorted().toList();
+    }
+
+    /** The applications of all projects that the caller can see. */
+    public static List<JsonNode> allApplications(ApiClient api) {
+        return new SelfReviews(api).may("list", "applications", "", "")
+                ? api.list(ApiPaths.allApplications())
+                : names(api).stream()
+                        .flatMap(project -> api.list(ApiPaths.applications(project)).stream())
+                        .toList();
+    }
+
     /** A user with a role binding in a project can read its applications, but not the Project itself. */
     private static boolean exists(ApiClient api, String name) {
         try {
@@ -45,14 +58,10 @@ public final class ProjectLookup {
     }
 
     static StateMeshException unknown(ApiClient api, String name) {
-        List<String> names = new ArrayList<>();
-        for (JsonNode project : visible(api)) {
-            names.add(ListProjects.name(project));
-        }
         return new StateMeshException(
                 ProjectErrors.UNKNOWN,
                 "There is no project '" + name + "'.",
-                Nearest.didYouMean(name, names),
+                Nearest.didYouMean(name, names(api)),
                 List.of("statemesh projects list", "statemesh projects create " + name));
     }
 }

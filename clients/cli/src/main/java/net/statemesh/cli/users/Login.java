@@ -64,10 +64,7 @@ public final class Login implements Callable<Integer> {
         UserCredentials user = UserCredentials.read(input());
         List<String> projects;
         try (ApiClient api = new ApiClient(user.identity())) {
-            projects = ProjectLookup.visible(api).stream()
-                    .map(project -> project.at("/metadata/name").asText())
-                    .sorted()
-                    .toList();
+            projects = ProjectLookup.names(api);
         }
         String project = projects.isEmpty() ? SystemNames.DEFAULT_PROJECT : projects.getFirst();
         Path home = session.environment().home();

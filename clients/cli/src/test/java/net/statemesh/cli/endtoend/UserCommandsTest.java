@@ -42,6 +42,8 @@ class UserCommandsTest extends EndToEndFixture {
         assertThat(login.err()).contains("as alice", "project shop").doesNotContain(credentials.substring(20, 60));
         assertThat(ok(user("projects", "list", "-o", "name")).lines()).containsExactly("shop", "wiki");
         ok(user("deploy", "web", "--image", "web:1"));
+        deploy("hidden", "hidden:1");
+        assertThat(ok(user("apps", "list", "--all-projects"))).contains("web").doesNotContain("hidden");
         assertThat(ok(user("apps", "releases", "web", "-o", "json"))).containsPattern("\"by\" ?: \"alice\"");
         for (String line : List.of(
                 "apps list --project private",
