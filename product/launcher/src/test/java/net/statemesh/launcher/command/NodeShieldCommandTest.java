@@ -24,8 +24,8 @@ class NodeShieldCommandTest {
             --ports 1-3000           | --ports is 3000 ports; accepted is 2048 at most
             --block example.net      | --block is 'example.net'
             --packets-per-second=-1  | --packets-per-second is -1
-            --off --ports 443        | --off is not alone
-            --counts --off           | --off is not alone
+            --off --ports 443        | --off is combined with other options
+            --counts --off           | --off is combined with other options
             """)
     void badOptionIsNamedBeforeTheInterfaceIsLookedAt(String options, String complaint, @TempDir Path home) {
         ByteArrayOutputStream said = new ByteArrayOutputStream();
