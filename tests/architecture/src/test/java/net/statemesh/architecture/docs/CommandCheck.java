@@ -65,8 +65,11 @@ final class CommandCheck {
     }
 
     private static Optional<String> problem(List<String> arguments, boolean complete) {
-        List<String> words =
-                arguments.stream().filter(word -> !ELLIPSES.contains(word)).toList();
+        List<String> words = arguments.stream()
+                .filter(word -> !ELLIPSES.contains(word))
+                .map(word ->
+                        word.equals("N") ? "1" : word) // picocli skips an optional parameter that it cannot convert
+                .toList();
         Role role = words.size() > 1 && words.getFirst().equals("run") && !words.contains("--")
                 ? Programs.roles().get(words.get(1))
                 : null;

@@ -44,6 +44,7 @@ class CommandsInDocsTest {
             strings = {
                 "    statemesh apps list -o json > apps.json   # --not-a-flag",
                 "    statemesh apps rollback NAME --timeout TIME",
+                "    statemesh apps scale NAME N",
                 "    statemesh run --app shop -- ./manage.py migrate --noinput",
                 "    statemesh chain send 0x01 0 --input \"$(cast calldata 'drip(address)' $ME)\" -o json",
                 "```text\nstatemesh is the name of the program\n```",
