@@ -71,15 +71,17 @@ class RouterLeniencyTest extends RoutedTest {
         }
     }
 
-    @Test
-    void headersThatAreTooLargeAreAnsweredOverHttp2AndTheConnectionLives() throws Exception {
+    @ParameterizedTest
+    @CsvSource({"1, 60000", "150, 500"})
+    void headersThatAreTooLargeAreAnsweredOverHttp2AndTheConnectionLives(int count, int bytes) throws Exception {
         fixture.route(fixture.backend(Backend.answering("hello")).port());
         HttpClient client = fixture.httpClient(HttpClient.Version.HTTP_2);
-        HttpRequest large = HttpRequest.newBuilder(fixture.uri("/"))
-                .header("Cookie", "~".repeat(60_000))
-                .build();
+        HttpRequest.Builder large = HttpRequest.newBuilder(fixture.uri("/"));
+        for (int i = 0; i < count; i++) {
+            large.header("X-Part-" + i, "~".repeat(bytes));
+        }
 
-        HttpResponse<String> refusal = client.send(large, BodyHandlers.ofString());
+        HttpResponse<String> refusal = client.send(large.build(), BodyHandlers.ofString());
 
         assertThat(refusal.statusCode()).isEqualTo(431);
         assertThat(client.send(HttpRequest.newBuilder(fixture.uri("/")).build(), BodyHandlers.ofString())
