@@ -49,7 +49,8 @@ public final class Drain extends NodeVerb {
         } else {
             array(document.putArray("left"), replicas.names());
         }
-        replicas.others().forEach(other -> session().console().progress("    left alone, no replica: " + other));
+        replicas.others()
+                .forEach(other -> session().console().progress("    not moved, because it is not a replica: " + other));
         return document;
     }
 

@@ -36,7 +36,7 @@ record NodeReplicas(List<JsonNode> replicas, List<String> others) {
     /** {@code 2 replicas left: a, b}. */
     String left() {
         return switch (replicas.size()) {
-            case 0 -> "no replica is there";
+            case 0 -> "no replicas left";
             case 1 -> "1 replica left: " + names().getFirst();
             default -> replicas.size() + " replicas left: " + String.join(", ", names());
         };
