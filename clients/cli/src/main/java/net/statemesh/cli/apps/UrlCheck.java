@@ -21,7 +21,7 @@ final class UrlCheck {
         firstAnswer
                 .await(url.get(), patience, obstacle -> console.progress("  ! " + obstacle))
                 .filter(answer -> !answer.isGood())
-                .ifPresent(answer -> console.progress("  ! " + url.get() + " answers " + answer));
+                .ifPresent(answer -> console.progress("  ! " + url.get() + " returned " + answer));
     }
 
     private static Optional<URI> generated(ApplicationView application) {
