@@ -236,6 +236,25 @@ class VolumeControllerTest {
     }
 
     @Test
+    void volumeFromAZoneBackupKeepsTheSnapshotsThatWereTakenSince() throws Exception {
+        String id = filled(claim("from-zone-backup", "320Mi"));
+        VolumeState.Snapshots before = zone.state(id).snapshots();
+
+        volume(id)
+                .patch(
+                        PatchContext.of(PatchType.JSON_MERGE),
+                        "{\"metadata\":{\"annotations\":{\"" + RestoredVolume.ANNOTATION
+                                + "\":\"2026-01-01T00:00:00Z\"}},\"spec\":{\"snapshots\":null}}");
+
+        Volume updated = eventually()
+                .until(
+                        () -> volume(id).get(),
+                        found -> found.getMetadata().getAnnotations().isEmpty());
+        assertThat(updated.getSpec().snapshots()).containsExactly("first");
+        assertThat(zone.state(id).snapshots()).isEqualTo(before);
+    }
+
+    @Test
     void backupComesDailyHealsItselfAndServesWhileItFills() throws Exception {
         String id = filled(claim("backed-up", "400Mi"));
         try (AttachedVolume _ = attach(id)) {
