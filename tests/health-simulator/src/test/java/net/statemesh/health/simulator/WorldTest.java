@@ -19,7 +19,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("simulation")
 class WorldTest {
-    private static final int SEEDS = Seeds.count(30);
+    private static final int ALL_SEEDS = 30;
+    private static final int SEEDS = Seeds.count(ALL_SEEDS);
     private static final int NODES = 60;
     private static final int WARM_MILLIS = World.WARM_UP_MILLIS;
 
@@ -69,7 +70,7 @@ class WorldTest {
         int deaths = 0;
         int moved = 0;
         int withheld = 0;
-        for (long seed = 1; seed <= SEEDS; seed++) {
+        for (long seed = 1; seed <= ALL_SEEDS; seed++) {
             Scenario scenario = Scenarios.turbulent(seed, NODES);
             scenario.faults().forEach(fault -> faults.add(fault.getClass()));
             Ending.Statistics statistics = held(scenario);
