@@ -5,6 +5,7 @@ import static net.statemesh.zone.TestZone.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.networking.v1.Ingress;
 import java.util.List;
 import net.statemesh.api.Hostnames;
@@ -112,6 +113,89 @@ class MasterGatewayTest extends MasterFixture {
         api.awaitVerdict(ROUTE, "shop", "served at");
         assertThat(IngressRules.rulesOf(ingresses().getFirst()).orElseThrow().clientAuthority())
                 .isEqualTo(RoutePlanFixture.CA);
+    }
+
+    private HasMetadata create(String yaml) {
+        return zone.admin().resource("---\n" + yaml).inNamespace(project).create();
+    }
+
+    private void createOpenIngress(String name) {
+        create("""
+                {apiVersion: networking.k8s.io/v1, kind: Ingress, metadata: {name: %s}, spec: {ingressClassName: statemesh,
+                 rules: [{host: %s}], defaultBackend: {service: {name: shop, port: {number: 8080}}}}}
+                """.formatted(name, project + SUFFIX));
+    }
+
+    private HasMetadata limitIngresses(int count) {
+        return create(
+                "{apiVersion: v1, kind: ResourceQuota, metadata: {name: few}, spec: {hard: {count/ingresses.networking.k8s.io: '"
+                        + count + "'}}}");
+    }
+
+    /** The filter is unknown, so it may restrict access. */
+    private void applyRestrictedRoute(String moreHosts) {
+        api.apply(
+                ROUTE,
+                "admin",
+                "hostnames: [" + project + SUFFIX + moreHosts + "], parentRefs: [{name: edge}], "
+                        + "rules: [{matches: [{path: {value: /admin}}], filters: [{type: ExtensionRef}]}]");
+    }
+
+    /** Waits until exactly these Ingresses restrict {@code /admin} on the project's host. */
+    private void awaitClosed(String... ingressNames) {
+        await().untilAsserted(() -> assertThat(ingresses().stream()
+                        .filter(each -> IngressNames.held(each).contains(project + SUFFIX))
+                        .filter(each -> IngressRules.of(each, TestZone.SETTINGS).paths().stream()
+                                .anyMatch(path -> path.path().equals("/admin")
+                                        && path.precedence().restricts()))
+                        .map(each -> each.getMetadata().getName()))
+                .containsExactlyInAnyOrder(ingressNames));
+    }
+
+    @Test
+    void routeTakesAnotherNameIfAnIngressHasItsName() {
+        createOpenIngress("admin-httproute");
+        applyRestrictedRoute("");
+        awaitClosed("admin-httproute-2");
+
+        api.delete(ROUTE, "admin");
+        await().untilAsserted(() -> assertThat(ingresses())
+                .extracting(each -> each.getMetadata().getName())
+                .containsExactly("admin-httproute"));
+    }
+
+    @Test
+    void otherIngressesCloseTheRoutesPathsWhileTheQuotaIsExhausted() {
+        createOpenIngress("site");
+        api.apply(ROUTE, "shop", "hostnames: [" + project + SUFFIX + "], " + TO_SHOP);
+        api.awaitVerdict(ROUTE, "shop", "served at");
+        HasMetadata quota = limitIngresses(2);
+
+        applyRestrictedRoute("");
+        assertThat(api.awaitVerdict(ROUTE, "admin", "refused its Ingress")).contains("exceeded quota");
+        awaitClosed("site", "shop-httproute");
+
+        zone.admin().resource(quota).delete();
+        awaitClosed("admin-httproute");
+        api.awaitVerdict(ROUTE, "admin", "get status 500");
+    }
+
+    @Test
+    void closedPathsEndWithTheirRoute() {
+        createOpenIngress("site");
+        limitIngresses(1);
+        applyRestrictedRoute("");
+        awaitClosed("site");
+
+        api.delete(ROUTE, "admin");
+        awaitClosed();
+        assertThat(ingresses().getFirst().getMetadata().getAnnotations()).isNullOrEmpty();
+    }
+
+    @Test
+    void invalidHostDoesNotKeepTheRouteFromItsOtherHosts() {
+        applyRestrictedRoute(", 192.0.2.1, Not_A_Name");
+        awaitClosed("admin-httproute");
     }
 
     @Test

@@ -9,6 +9,7 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.informers.cache.Cache;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -17,13 +18,17 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import net.statemesh.api.ZoneSettings;
 import net.statemesh.api.ingress.IngressClasses;
+import net.statemesh.api.ingress.IngressNames;
 import net.statemesh.daemon.Daemon;
 import net.statemesh.zone.cache.ChangeHandler;
 import net.statemesh.zone.cache.ZoneCache;
 import net.statemesh.zone.plan.gateway.BackendTlsPolicies;
+import net.statemesh.zone.plan.gateway.ClosedPaths;
 import net.statemesh.zone.plan.gateway.GatewayApi;
 import net.statemesh.zone.plan.gateway.GatewayStatus;
 import net.statemesh.zone.plan.gateway.RoutePlan;
+import net.statemesh.zone.plan.ingress.HostClaims;
+import net.statemesh.zone.plan.ingress.IngressVerdict;
 import net.statemesh.zone.queue.WorkQueue;
 import net.statemesh.zone.queue.Workers;
 
@@ -93,7 +98,7 @@ public final class GatewayController implements AutoCloseable {
         objects.policiesIn(namespace).forEach(this::add);
     }
 
-    /** Its own route may be gone; the others may have waited for its name or for one of its paths. */
+    /** Its own route may be gone; the others may have waited for its quota or for one of its paths. */
     private void addRoutesBeside(Ingress ingress) {
         addRouteOf(ingress);
         addRoutesIn(ingress.getMetadata().getNamespace());
@@ -104,6 +109,8 @@ public final class GatewayController implements AutoCloseable {
         RoutePlan.routeOf(ingress)
                 .ifPresent(route ->
                         queue.add(new Key(route.getKind(), Cache.namespaceKeyFunc(namespace, route.getName()))));
+        ClosedPaths.in(ingress)
+                .forEach(paths -> queue.add(new Key(paths.kind(), Cache.namespaceKeyFunc(namespace, paths.route()))));
     }
 
     /** For when the zone has other settings. */
@@ -179,30 +186,63 @@ public final class GatewayController implements AutoCloseable {
     /** One step at a time: what is written brings the route back here. */
     private void reconcileRoute(Key key) {
         String namespace = key.name().substring(0, key.name().indexOf('/'));
-        String name = RoutePlan.ingressName(key.kind(), key.name().substring(namespace.length() + 1));
-        Ingress present = cache.ingresses().getStore().getByKey(Cache.namespaceKeyFunc(namespace, name));
+        RouteIngresses ingresses = new RouteIngresses(
+                client, cache, namespace, key.kind(), key.name().substring(namespace.length() + 1));
+        List<Ingress> generated = ingresses.generated();
         JsonNode route = objects.find(key.kind(), key.name()).orElse(null);
-        if (route == null) {
-            if (present != null && RoutePlan.routeOf(present).isPresent()) {
-                client.resource(present).delete();
-            }
+        if (generated.size() > (route == null ? 0 : 1)) {
+            client.resource(generated.getLast()).delete();
             return;
         }
+        if (route == null) {
+            reopenPaths(key, ingresses);
+            return;
+        }
+        Ingress present = generated.isEmpty() ? null : generated.getFirst();
         RoutePlan plan = plan(route);
         Ingress wanted = plan.wanted(present).orElse(null);
         if (Objects.equals(wanted, present)) {
-            plan.status(
-                            present,
-                            IngressHosts.claims(cache, zone.get()),
-                            service -> cache.everyService().find(namespace, service),
-                            clock.instant())
+            HostClaims claims = IngressHosts.claims(cache, zone.get());
+            plan.status(present, claims, service -> cache.everyService().find(namespace, service), clock.instant())
                     .ifPresent(status -> objects.writeStatus(route, status));
+            if (present == null || holdsItsHosts(present, claims)) {
+                reopenPaths(key, ingresses);
+            }
         } else if (wanted == null) {
             client.resource(present).delete();
-        } else if (present == null) {
-            client.resource(wanted).create();
         } else {
-            client.resource(wanted).update();
+            try {
+                if (present == null) {
+                    ingresses.create(wanted);
+                } else {
+                    client.resource(wanted).update();
+                }
+            } catch (KubernetesClientException e) {
+                if (RouteIngresses.isRefusal(e)) {
+                    ingresses.closePaths(wanted, zone.get());
+                    String cause = e.getStatus() == null
+                            ? e.getMessage()
+                            : e.getStatus().getMessage();
+                    plan.statusAfterRefusal(
+                                    String.valueOf(cause),
+                                    service -> cache.everyService().find(namespace, service),
+                                    clock.instant())
+                            .ifPresent(status -> objects.writeStatus(route, status));
+                }
+                throw e;
+            }
+        }
+    }
+
+    /** Routers apply an Ingress to a host only after the host is in its status. */
+    private static boolean holdsItsHosts(Ingress ingress, HostClaims claims) {
+        return IngressNames.held(ingress)
+                .containsAll(IngressVerdict.of(ingress, claims, _ -> null).hosts());
+    }
+
+    private void reopenPaths(Key key, RouteIngresses ingresses) {
+        if (!ingresses.reopenPaths()) {
+            queue.addAfter(key, LOOKS);
         }
     }
 

@@ -21,7 +21,11 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import net.statemesh.api.Annotations;
 import net.statemesh.api.Hostnames;
 import net.statemesh.api.ingress.Branch;
@@ -34,6 +38,9 @@ import org.jspecify.annotations.Nullable;
 /** Plans one HTTPRoute or GRPCRoute: the Ingress that serves it, and its status. */
 public final class RoutePlan {
     private static final int MAX_NAME_CHARS = 200;
+    private static final String INGRESS_REFUSED = "IngressRefused";
+    private static final Pattern NAME_SUFFIX = Pattern.compile("-[0-9]+$");
+    private static final Pattern IP_ADDRESS = Pattern.compile("[0-9]+(\\.[0-9]+){3}");
 
     private final JsonNode route;
     private final Function<String, Optional<JsonNode>> gateways;
@@ -95,16 +102,25 @@ public final class RoutePlan {
         return Hostnames.shortened(route, MAX_NAME_CHARS) + "-" + kind.toLowerCase(Locale.ROOT);
     }
 
+    /** {@link #ingressName}, with a number appended if another Ingress has that name. */
+    public static String freeIngressName(String kind, String route, Predicate<String> isTaken) {
+        String name = ingressName(kind, route);
+        for (int number = 2; isTaken.test(name); number++) {
+            name = ingressName(kind, route) + "-" + number;
+        }
+        return name;
+    }
+
     /** The route that an Ingress was made of. */
     public static Optional<OwnerReference> routeOf(Ingress ingress) {
+        String name = NAME_SUFFIX.matcher(ingress.getMetadata().getName()).replaceFirst("");
         return ingress.getMetadata().getOwnerReferences().stream()
                 .filter(owner -> GatewayApi.ROUTES.contains(owner.getKind())
-                        && ingressName(owner.getKind(), owner.getName())
-                                .equals(ingress.getMetadata().getName()))
+                        && ingressName(owner.getKind(), owner.getName()).equals(name))
                 .findFirst();
     }
 
-    /** The Ingress that should exist under {@link #ingressName}. An Ingress that does not belong to a route is left as it is. */
+    /** The Ingress that should exist, including the {@link ClosedPaths} that {@code present} carries. An Ingress that does not belong to a route is left as it is. */
     public Optional<Ingress> wanted(@Nullable Ingress present) {
         if (present != null && routeOf(present).isEmpty()) {
             return Optional.of(present);
@@ -112,7 +128,7 @@ public final class RoutePlan {
         if (translation().hosts().isEmpty() || translation().branches().isEmpty()) {
             return Optional.empty();
         }
-        Ingress made = ingress();
+        Ingress made = ingress(present == null ? List.of() : ClosedPaths.carriedBy(present));
         return Optional.of(present == null ? made : over(present, made));
     }
 
@@ -128,10 +144,11 @@ public final class RoutePlan {
     }
 
     /** Its rules have no paths, so a router that does not know the branches annotation serves nothing rather than too much. */
-    private Ingress ingress() {
+    private Ingress ingress(List<Branch> carried) {
         String kind = GatewayApi.kind(route);
-        Map<String, String> annotations = new HashMap<>(
-                Map.of(Annotations.BRANCHES, Branch.write(translation().branches())));
+        Map<String, String> annotations = new HashMap<>(Map.of(
+                Annotations.BRANCHES,
+                Branch.write(ClosedPaths.concat(translation().branches(), carried))));
         Optional.ofNullable(translation().rules()).ifPresent(rules -> annotations.put(Annotations.RULES, rules));
         return new IngressBuilder()
                 .withNewMetadata()
@@ -148,11 +165,21 @@ public final class RoutePlan {
                 .endMetadata()
                 .withNewSpec()
                 .withIngressClassName(IngressClasses.NAME)
-                .withRules(translation().hosts().stream()
+                .withRules(writableHosts().stream()
                         .map(host -> new IngressRule(host.isEmpty() ? null : host, null))
                         .toList())
                 .endSpec()
                 .build();
+    }
+
+    /** One invalid host would make the API server refuse the Ingress for all hosts. If no host is valid, that refusal is the right result. */
+    private List<String> writableHosts() {
+        List<String> valid = translation().hosts().stream()
+                .filter(host -> host.isEmpty()
+                        || (Hostnames.isDnsName(host.startsWith("*.") ? host.substring(2) : host)
+                                && !IP_ADDRESS.matcher(host).matches()))
+                .toList();
+        return valid.isEmpty() ? translation().hosts() : valid;
     }
 
     /**
@@ -163,6 +190,31 @@ public final class RoutePlan {
      */
     public Optional<JsonNode> status(
             @Nullable Ingress ingress, HostClaims claims, Function<String, @Nullable Service> services, Instant now) {
+        return status(() -> acceptance(ingress, claims, services), services, now);
+    }
+
+    /**
+     * The status after the API server has refused to write the Ingress. Empty if the status already says so for this generation, because a cause
+     * whose text varies would otherwise be written in an endless loop.
+     */
+    public Optional<JsonNode> statusAfterRefusal(
+            String cause, Function<String, @Nullable Service> services, Instant now) {
+        boolean isReported = route.at("/status/parents")
+                .valueStream()
+                .filter(GatewayApi::isOwnEntry)
+                .flatMap(entry -> entry.path("conditions").valueStream())
+                .anyMatch(condition -> condition.path("reason").asText().equals(INGRESS_REFUSED)
+                        && condition.path("observedGeneration").asInt()
+                                == route.at("/metadata/generation").asInt());
+        Finding refused = Finding.refused(
+                INGRESS_REFUSED,
+                "the route is not applied, because the API server refused its Ingress; the master keeps trying: "
+                        + cause);
+        return isReported ? Optional.empty() : status(() -> Optional.of(refused), services, now);
+    }
+
+    private Optional<JsonNode> status(
+            Supplier<Optional<Finding>> acceptance, Function<String, @Nullable Service> services, Instant now) {
         JsonNode before = route.at("/status/parents");
         ObjectNode status = JsonNodeFactory.instance.objectNode();
         ArrayNode entries = status.putArray("parents");
@@ -170,7 +222,7 @@ public final class RoutePlan {
         if (parents.isEmpty() && entries.size() == before.size()) {
             return Optional.empty();
         }
-        return acceptance(ingress, claims, services).map(accepted -> {
+        return acceptance.get().map(accepted -> {
             Finding resolved = new RouteBackends(route, references).finding(services);
             parents.forEach((parent, attachment) -> {
                 JsonNode old = before.valueStream()
@@ -216,8 +268,13 @@ public final class RoutePlan {
             return Optional.of(Finding.holding(Finding.ACCEPTED, "routers already redirect HTTP to HTTPS"));
         }
         IngressVerdict verdict = IngressVerdict.of(ingress, claims, services);
-        String warnings = verdict.warnings().stream()
-                .map(warning -> "; " + warning.message())
+        List<String> writable = writableHosts();
+        String warnings = Stream.concat(
+                        translation().hosts().stream()
+                                .filter(host -> !writable.contains(host))
+                                .map(host -> "host '" + host + "' is not served: it must be a DNS name"),
+                        verdict.warnings().stream().map(IngressVerdict.Warning::message))
+                .map(warning -> "; " + warning)
                 .collect(Collectors.joining());
         String urls = verdict.hosts().stream().map(claims.zone()::httpsUrl).collect(Collectors.joining(", "));
         Finding finding = urls.isEmpty()

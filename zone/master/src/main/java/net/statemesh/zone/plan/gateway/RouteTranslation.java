@@ -4,8 +4,10 @@ package net.statemesh.zone.plan.gateway;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 import net.statemesh.api.Annotations;
@@ -27,6 +29,9 @@ import org.jspecify.annotations.Nullable;
  */
 record RouteTranslation(
         List<String> hosts, List<Branch> branches, @Nullable String rules, List<String> problems) {
+    /** The API server accepts 256 KiB of annotations. Each annotation is limited in characters, which can take three bytes. */
+    private static final int MAX_ANNOTATION_BYTES = 128 << 10;
+
     /** @param hasHttpsRoute tests whether a route of the namespace serves a host on an HTTPS listener */
     static RouteTranslation of(
             JsonNode route, Collection<Attachment> parents, Predicate<String> hasHttpsRoute, References references) {
@@ -132,7 +137,14 @@ record RouteTranslation(
             throw new IllegalArgumentException("the route has " + branches.size() + " matches on " + hosts.size()
                     + " hosts, but at most " + IngressRules.MAX_PATHS + " combinations are supported; split it");
         }
-        return new RouteTranslation(hosts, Branch.read(Branch.write(branches)), commonRules, problems);
+        String text = Branch.write(branches);
+        List<Branch> checked = Branch.read(text);
+        int bytes = (text + Objects.requireNonNullElse(commonRules, "")).getBytes(StandardCharsets.UTF_8).length;
+        if (bytes > MAX_ANNOTATION_BYTES) {
+            throw new IllegalArgumentException("the route's matches and rules take " + bytes + " bytes, but at most "
+                    + MAX_ANNOTATION_BYTES + " are supported; split it");
+        }
+        return new RouteTranslation(hosts, checked, commonRules, problems);
     }
 
     private static Optional<String> annotation(JsonNode route) {
