@@ -3,6 +3,7 @@ package net.statemesh.architecture.docs;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
@@ -17,6 +18,12 @@ import picocli.CommandLine.Model.OptionSpec;
 
 /** Renders picocli's model of all commands as Markdown. */
 final class CliReference {
+    /** By topic and name. The order of declaration will not do: for options on methods, it differs between runs of the JVM. */
+    private static final Comparator<OptionSpec> OPTION_ORDER = Comparator.comparingInt((OptionSpec option) ->
+                    option.group() == null ? Integer.MAX_VALUE : option.group().order())
+            .thenComparing(CliReference::topic)
+            .thenComparing(OptionSpec::longestName);
+
     private final StringBuilder page = new StringBuilder();
 
     private CliReference() {}
@@ -55,6 +62,7 @@ final class CliReference {
         argumentTable("Argument", command.positionalParameters());
         List<OptionSpec> options = command.options().stream()
                 .filter(option -> !option.inherited() && !option.usageHelp() && !option.versionHelp())
+                .sorted(OPTION_ORDER)
                 .toList();
         for (String topic : options.stream().map(CliReference::topic).distinct().toList()) {
             argumentTable(
