@@ -43,8 +43,9 @@ test_module() {
   rm -rf "$reports"; mkdir -p "$reports"
   grep -q '<test.jvm/>' pom.xml || options+=(-XX:TieredStopAtLevel=1)
   for tag in ${excluded//,/ }; do tags+=("--exclude-tag=$tag"); done
-  timeout --foreground --kill-after=10 "$timeout" "$JAVA_HOME/bin/java" -ea --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+UseSerialGC "${options[@]}" \
-    -Dstatemesh.root="$root" -Dstatemesh.vectors="$root/../shared/vectors" -Dstatemesh.seeds="$seeds" \
+  # Maven's remaining modules come first, because their tests cannot start before they are compiled.
+  nice -n 5 timeout --foreground --kill-after=10 "$timeout" "$JAVA_HOME/bin/java" -ea --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow \
+    -XX:+UseSerialGC "${options[@]}" -Dstatemesh.root="$root" -Dstatemesh.vectors="$root/../shared/vectors" -Dstatemesh.seeds="$seeds" \
     -cp "$PWD/target/test-classes:$PWD/target/classes:$(< target/test.classpath):$console" org.junit.platform.console.ConsoleLauncher execute \
     --scan-classpath="$PWD/target/test-classes" "${tags[@]}" --disable-banner --disable-ansi-colors --details=summary --reports-dir="$reports" \
     > "$reports/junit-jupiter-output.txt" 2>&1 < /dev/null || status=$?
