@@ -3,6 +3,7 @@ package net.statemesh.api.route;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Max;
 import io.fabric8.generator.annotation.Min;
@@ -71,17 +72,91 @@ public record RouteRules(
         @JsonPropertyDescription(
                 "For UDP, the maximum ratio of bytes sent to a client to bytes received from it (default: 3).")
         @Nullable
-        Integer maxAmplification) {
+        Integer maxAmplification,
+
+        @JsonProperty("public")
+        @JsonPropertyDescription("Whether to ignore the guards of other routes to the same backend.")
+        @Nullable
+        Boolean publicAccess) {
     public static final int MAX_ITEMS = 64;
     public static final int MAX_TIMEOUT_SECONDS = 604_800;
     public static final int MAX_AMPLIFICATION = 100;
     /** Key of {@link #pages}. */
     public static final String MAINTENANCE = "maintenance";
 
+    public static final RouteRules NONE = new RouteRules(
+            List.of(), null, null, null, List.of(), null, null, null, null, null, null, null, null, Map.of(), null,
+            null);
+
     public RouteRules {
         allowFrom = Absent.list(allowFrom);
         basicAuth = Absent.list(basicAuth);
         pages = Absent.map(pages);
+    }
+
+    /** Rules that do not set {@code public}. */
+    public RouteRules(
+            List<String> allowFrom,
+            @Nullable TrafficLimits limits,
+            @Nullable Integer timeoutSeconds,
+            @Nullable String clientAuthority,
+            List<String> basicAuth,
+            @Nullable HeaderRules requestHeaders,
+            @Nullable HeaderRules responseHeaders,
+            @Nullable Redirect redirect,
+            @Nullable String rewritePath,
+            @Nullable Cors cors,
+            @Nullable Boolean compress,
+            @Nullable Boolean sticky,
+            @Nullable Boolean maintenance,
+            Map<String, String> pages,
+            @Nullable Long maxBodyBytes,
+            @Nullable Integer maxAmplification) {
+        this(
+                allowFrom,
+                limits,
+                timeoutSeconds,
+                clientAuthority,
+                basicAuth,
+                requestHeaders,
+                responseHeaders,
+                redirect,
+                rewritePath,
+                cors,
+                compress,
+                sticky,
+                maintenance,
+                pages,
+                maxBodyBytes,
+                maxAmplification,
+                null);
+    }
+
+    /** These rules with the address list, the client CAs and the users of {@code other}. */
+    public RouteRules withGuardOf(RouteRules other) {
+        return new RouteRules(
+                other.allowFrom,
+                limits,
+                timeoutSeconds,
+                other.clientAuthority,
+                other.basicAuth,
+                requestHeaders,
+                responseHeaders,
+                redirect,
+                rewritePath,
+                cors,
+                compress,
+                sticky,
+                maintenance,
+                pages,
+                maxBodyBytes,
+                maxAmplification,
+                publicAccess);
+    }
+
+    /** Whether a route with these rules takes on the guards of other routes to its backend. A redirect never reaches the backend. */
+    public boolean inheritsGuards() {
+        return !restrictsAccess() && redirect == null && !Boolean.TRUE.equals(publicAccess);
     }
 
     /** Whether clients need a password, a certificate or an allowed address. */

@@ -48,7 +48,7 @@ public final class RuleValidation {
             Pattern.CASE_INSENSITIVE);
 
     private static final Set<Integer> REDIRECTS = Set.of(301, 302, 303, 307, 308);
-    private static final List<String> OF_ALL = List.of("allowFrom", "limits", "timeoutSeconds");
+    private static final List<String> OF_ALL = List.of("public", "allowFrom", "limits", "timeoutSeconds");
 
     private final Violations violations = new Violations();
 

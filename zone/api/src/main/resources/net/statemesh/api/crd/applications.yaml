@@ -687,6 +687,10 @@ spec:
                           description: "Custom HTML error pages, keyed by status (404),\
                             \ class (4xx, 5xx) or maintenance."
                           type: "object"
+                        public:
+                          description: "Whether to ignore the guards of other routes\
+                            \ to the same backend."
+                          type: "boolean"
                         redirect:
                           properties:
                             status:

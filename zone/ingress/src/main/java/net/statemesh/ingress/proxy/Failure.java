@@ -132,6 +132,12 @@ public record Failure(ErrorCode code, int status, String title, String sentence,
             "Client certificate required",
             "This application requires a valid client certificate from its owner's CA.",
             "Ask the owner for a certificate, and reconnect with it.");
+    static final Failure CERTIFICATE_ELSEWHERE = platform(
+            "119",
+            403,
+            "Client certificate required",
+            "This path is closed because another route to the same backend requires a client certificate.",
+            "Use the address that accepts your certificate. The owner can open this route with the rule public: true.");
     static final Failure MISDIRECTED = platform(
             "120",
             421,

@@ -40,7 +40,7 @@ final class Routing {
             return Failure.NO_SUCH_PATH;
         }
         if (path.isRefused()) {
-            return Failure.ROUTE_REFUSED;
+            return host.isClosedByCertificate(path) ? Failure.CERTIFICATE_ELSEWHERE : Failure.ROUTE_REFUSED;
         }
         if (host.isAmbiguous(path, head)) {
             return Failure.AMBIGUOUS_PATH;

@@ -13,6 +13,7 @@ import java.util.Objects;
 import net.statemesh.api.Hostnames;
 import net.statemesh.api.Labels;
 import net.statemesh.api.ZoneSettings;
+import net.statemesh.api.application.Absent;
 import net.statemesh.api.application.Application;
 import net.statemesh.api.application.ApplicationSpec;
 import net.statemesh.api.application.ApplicationStatus;
@@ -90,6 +91,7 @@ public record ApplicationRoutes(
      * @param endpoints ready replicas only
      * @param scaled whose requests these are, where they are counted
      * @param handling null for plain HTTP
+     * @param backends for a path of an Ingress, its {@link net.statemesh.api.route.BackendIds}
      */
     public record PathClaim(
             String host,
@@ -103,10 +105,26 @@ public record ApplicationRoutes(
             Scaled scaled,
 
             @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
-            Handling handling) {
+            Handling handling,
+
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> backends) {
         public PathClaim {
+            backends = Absent.list(backends);
             endpoints = List.copyOf(endpoints);
             handling = Handling.PLAIN.equals(handling) ? null : handling;
+        }
+
+        /** For an entrypoint, whose backend is its application. */
+        public PathClaim(
+                String host,
+                String path,
+                boolean exact,
+                int port,
+                Balancing balancing,
+                List<Endpoint> endpoints,
+                @Nullable Scaled scaled,
+                @Nullable Handling handling) {
+            this(host, path, exact, port, balancing, endpoints, scaled, handling, List.of());
         }
 
         /** Of plain HTTP. */
@@ -128,7 +146,14 @@ public record ApplicationRoutes(
         }
 
         PathClaim on(String otherHost) {
-            return new PathClaim(otherHost, path, exact, port, balancing, endpoints, scaled, handling);
+            return new PathClaim(otherHost, path, exact, port, balancing, endpoints, scaled, handling, backends);
+        }
+
+        /** A refused path has no replicas. */
+        PathClaim with(Handling other) {
+            return other.refused() == null
+                    ? new PathClaim(host, path, exact, port, balancing, endpoints, scaled, other, backends)
+                    : new PathClaim(host, path, exact, port, balancing, List.of(), null, other, backends);
         }
     }
 

@@ -9,10 +9,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import net.statemesh.api.application.Entrypoint;
+import net.statemesh.api.route.BackendIds;
 import net.statemesh.api.route.Precedence;
 import net.statemesh.api.route.Refused;
 import net.statemesh.api.route.RoutePath;
+import net.statemesh.api.route.RouteRules;
 
 /** Decides which of the competing claims to a host become its routes. Pure. */
 final class HostPaths {
@@ -28,7 +31,33 @@ final class HostPaths {
             return handling().precedence();
         }
 
-        private boolean isHttp() {
+        RouteRules rules() {
+            return Objects.requireNonNullElse(handling().rules(), RouteRules.NONE);
+        }
+
+        /** Its {@link BackendIds}. A UDP port is not the TCP port with the same number, and only its own entrypoint leads to it. */
+        List<String> backends() {
+            if (by.isIngress() || handling().protocol() == Entrypoint.Protocol.UDP) {
+                return claim.backends();
+            }
+            // during a rollout, old replicas may listen on another port
+            return Stream.concat(
+                            Stream.of(claim.port()), claim.endpoints().stream().map(Endpoint::port))
+                    .distinct()
+                    .map(port ->
+                            BackendIds.ofApplication(Objects.requireNonNullElse(by.aliasOf(), by.application()), port))
+                    .toList();
+        }
+
+        boolean inheritsGuards() {
+            return precedence() == Precedence.OPEN && rules().inheritsGuards();
+        }
+
+        boolean passesOnGuard() {
+            return precedence().restricts() && rules().redirect() == null;
+        }
+
+        boolean isHttp() {
             return handling().protocol() == Entrypoint.Protocol.HTTP;
         }
 

@@ -22,10 +22,12 @@ public final class HostRoutes {
     private final PathRoute[] routes;
     private final boolean isHttp;
     private final @Nullable Guards guards;
+    private final @Nullable InheritedGuards inherited;
     private final boolean readsQuery;
     private final boolean asksForCertificates;
 
-    private HostRoutes(String host, List<PathRoute> routes) {
+    private HostRoutes(String host, List<PathRoute> routes, @Nullable InheritedGuards inherited) {
+        this.inherited = inherited;
         this.host = host;
         this.hostBytes = Ascii.bytes(host);
         this.hash = hash(hostBytes, 0, hostBytes.length);
@@ -40,15 +42,39 @@ public final class HostRoutes {
 
     /** @param previous the routes of this host so far; those that have not changed are kept */
     static HostRoutes assemble(
-            String host, List<HostPaths.Claimed> paths, @Nullable HostRoutes previous, Demands demands) {
+            String host,
+            List<HostPaths.Claimed> paths,
+            @Nullable HostRoutes previous,
+            Demands demands,
+            BackendIndex backends) {
         List<PathRoute> routes = new ArrayList<>();
-        paths.forEach(path -> routes.add(kept(previous, path.by(), path.claim(), demands)));
+        InheritedGuards inherited = null;
+        for (HostPaths.Claimed path : paths) {
+            List<BackendGuard> guards = backends.inheritedBy(path, paths);
+            PathRoute route =
+                    kept(previous, path.by(), path.isHttp() ? path.claim() : forConnections(path, guards), demands);
+            routes.add(route);
+            if (path.isHttp() && !guards.isEmpty()) {
+                inherited = inherited == null ? new InheritedGuards() : inherited;
+                inherited.add(route, path, guards, previous == null ? null : previous.inherited);
+            }
+        }
         routes.sort(Comparator.comparing(PathRoute::isExact)
                 .thenComparingInt(PathRoute::pathLength)
                 .thenComparing(route -> !route.path().isEmpty())
                 .thenComparing(PathRoute::match, RequestMatch.LEAST_SPECIFIC_FIRST)
                 .reversed());
-        return new HostRoutes(host, routes);
+        return new HostRoutes(host, routes, inherited);
+    }
+
+    /** A connection can reach every path of its backend, so it can inherit only a guard that all guarded paths agree on. */
+    private static ApplicationRoutes.PathClaim forConnections(HostPaths.Claimed path, List<BackendGuard> guards) {
+        if (guards.isEmpty()) {
+            return path.claim();
+        }
+        return guards.stream().map(BackendGuard::rules).distinct().count() == 1
+                ? guards.getFirst().appliedTo(path)
+                : BackendGuard.closed(path);
     }
 
     private static PathRoute kept(
@@ -86,7 +112,7 @@ public final class HostRoutes {
         Map<String, List<String>> query = readsQuery && request != null ? Branching.parameters(request) : Map.of();
         for (PathRoute route : routes) {
             if (isHttp && route.matches(bytes, from, to) && route.fits(request, query)) {
-                return route;
+                return inherited == null ? route : inherited.select(route, bytes, from, to);
             }
         }
         return null;
@@ -106,7 +132,14 @@ public final class HostRoutes {
     }
 
     private boolean isAmbiguous(PathRoute found, byte[] bytes, int from, int to, @Nullable RequestHead request) {
-        return guards != null && guards.areBypassed(found, bytes, from, to, request);
+        PathRoute configured = inherited == null ? found : inherited.configured(found);
+        return (guards != null && guards.areBypassed(configured, bytes, from, to, request))
+                || (inherited != null && inherited.isAmbiguous(found, bytes, from, to));
+    }
+
+    /** Whether {@link #find} gave a refused route because another route to its backend requires a client certificate. */
+    public boolean isClosedByCertificate(PathRoute found) {
+        return inherited != null && inherited.isClosedByCertificate(found);
     }
 
     /** The route of whole TCP connections; null for any other host. */

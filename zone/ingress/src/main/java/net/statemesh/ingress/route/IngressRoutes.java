@@ -27,6 +27,7 @@ import net.statemesh.api.ingress.IngressClasses;
 import net.statemesh.api.ingress.IngressNames;
 import net.statemesh.api.ingress.IngressPath;
 import net.statemesh.api.ingress.IngressRules;
+import net.statemesh.api.route.BackendIds;
 import net.statemesh.api.route.BackendTls;
 import net.statemesh.api.route.RouteRules;
 import org.jspecify.annotations.Nullable;
@@ -93,7 +94,8 @@ record IngressRoutes(
                     all.stream()
                             .filter(each -> each.weight() > 0 && path.refused() == null)
                             .toList(),
-                    balancing));
+                    balancing,
+                    all.stream().flatMap(each -> each.ids().stream()).distinct().toList()));
         }
         return new ApplicationRoutes(
                 ingress.getMetadata().getNamespace(),
@@ -108,6 +110,7 @@ record IngressRoutes(
      *
      * @param port 0 if the Service or its port does not exist
      * @param canary those of {@code ready} that belong to a canary release
+     * @param ids its {@link BackendIds}
      */
     private record Behind(
             String service,
@@ -116,7 +119,8 @@ record IngressRoutes(
             List<Endpoint> ready,
             List<Endpoint> canary,
             int canaryPercent,
-            @Nullable Scaled scaled) {
+            @Nullable Scaled scaled,
+            List<String> ids) {
         /** The weight is multiplied by 100, so that a canary's percentage of it is a whole number. */
         List<Branching.Share> shares() {
             if (canary.isEmpty() || canary.size() == ready.size()) {
@@ -130,7 +134,8 @@ record IngressRoutes(
         }
     }
 
-    private static ApplicationRoutes.PathClaim claim(IngressPath path, List<Behind> services, Balancing balancing) {
+    private static ApplicationRoutes.PathClaim claim(
+            IngressPath path, List<Behind> services, Balancing balancing, List<String> backends) {
         Branching branching = branching(path, services);
         return new ApplicationRoutes.PathClaim(
                 path.host(),
@@ -146,7 +151,8 @@ record IngressRoutes(
                 path.refused() == null
                         ? new Handling(Entrypoint.Protocol.HTTP, null, path.rules(), List.of(), 0, branching)
                         : Handling.refusing(
-                                Entrypoint.Protocol.HTTP, path.refused().extent(), branching));
+                                Entrypoint.Protocol.HTTP, path.refused().extent(), branching),
+                backends);
     }
 
     /** The Gateway API requires 500 for a backend that does not exist. A plain Ingress path returns 503, like one without ready replicas. */
@@ -174,8 +180,9 @@ record IngressRoutes(
             IngressPath path, int weight, boolean tls, @Nullable BackendTls verified, Set<Endpoint> alive) {
         Service service = services.apply(path.service());
         ServicePort port = service == null ? null : path.portOf(service).orElse(null);
+        List<String> ids = new ArrayList<>(BackendIds.ofService(path, service));
         if (service == null || port == null) {
-            return new Behind(path.service(), weight, 0, List.of(), List.of(), 0, null);
+            return new Behind(path.service(), weight, 0, List.of(), List.of(), 0, null, ids);
         }
         boolean unreadyToo = Boolean.TRUE.equals(service.getSpec().getPublishNotReadyAddresses());
         Endpoint.Transport transport = transport(port, tls, verified);
@@ -188,6 +195,11 @@ record IngressRoutes(
                     .orElse(null);
             if (endpoint != null) {
                 alive.add(endpoint);
+                String application = labels(pod).get(Labels.APPLICATION);
+                ids.add(
+                        application == null
+                                ? BackendIds.ofPod(endpoint.replica(), endpoint.port())
+                                : BackendIds.ofApplication(application, endpoint.port()));
             }
             if (endpoint != null && (unreadyToo || Replicas.isReady(pod))) {
                 ready.add(endpoint);
@@ -198,7 +210,7 @@ record IngressRoutes(
                 }
             }
         }
-        return new Behind(path.service(), weight, port.getPort(), ready, canary, canaryPercent, scaled(service));
+        return new Behind(path.service(), weight, port.getPort(), ready, canary, canaryPercent, scaled(service), ids);
     }
 
     private static Endpoint.@Nullable Transport transport(

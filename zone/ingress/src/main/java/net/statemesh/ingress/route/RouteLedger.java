@@ -22,6 +22,7 @@ public final class RouteLedger {
     /** For a host, the custom domains that serve its routes too. */
     private final Map<String, Set<ApplicationRoutes>> mirrors = new HashMap<>();
 
+    private final BackendIndex backends = new BackendIndex();
     private final Uses<Endpoint> alive = new Uses<>();
     private final Uses<String> scaled = new Uses<>();
     private final Demands demands = new Demands();
@@ -72,6 +73,12 @@ public final class RouteLedger {
             mirrors.computeIfAbsent(now.mirrorOf(), _ -> new TreeSet<>(ApplicationRoutes.OLDEST_FIRST))
                     .add(now);
         }
+        for (String key : backends.replace(old, now)) {
+            ApplicationRoutes affected = applications.get(key);
+            if (affected != null) {
+                touched.addAll(hosts(affected));
+            }
+        }
         for (String host : List.copyOf(touched)) {
             mirrors.getOrDefault(host, Set.of()).forEach(domain -> touched.addAll(hosts(domain)));
         }
@@ -91,8 +98,8 @@ public final class RouteLedger {
                 claimants.remove(host);
                 removed.add(host);
             } else {
-                changed.add(
-                        HostRoutes.assemble(host, HostPaths.of(host, this::claimantsOf), table.find(host), demands));
+                changed.add(HostRoutes.assemble(
+                        host, HostPaths.of(host, this::claimantsOf), table.find(host), demands, backends));
             }
         }
         table = table.with(changed, removed);

@@ -39,6 +39,8 @@ class GuardPropertyTest {
     private static final ZoneSettings ZONE = new ZoneSettings("z", "test", 443, 80, "");
     private static final String HOST = "shop-abcde.z.test";
     private static final String DOMAIN = "www.shop.example";
+    private static final String STAFF = "staff.z.test";
+    private static final String OTHER = "other.z.test";
     private static final String GUARD = "{allowFrom: ['192.0.2.1']}";
     private static final List<String> RESOURCES =
             List.of("/admin", "/Admin", "/büro", "/api/Staff", "/my files", "/a.b/c");
@@ -69,13 +71,23 @@ class GuardPropertyTest {
             Map.of("proxy.example/ip-allowlist", "192.0.2.1"));
 
     private final Random random = new Random(SEED);
-    private final Service service =
-            Serialization.unmarshal("spec: {selector: {app: web}, ports: [{port: 80}]}", Service.class);
+    /** Two Services with different selectors and ports lead to port 80 of the same pod. */
+    private final Map<String, Service> services = Map.of(
+            "web",
+                    Serialization.unmarshal(
+                            "spec: {selector: {statemesh.net/application: shop}, ports: [{name: http, port: 80}]}",
+                            Service.class),
+            "twin",
+                    Serialization.unmarshal(
+                            "spec: {selector: {app: web}, ports: [{name: http, port: 8000, targetPort: 80}]}",
+                            Service.class));
+
     private final Pod pod = Serialization.unmarshal("""
-            metadata: {name: web, labels: {app: web}}
+            metadata: {name: web, labels: {app: web, statemesh.net/application: shop}}
             spec: {}
             status: {podIP: 10.0.0.1, conditions: [{type: Ready, status: 'True'}]}
             """, Pod.class);
+    private List<Pod> pods = List.of(pod);
     private final CustomDomain domain = Serialization.unmarshal(
             "metadata: {name: %s, namespace: team}\nstatus: {provenFor: %s}".formatted(DOMAIN, HOST),
             CustomDomain.class);
@@ -94,7 +106,7 @@ class GuardPropertyTest {
                     .limit(BACKENDS)
                     .toList();
             for (int request = 0; request < REQUESTS; request++) {
-                String host = any(List.of(HOST, DOMAIN, "WWW.Shop.Example.:443", HOST + "."));
+                String host = any(List.of(HOST, DOMAIN, "WWW.Shop.Example.:443", HOST + ".", OTHER, STAFF));
                 String path = spelling(resource);
                 String alias = any(List.of("", "", "/mirror"));
                 String seen = seenWithoutGuard(ledger.table(), host, alias + path);
@@ -131,6 +143,113 @@ class GuardPropertyTest {
         assertThat(seenWithoutGuard(ledger.table(), DOMAIN, "/admin")).isEqualTo("/admin");
     }
 
+    @Test
+    void otherHostsInheritOnlyTheGuardedPathAndOnlyWhileItIsGuarded() {
+        RouteLedger ledger = new RouteLedger();
+        ApplicationRoutes application = application(List.of(Entrypoint.toPort(80)));
+        ledger.put(application);
+        ledger.put(DomainRoutes.of(domain, application, ZONE).orElseThrow());
+        ledger.put(ingress(
+                STAFF, "web", "guard", rules("{allowFrom: ['192.0.2.1'], rewritePath: '/admin'}"), "/", "Prefix"));
+
+        for (String host : List.of(HOST, DOMAIN)) {
+            assertThat(route(ledger, host, "/admin/users").handling().rules().allowFrom())
+                    .containsExactly("192.0.2.1");
+            assertThat(List.of("/", "/administrator", "/a%2Fb//c"))
+                    .allMatch(path -> path.equals(seenWithoutGuard(ledger.table(), host, path)));
+        }
+        ledger.remove("team/ingress/guard");
+        assertThat(seenWithoutGuard(ledger.table(), DOMAIN, "/admin")).isEqualTo("/admin");
+    }
+
+    @Test
+    void publicRouteOwnGuardAndOtherPortInheritNothing() {
+        RouteLedger ledger = new RouteLedger();
+        ledger.put(application(List.of(
+                Entrypoint.toPort(80).withRules(RulesJson.read(GUARD)),
+                new Entrypoint(null, "/api", Entrypoint.PathType.PREFIX, 81))));
+        ledger.put(ingress(OTHER, "web", "open", rules("{public: true}"), "/", "Prefix"));
+        ledger.put(ingress(STAFF, "web", "own", rules("{allowFrom: ['192.0.2.9']}"), "/", "Prefix"));
+
+        assertThat(seenWithoutGuard(ledger.table(), OTHER, "/x")).isEqualTo("/x");
+        assertThat(seenWithoutGuard(ledger.table(), HOST, "/api")).isEqualTo("/api");
+        assertThat(route(ledger, STAFF, "/").handling().rules().allowFrom()).containsExactly("192.0.2.9");
+    }
+
+    @Test
+    void guardIsInheritedWhileTheApplicationHasNoReplicas() {
+        pods = List.of();
+        RouteLedger ledger = new RouteLedger();
+        ledger.put(ingress(OTHER, "web", "open", Map.of(), "/", "Prefix"));
+        ledger.put(application(List.of(Entrypoint.toPort(80).withRules(RulesJson.read(GUARD)))));
+
+        assertThat(seenWithoutGuard(ledger.table(), OTHER, "/")).isNull();
+    }
+
+    @Test
+    void replicaChangeOfAGuardedRouteRebuildsNoOtherHost() {
+        RouteLedger ledger = new RouteLedger();
+        List<Entrypoint> guarded = List.of(Entrypoint.toPort(80).withRules(RulesJson.read(GUARD)));
+        ledger.put(application(guarded));
+        ledger.put(ingress(OTHER, "web", "open", Map.of(), "/", "Prefix"));
+        HostRoutes before = ledger.table().find(OTHER);
+        pods = List.of();
+
+        assertThat(ledger.put(application(guarded)).table().find(OTHER)).isSameAs(before);
+    }
+
+    @Test
+    void clientCertificateClosesThePathOnOtherHosts() {
+        RouteLedger ledger = new RouteLedger();
+        ledger.put(application(List.of(Entrypoint.toPort(80))));
+        ApplicationRoutes staff = ingress(STAFF, "web", "guard", Map.of(), "/admin", "Prefix");
+        Handling certificate =
+                new Handling(Entrypoint.Protocol.HTTP, null, RulesJson.read("{clientAuthority: 'ca'}"), List.of(), 0);
+        BackendIndex index = new BackendIndex();
+        index.replace(
+                null,
+                new ApplicationRoutes(
+                        "team",
+                        staff.application(),
+                        0,
+                        List.of(staff.paths().getFirst().with(certificate)),
+                        List.of()));
+        HostRoutes host =
+                HostRoutes.assemble(HOST, HostPaths.of(HOST, _ -> ledger.applications()), null, new Demands(), index);
+
+        PathRoute admin = host.find("/admin".getBytes(StandardCharsets.UTF_8), 0, 6);
+        assertThat(admin.isRefused()).isTrue();
+        assertThat(host.isClosedByCertificate(admin)).isTrue();
+        assertThat(host.asksForCertificates()).isFalse();
+    }
+
+    @Test
+    void tcpEntrypointInheritsAnAddressListAndIsClosedByAnyOtherGuard() {
+        RouteLedger ledger = new RouteLedger();
+        ledger.put(application(List.of(
+                new Entrypoint(null, "/", Entrypoint.PathType.PREFIX, 80, Entrypoint.Protocol.TCP, null, null))));
+
+        ledger.put(ingress(STAFF, "web", "guard", rules(GUARD), "/admin", "Prefix"));
+        assertThat(ledger.table().find(HOST).ofConnections().handling().rules().allowFrom())
+                .containsExactly("192.0.2.1");
+        ledger.put(ingress(
+                STAFF,
+                "web",
+                "guard",
+                rules("{basicAuth: ['ann:$2b$04$" + "a".repeat(53) + "']}"),
+                "/admin",
+                "Prefix"));
+        assertThat(ledger.table().find(HOST).ofConnections().endpoints()).isEmpty();
+    }
+
+    private static Map<String, String> rules(String json) {
+        return Map.of(Annotations.RULES, json);
+    }
+
+    private static PathRoute route(RouteLedger ledger, String host, String path) {
+        return ledger.table().find(host).find(path.getBytes(StandardCharsets.UTF_8), 0, path.length());
+    }
+
     /** An open application with a domain, one protection of the resource, and other routes to the same backend. */
     private List<ApplicationRoutes> objects(String resource, boolean exact) {
         List<ApplicationRoutes> objects = new ArrayList<>();
@@ -143,6 +262,8 @@ class GuardPropertyTest {
                             .withRules(RulesJson.read(any(List.of(GUARD, GUARD, "{allowFrom: ['office']}")))));
         } else {
             objects.add(ingress(
+                    any(List.of(HOST, STAFF)),
+                    any(List.of("web", "twin")),
                     "guard",
                     any(PROTECTIONS),
                     written,
@@ -156,6 +277,19 @@ class GuardPropertyTest {
         }
         objects.add(ingress("public", Map.of(), "/public", "Prefix"));
         objects.add(ingress("mirror", Map.of(Annotations.RULES, "{rewritePath: '/'}"), "/mirror", "Prefix"));
+        for (String host : List.of(OTHER, STAFF)) {
+            String service = any(List.of("web", "twin"));
+            objects.add(ingress(host, service, "root-" + host, Map.of(), "/", "Prefix"));
+            objects.add(ingress(host, service, "public-" + host, Map.of(), "/public", "Prefix"));
+            objects.add(ingress(
+                    host,
+                    service,
+                    "mirror-" + host,
+                    Map.of(Annotations.RULES, "{rewritePath: '/'}"),
+                    "/mirror",
+                    "Prefix"));
+        }
+        objects.add(ingress(OTHER, "web", "inside", Map.of(), resource + "/users", "Prefix"));
         ApplicationRoutes application = application(entrypoints);
         objects.add(application);
         objects.add(DomainRoutes.of(domain, application, ZONE).orElseThrow());
@@ -167,18 +301,22 @@ class GuardPropertyTest {
                 "metadata: {name: shop, namespace: team}\nstatus: {id: abcde, hosts: [%s]}".formatted(HOST),
                 Application.class);
         application.setSpec(ApplicationSpec.of().entrypoints(entrypoints).build());
-        return ApplicationRoutes.of(application, List.of(pod), ZONE);
+        return ApplicationRoutes.of(application, pods, ZONE);
     }
 
     private ApplicationRoutes ingress(String name, Map<String, String> annotations, String path, String type) {
+        return ingress(HOST, "web", name, annotations, path, type);
+    }
+
+    private ApplicationRoutes ingress(
+            String host, String service, String name, Map<String, String> annotations, String path, String type) {
         Ingress ingress = Serialization.unmarshal("""
                 metadata: {name: %s, namespace: team, uid: u}
-                spec: {rules: [{host: %s, http: {paths: [{path: '%s', pathType: %s, backend: {service: {name: web, port: {number: 80}}}}]}}]}
+                spec: {rules: [{host: %s, http: {paths: [{path: '%s', pathType: %s, backend: {service: {name: %s, port: {name: http}}}}]}}]}
                 status: {loadBalancer: {ingress: [{hostname: %2$s}]}}
-                """.formatted(name, HOST, path, type), Ingress.class);
+                """.formatted(name, host, path, type, service), Ingress.class);
         ingress.getMetadata().setAnnotations(annotations);
-        return new IngressRoutes(_ -> service, _ -> null, List.of(pod))
-                .of(ingress, IngressRoutes.granted(ingress, ZONE));
+        return new IngressRoutes(services::get, _ -> null, pods).of(ingress, IngressRoutes.granted(ingress, ZONE));
     }
 
     /** One character for each byte. */
@@ -214,7 +352,7 @@ class GuardPropertyTest {
                 || (rules != null && !rules.allowFrom().isEmpty())) {
             return null;
         }
-        return rules == null
+        return !route.rewrites()
                 ? head.target(0)
                 : "/" + head.target(route.pathLength()).replaceFirst("^[/\\\\]+", "");
     }

@@ -12,6 +12,8 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import net.statemesh.api.ZoneSettings;
+import net.statemesh.api.application.Entrypoint;
+import net.statemesh.api.route.RulesJson;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -66,6 +68,22 @@ class RouteStoreTest {
         new RouteStore(earlier, restored).restore();
 
         assertThat(new ObjectMapper().writeValueAsString(restored.saved())).contains(applications);
+    }
+
+    @Test
+    void backendsAndThePublicRuleAreRestored() {
+        Handling open = Handling.of(Entrypoint.Protocol.HTTP, null, RulesJson.read("{public: true}"));
+        ApplicationRoutes.PathClaim claim = new ApplicationRoutes.PathClaim(
+                "a.test", "/", false, 80, Balancing.ROUND_ROBIN, List.of(), null, open, List.of("service/web:80"));
+        ApplicationRoutes ingress = new ApplicationRoutes("team", "ingress/front", 1, List.of(claim), List.of());
+        LiveRoutes saved = new LiveRoutes();
+        saved.apply(null, List.of(ingress), List.of());
+        new RouteStore(folder.resolve("public.json"), saved).save();
+
+        LiveRoutes restored = new LiveRoutes();
+        new RouteStore(folder.resolve("public.json"), restored).restore();
+
+        assertThat(restored.saved().applications()).containsExactly(ingress);
     }
 
     @Test

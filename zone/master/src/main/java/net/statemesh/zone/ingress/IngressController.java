@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -51,6 +52,7 @@ public final class IngressController implements AutoCloseable {
     private final WorkQueue<ObjectKey> queue = new WorkQueue<>();
     private final HostIndex ingressHosts = new HostIndex();
     private final HostIndex applicationHosts = new HostIndex();
+    private final Map<ObjectKey, List<Entrypoint>> guardedEntrypoints = new ConcurrentHashMap<>();
     private final Map<ObjectKey, Said> said = new HashMap<>();
     private final Workers<ObjectKey> worker;
 
@@ -91,6 +93,18 @@ public final class IngressController implements AutoCloseable {
     }
 
     private void changed(Application application, Set<String> hosts) {
+        // Ingresses on other hosts inherit these guards, and their events say so
+        List<Entrypoint> guarded = hosts.isEmpty() || application.getSpec() == null
+                ? List.of()
+                : application.getSpec().entrypoints().stream()
+                        .filter(each -> each.rules() != null && each.rules().restrictsAccess())
+                        .toList();
+        ObjectKey key = ObjectKey.of(application);
+        List<Entrypoint> before =
+                guarded.isEmpty() ? guardedEntrypoints.remove(key) : guardedEntrypoints.put(key, guarded);
+        if (!guarded.equals(Objects.requireNonNullElse(before, List.of()))) {
+            addAllIn(key.namespace());
+        }
         ingressHosts
                 .withAnyOf(applicationHosts.put(ObjectKey.of(application), hosts))
                 .forEach(queue::add);

@@ -21,7 +21,6 @@ import net.statemesh.api.ingress.IngressPath;
 import net.statemesh.api.ingress.IngressRules;
 import net.statemesh.api.route.Precedence;
 import net.statemesh.api.route.RequestMatch;
-import net.statemesh.api.route.RoutePath;
 
 /**
  * Which project a host belongs to: the one that holds it; else the one whose generated name it is; else the one that asked first. Should an
@@ -151,31 +150,9 @@ public record HostClaims(
         return Stream.<HasMetadata>concat(applied, others).findFirst();
     }
 
-    private boolean isOn(Application application, Entrypoint entrypoint, String host) {
+    boolean isOn(Application application, Entrypoint entrypoint, String host) {
         return entrypoint.host() == null
                 ? isGeneratedName(application, host)
                 : entrypoint.host().equals(host);
-    }
-
-    /** A host of an application's own entrypoints on which the guarded path of this Ingress is open to all clients. */
-    Optional<String> openHostOf(String application, Ingress ingress, IngressPath path) {
-        String project = ingress.getMetadata().getNamespace();
-        return applications.stream()
-                .filter(each -> each.getMetadata().getName().equals(application)
-                        && each.getMetadata().getNamespace().equals(project))
-                .flatMap(each -> Objects.requireNonNullElse(each.getStatus(), ApplicationStatus.NONE).hosts().stream()
-                        .filter(host -> isOpen(each, host, path.path())))
-                .filter(host -> !IngressNames.wanted(ingress, zone).contains(host))
-                .findFirst();
-    }
-
-    private boolean isOpen(Application application, String host, String path) {
-        return entrypoints(application)
-                .filter(each -> each.speaks() == Entrypoint.Protocol.HTTP && isOn(application, each, host))
-                .filter(each -> each.pathType() == Entrypoint.PathType.PREFIX
-                        && RoutePath.isWithin(path, each.routePath().path()))
-                .max(Comparator.comparingInt(each -> each.path().length()))
-                .filter(each -> !Precedence.of(each.rules(), null).restricts())
-                .isPresent();
     }
 }

@@ -12,14 +12,12 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import net.statemesh.api.Hostnames;
-import net.statemesh.api.Labels;
 import net.statemesh.api.Reason;
 import net.statemesh.api.ZoneSettings;
 import net.statemesh.api.ingress.IngressClasses;
 import net.statemesh.api.ingress.IngressNames;
 import net.statemesh.api.ingress.IngressPath;
 import net.statemesh.api.ingress.IngressRules;
-import net.statemesh.api.route.Precedence;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -69,25 +67,9 @@ public record IngressVerdict(List<String> hosts, List<Warning> warnings) {
                                                 .flatMap(each -> deadEnd(each, services).stream()))))
                 .distinct()
                 .forEach(message -> warnings.add(new Warning(Reason.INGRESS_NOT_SERVED, message)));
-        rules.paths().stream()
-                .filter(path -> hosts.contains(path.host()) && path.precedence() == Precedence.GUARDED)
-                .flatMap(path -> path.toEachService().stream())
-                .flatMap(path -> openElsewhere(ingress, path, claims, services).stream())
-                .distinct()
+        GuardNotices.of(ingress, hosts, claims, services)
                 .forEach(message -> warnings.add(new Warning(Reason.GUARD_INCOMPLETE, message)));
         return new IngressVerdict(List.copyOf(hosts), List.copyOf(warnings));
-    }
-
-    /** Hosts are configured independently, so this may be intended. More often the application's own host was forgotten. */
-    private static Optional<String> openElsewhere(
-            Ingress ingress, IngressPath path, HostClaims claims, Function<String, @Nullable Service> services) {
-        return Optional.ofNullable(path.service().isEmpty() ? null : services.apply(path.service()))
-                .flatMap(IngressPath::selectorOf)
-                .map(selector -> selector.get(Labels.APPLICATION))
-                .flatMap(application -> claims.openHostOf(application, ingress, path)
-                        .map(host -> path.describe() + " is guarded, but Application '" + application
-                                + "' also serves that path without a guard at " + host
-                                + "; add the rule to its entrypoint, or remove the entrypoint"));
     }
 
     private static Optional<String> shadowed(Ingress ingress, IngressPath path, HostClaims claims) {

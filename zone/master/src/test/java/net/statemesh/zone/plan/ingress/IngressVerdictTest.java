@@ -10,7 +10,9 @@ import java.util.List;
 import net.statemesh.api.Reason;
 import net.statemesh.api.ZoneSettings;
 import net.statemesh.api.application.Application;
+import net.statemesh.api.application.Entrypoint;
 import net.statemesh.api.domain.CustomDomain;
+import net.statemesh.api.route.RulesJson;
 import org.junit.jupiter.api.Test;
 
 class IngressVerdictTest {
@@ -26,12 +28,16 @@ class IngressVerdictTest {
             """.formatted(GENERATED), Application.class);
 
     private static IngressVerdict verdict(String host, String annotations, CustomDomain... domains) {
+        return verdict(SHOP, host, annotations, domains);
+    }
+
+    private static IngressVerdict verdict(Application shop, String host, String annotations, CustomDomain... domains) {
         Ingress ingress = Serialization.unmarshal("""
                 metadata: {name: front, namespace: team, uid: u, annotations: {%s}}
                 spec: {rules: [{host: %s, http: {paths: [{path: /, pathType: Prefix, backend: {service: {name: shop, port: {number: 80}}}}]}}]}
                 """.formatted(annotations, host), Ingress.class);
         return IngressVerdict.of(
-                ingress, new HostClaims(List.of(SHOP), List.of(ingress), ZONE, List.of(domains)), _ -> SERVICE);
+                ingress, new HostClaims(List.of(shop), List.of(ingress), ZONE, List.of(domains)), _ -> SERVICE);
     }
 
     private static CustomDomain domain(String project, String status) {
@@ -53,7 +59,9 @@ class IngressVerdictTest {
     void refusedIngressStillHoldsItsHost() {
         IngressVerdict verdict = verdict("a.z.test", "nginx.ingress.kubernetes.io/auth-url: x");
         assertThat(verdict.hosts()).containsExactly("a.z.test");
-        assertThat(verdict.warnings()).singleElement().asString().contains("return 500", "auth-url");
+        assertThat(verdict.warnings()).hasSize(2);
+        assertThat(verdict.warnings().getFirst().message()).contains("return 500", "auth-url");
+        assertThat(verdict.warnings().getLast().message()).contains(GENERATED, "returns 500", "public: true");
     }
 
     @Test
@@ -67,6 +75,25 @@ class IngressVerdictTest {
         assertThat(verdict("a.z.test", GUARD).warnings())
                 .singleElement()
                 .asString()
-                .contains(Reason.GUARD_INCOMPLETE, GENERATED);
+                .contains(
+                        Reason.GUARD_INCOMPLETE,
+                        GENERATED + "/ (Application 'shop') inherits the guard of a.z.test/ (Ingress 'front')",
+                        "public: true");
+    }
+
+    @Test
+    void openIngressIsToldWhatItInheritsUnlessItIsPublic() {
+        Application guarded = Serialization.clone(SHOP);
+        guarded.setSpec(SHOP.getSpec().toBuilder()
+                .entrypoints(List.of(Entrypoint.toPort(80).withRules(RulesJson.read("{allowFrom: ['192.0.2.1']}"))))
+                .build());
+
+        assertThat(verdict(guarded, "a.z.test", "").warnings())
+                .singleElement()
+                .asString()
+                .contains("a.z.test/ (Ingress 'front') inherits the guard of " + GENERATED);
+        assertThat(verdict(guarded, "a.z.test", "statemesh.net/rules: '{public: true}'")
+                        .warnings())
+                .isEmpty();
     }
 }
