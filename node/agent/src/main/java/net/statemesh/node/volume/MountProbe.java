@@ -8,7 +8,6 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import net.statemesh.csi.VolumeCondition;
 import net.statemesh.csi.v1.Csi;
 import net.statemesh.csi.v1.NodeGrpc;
 import net.statemesh.node.cri.CriChannel;
@@ -34,7 +33,8 @@ final class MountProbe implements AutoCloseable {
                             .setVolumeId(handle)
                             .setPath(target.toString())
                             .build());
-            return VolumeCondition.failure(stats);
+            Csi.VolumeStats.Condition condition = stats.getVolumeCondition();
+            return condition.getAbnormal() ? Optional.of(condition.getMessage()) : Optional.empty();
         } catch (StatusRuntimeException e) {
             return e.getStatus().getCode() == Status.Code.NOT_FOUND
                     ? Optional.of("its driver no longer has it mounted")

@@ -17,7 +17,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import net.statemesh.csi.VolumeCondition;
 import net.statemesh.csi.v1.Csi;
 import net.statemesh.csi.v1.NodeGrpc;
 import net.statemesh.machine.DnsNames;
@@ -174,7 +173,7 @@ final class NodeService extends NodeGrpc.NodeImplBase implements AutoCloseable {
         Csi.NodeCapabilities.Builder all = Csi.NodeCapabilities.newBuilder();
         all.addCapabilitiesBuilder().getRpcBuilder().setType(Csi.NodeCapabilities.Rpc.Type.STAGE_UNSTAGE_VOLUME);
         all.addCapabilitiesBuilder().getRpcBuilder().setType(Csi.NodeCapabilities.Rpc.Type.GET_VOLUME_STATS);
-        all.addCapabilitiesBuilder().getRpcBuilder().setTypeValue(VolumeCondition.CAPABILITY);
+        all.addCapabilitiesBuilder().getRpcBuilder().setType(Csi.NodeCapabilities.Rpc.Type.VOLUME_CONDITION);
         CsiDriver.say(answer, all.build());
     }
 

@@ -3,29 +3,30 @@ package net.statemesh.storage.mount;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import net.statemesh.csi.VolumeCondition;
 import net.statemesh.csi.v1.Csi;
+import net.statemesh.csi.v1.Csi.VolumeStats.Condition;
 import net.statemesh.csi.v1.Csi.VolumeStats.Usage;
 import net.statemesh.storage.disk.Libc;
 
 /** Builds the responses to NodeGetVolumeStats. */
 final class VolumeStatistics {
-    private static final int INODES = 2;
-
     private VolumeStatistics() {}
 
     static Csi.VolumeStats of(Path path) throws IOException {
         Libc.FileSystemUse use = Libc.fileSystemUse(path);
-        Csi.VolumeStats.Builder stats = Csi.VolumeStats.newBuilder()
+        return Csi.VolumeStats.newBuilder()
                 .addUsage(usage(use.bytes()).setUnit(Usage.Unit.BYTES))
-                .addUsage(usage(use.inodes()).setUnitValue(INODES));
-        return VolumeCondition.add(stats, false, "the mount works");
+                .addUsage(usage(use.inodes()).setUnit(Usage.Unit.INODES))
+                .setVolumeCondition(Condition.newBuilder().setMessage("the mount works"))
+                .build();
     }
 
     /** A failed file system has no usage to measure. The entry is there because a kubelet discards a response without one. */
     static Csi.VolumeStats failed(String why) {
-        return VolumeCondition.add(
-                Csi.VolumeStats.newBuilder().addUsage(Usage.newBuilder().setUnit(Usage.Unit.BYTES)), true, why);
+        return Csi.VolumeStats.newBuilder()
+                .addUsage(Usage.newBuilder().setUnit(Usage.Unit.BYTES))
+                .setVolumeCondition(Condition.newBuilder().setAbnormal(true).setMessage(why))
+                .build();
     }
 
     private static Usage.Builder usage(Libc.Amounts amounts) {

@@ -16,7 +16,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Consumer;
-import net.statemesh.csi.VolumeCondition;
 import net.statemesh.csi.v1.Csi;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -123,7 +122,8 @@ class NodeServiceTest {
     }
 
     private Optional<String> failure(Path path) {
-        return VolumeCondition.failure(stats(path).join());
+        Csi.VolumeStats.Condition condition = stats(path).join().getVolumeCondition();
+        return condition.getAbnormal() ? Optional.of(condition.getMessage()) : Optional.empty();
     }
 
     @Test
