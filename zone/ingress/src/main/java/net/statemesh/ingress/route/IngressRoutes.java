@@ -189,7 +189,11 @@ record IngressRoutes(
         List<Endpoint> ready = new ArrayList<>();
         List<Endpoint> canary = new ArrayList<>();
         int canaryPercent = PERCENT;
-        for (Pod pod : chosenBy(service)) {
+        List<Pod> chosen = chosenBy(service);
+        if (chosen.isEmpty()) {
+            ids.addAll(possibleTargets(service, port));
+        }
+        for (Pod pod : chosen) {
             Endpoint endpoint = Replicas.endpoint(pod, port)
                     .map(each -> each.over(transport))
                     .orElse(null);
@@ -211,6 +215,32 @@ record IngressRoutes(
             }
         }
         return new Behind(path.service(), weight, port.getPort(), ready, canary, canaryPercent, scaled(service), ids);
+    }
+
+    /**
+     * Only a pod can resolve a named target port. While an application has none, the name may stand for the port of any entrypoint, so that the
+     * request that wakes the application cannot skip a guard. A Service port with the number of an entrypoint is taken to lead there.
+     */
+    private List<String> possibleTargets(Service service, ServicePort port) {
+        Application application = IngressPath.selectorOf(service)
+                .map(selector -> selector.get(Labels.APPLICATION))
+                .map(applications)
+                .orElse(null);
+        if (application == null
+                || application.getSpec() == null
+                || port.getTargetPort() == null
+                || port.getTargetPort().getIntVal() != null) {
+            return List.of();
+        }
+        List<Integer> ports = application.getSpec().entrypoints().stream()
+                .map(Entrypoint::port)
+                .toList();
+        return ports.contains(port.getPort())
+                ? List.of()
+                : ports.stream()
+                        .map(each -> BackendIds.ofApplication(
+                                application.getMetadata().getName(), each))
+                        .toList();
     }
 
     private static Endpoint.@Nullable Transport transport(

@@ -71,22 +71,26 @@ class GuardPropertyTest {
             Map.of("proxy.example/ip-allowlist", "192.0.2.1"));
 
     private final Random random = new Random(SEED);
-    /** Two Services with different selectors and ports lead to port 80 of the same pod. */
+    /** Services with different selectors and ports that lead to port 80 of the same pod. */
     private final Map<String, Service> services = Map.of(
             "web",
-                    Serialization.unmarshal(
-                            "spec: {selector: {statemesh.net/application: shop}, ports: [{name: http, port: 80}]}",
-                            Service.class),
+            Serialization.unmarshal(
+                    "spec: {selector: {statemesh.net/application: shop}, ports: [{name: http, port: 80}]}",
+                    Service.class),
+            "named",
+            Serialization.unmarshal(
+                    "spec: {selector: {statemesh.net/application: shop}, ports: [{name: http, port: 8000, targetPort: web}]}",
+                    Service.class),
             "twin",
-                    Serialization.unmarshal(
-                            "spec: {selector: {app: web}, ports: [{name: http, port: 8000, targetPort: 80}]}",
-                            Service.class));
+            Serialization.unmarshal(
+                    "spec: {selector: {app: web}, ports: [{name: http, port: 8000, targetPort: 80}]}", Service.class));
 
     private final Pod pod = Serialization.unmarshal("""
             metadata: {name: web, labels: {app: web, statemesh.net/application: shop}}
             spec: {}
             status: {podIP: 10.0.0.1, conditions: [{type: Ready, status: 'True'}]}
             """, Pod.class);
+    private Application shop;
     private List<Pod> pods = List.of(pod);
     private final CustomDomain domain = Serialization.unmarshal(
             "metadata: {name: %s, namespace: team}\nstatus: {provenFor: %s}".formatted(DOMAIN, HOST),
@@ -182,7 +186,9 @@ class GuardPropertyTest {
         RouteLedger ledger = new RouteLedger();
         ledger.put(ingress(OTHER, "web", "open", Map.of(), "/", "Prefix"));
         ledger.put(application(List.of(Entrypoint.toPort(80).withRules(RulesJson.read(GUARD)))));
+        ledger.put(ingress(STAFF, "named", "by-name", Map.of(), "/", "Prefix"));
 
+        assertThat(seenWithoutGuard(ledger.table(), STAFF, "/")).isNull();
         assertThat(seenWithoutGuard(ledger.table(), OTHER, "/")).isNull();
     }
 
@@ -297,11 +303,11 @@ class GuardPropertyTest {
     }
 
     private ApplicationRoutes application(List<Entrypoint> entrypoints) {
-        Application application = Serialization.unmarshal(
+        shop = Serialization.unmarshal(
                 "metadata: {name: shop, namespace: team}\nstatus: {id: abcde, hosts: [%s]}".formatted(HOST),
                 Application.class);
-        application.setSpec(ApplicationSpec.of().entrypoints(entrypoints).build());
-        return ApplicationRoutes.of(application, pods, ZONE);
+        shop.setSpec(ApplicationSpec.of().entrypoints(entrypoints).build());
+        return ApplicationRoutes.of(shop, pods, ZONE);
     }
 
     private ApplicationRoutes ingress(String name, Map<String, String> annotations, String path, String type) {
@@ -316,7 +322,7 @@ class GuardPropertyTest {
                 status: {loadBalancer: {ingress: [{hostname: %2$s}]}}
                 """.formatted(name, host, path, type, service), Ingress.class);
         ingress.getMetadata().setAnnotations(annotations);
-        return new IngressRoutes(services::get, _ -> null, pods).of(ingress, IngressRoutes.granted(ingress, ZONE));
+        return new IngressRoutes(services::get, _ -> shop, pods).of(ingress, IngressRoutes.granted(ingress, ZONE));
     }
 
     /** One character for each byte. */
