@@ -38,7 +38,7 @@ train_now() {
   . "$product/bin/caches.sh"
   ! caches_fit "$product" || { [ "$(id -u)" = 0 ] && [ ! -e "$product/aot/agent.aot" ]; } || return 0
   stop_training
-  say "Training the AOT caches, which takes about a minute."
+  say "Training the AOT caches, which takes one or two minutes."
   : >> "$product/aot/training.pid"
   "$product_scripts/train" "$product"
 }
