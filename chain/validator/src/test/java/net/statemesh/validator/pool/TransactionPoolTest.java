@@ -52,7 +52,7 @@ class TransactionPoolTest {
         assertThatExceptionOfType(RefusedTransactionException.class)
                 .isThrownBy(() -> pool.add(transaction(RICH, 2, 10, 1_300), 0, true))
                 .withMessageStartingWith("txpool is full: ")
-                .withMessageContaining("3000 are the most");
+                .withMessageContaining("3000 are the limit");
         // what takes the place of another one needs no more room than is left
         pool.add(transaction(RICH, 1, 20, 1_300), 0, true);
         assertThatExceptionOfType(RefusedTransactionException.class)
