@@ -154,7 +154,7 @@ class TowerServiceTest {
         awaitGrowth();
 
         node.close();
-        awaitWord(service, "No node of a chain answers");
+        awaitWord(service, "No chain node responds");
         startChain();
         awaitGrowth();
 
