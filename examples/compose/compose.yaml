@@ -2,6 +2,8 @@
 #
 #   export IMAGE=$(./statemesh apps info hello -o json | sed -n 's/.*"image" : "\(.*\)".*/\1/p' | head -1)
 #   ./statemesh deploy -f examples/compose
+#
+# Images are private to their project. In another project, deploy examples/hello there first.
 name: clock
 
 x-busybox: &busybox
