@@ -67,7 +67,9 @@ class MasterRunTest extends MasterFixture {
         assertThat(container.getCommand()).containsExactly("work");
         assertThat(container.getEnv()).extracting(EnvVar::getValue).endsWith("1", "new");
         assertThat(container.getReadinessProbe()).isNull();
-        assertThat(pod.getSpec().getVolumes()).isEmpty();
+        assertThat(pod.getSpec().getVolumes())
+                .extracting(volume -> volume.getPersistentVolumeClaim().getClaimName())
+                .containsExactly("shop-data");
         assertThat(pod.getSpec().getReadinessGates()).isNotEmpty();
         assertThat(pod.getMetadata().getLabels()).containsEntry(Labels.APPLICATION, "shop");
         assertThat(zone.application(project, "shop").getStatus().replicaStatuses())
