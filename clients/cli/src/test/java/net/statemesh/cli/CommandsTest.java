@@ -162,7 +162,8 @@ class CommandsTest {
                 false);
         Commands.run(
                 environment, List.of(), next -> next.replace("statemesh up", "sudo ./statemesh up"), "apps", "list");
-        assertThat(err.toString(StandardCharsets.UTF_8)).contains("try: sudo ./statemesh up · --data DIR");
+        assertThat(err.toString(StandardCharsets.UTF_8))
+                .contains("try: sudo ./statemesh up · statemesh login · --data DIR");
     }
 
     @Test
