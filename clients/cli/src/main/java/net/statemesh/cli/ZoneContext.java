@@ -116,6 +116,11 @@ public final class ZoneContext {
         return login == null ? zoneFolder() : login;
     }
 
+    /** Whether the command uses the credentials of a login rather than those of a zone folder. */
+    public boolean isLoggedIn() {
+        return login != null;
+    }
+
     Optional<Path> login() {
         return Optional.ofNullable(login);
     }

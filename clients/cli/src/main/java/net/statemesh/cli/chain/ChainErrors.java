@@ -28,6 +28,15 @@ public final class ChainErrors {
 
     private ChainErrors() {}
 
+    static StateMeshException noElections(String zone) {
+        return new StateMeshException(
+                NO_TOWER,
+                "The zone " + zone + " has no elections, so its nodes have no towers.",
+                List.of("a zone without elections uses all its nodes"),
+                List.of(
+                        "the zone's administrator can turn elections on with 'up --elections' or 'zone install --chain URL'"));
+    }
+
     /** The zone in this folder runs no validators. */
     public static StateMeshException zoneWithout(Path folder) {
         return new StateMeshException(

@@ -62,7 +62,7 @@ public final class ListTowers implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         TowerOptions.Place place = options.place(session);
         TowerRegistry registry = new TowerRegistry(place.rpc());
-        List<TowerView> towers = TowerView.in(place.zone(), registry.now());
+        List<TowerView> towers = TowerView.in(place.zone(), place.read(registry));
         show(place.zone(), towers);
         if (watch) {
             follow(place.zone(), registry, towers);

@@ -12,6 +12,8 @@ import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.client.ApiPaths;
+import net.statemesh.client.ChainState;
+import net.statemesh.client.TowerRegistry;
 import net.statemesh.evm.type.Address;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -33,15 +35,41 @@ final class TowerOptions {
             description = "JSON-RPC URL of a chain node (default: the zone's chain).")
     private @Nullable String rpc;
 
-    /** @param operator of this machine's own tower */
-    record Place(String zone, List<String> rpc, Optional<Address> operator) {}
+    /**
+     * @param operator of this machine's own tower
+     * @param lacksElections whether the zone is known to have no elections
+     * @param isPublished whether the URLs come from the zone's settings, where they are meant for the zone's own machines
+     */
+    record Place(
+            String zone, List<String> rpc, Optional<Address> operator, boolean lacksElections, boolean isPublished) {
+        /** Reads the chain's newest state. */
+        ChainState read(TowerRegistry registry) {
+            try {
+                return registry.now();
+            } catch (StateMeshException e) {
+                if (!isPublished || !e.code().equals(ChainErrors.NO_CHAIN)) {
+                    throw e;
+                }
+                throw new StateMeshException(
+                        ChainErrors.NO_CHAIN,
+                        "The chain of the zone " + zone + " cannot be reached from this machine.",
+                        List.of("the zone's settings give its address as " + String.join(", ", rpc), e.sentence()),
+                        List.of("ask the zone's administrator for a reachable address, and pass --zone " + zone
+                                + " --rpc URL"),
+                        e);
+            }
+        }
+    }
 
     Place place(Session session) {
         if (zone != null && rpc != null) {
-            return new Place(zone, List.of(rpc), Optional.empty());
+            return new Place(zone, List.of(rpc), Optional.empty(), false, false);
         }
         Place usual = session.context().data().isEmpty() && Files.exists(MEMBERSHIP) ? joined() : current(session);
         if (rpc == null && usual.rpc.isEmpty()) {
+            if (session.context().isLoggedIn()) {
+                throw ChainErrors.noElections(usual.zone);
+            }
             throw new StateMeshException(
                     ChainErrors.NO_CHAIN,
                     "The zone " + usual.zone + " follows no chain, and uses all its nodes.",
@@ -53,7 +81,9 @@ final class TowerOptions {
         return new Place(
                 zone == null ? usual.zone : zone,
                 rpc == null ? usual.rpc : List.of(rpc),
-                usual.operator.filter(_ -> zone == null));
+                usual.operator.filter(_ -> zone == null),
+                usual.lacksElections && (zone == null || zone.equals(usual.zone)),
+                usual.isPublished && rpc == null);
     }
 
     private static Place joined() {
@@ -62,21 +92,27 @@ final class TowerOptions {
                 file.path("zone").asText(),
                 file.path("rpc").valueStream().map(JsonNode::asText).toList(),
                 Optional.of(
-                        Address.ofHex(ShowAccount.checked(file.path("operator").asText()))));
+                        Address.ofHex(ShowAccount.checked(file.path("operator").asText()))),
+                false,
+                false);
     }
 
-    /** A zone on this machine is not asked: its chain answers while its master is away. */
+    /** A zone on this machine is not asked: its chain answers while its master is away. The zone of a login is asked. */
     private static Place current(Session session) {
-        Path folder = session.context().zoneFolder();
+        Path folder = session.context().credentialsFolder();
         if (Files.exists(folder.resolve("chain.json"))) {
+            JsonNode chain = read(folder.resolve("chain.json"));
             return new Place(
                     read(folder.resolve("zone.json")).path("name").asText(),
-                    urls(read(folder.resolve("chain.json")).path("rpc")),
-                    Optional.empty());
+                    urls(chain.path("rpc")),
+                    Optional.empty(),
+                    !chain.path("elections").asBoolean(false),
+                    false);
         }
         try (ApiClient api = session.api()) {
             JsonNode settings = api.get(ApiPaths.zoneSettings()).path("data");
-            return new Place(settings.path("name").asText(), urls(settings.path("chain")), Optional.empty());
+            List<String> chain = urls(settings.path("chain"));
+            return new Place(settings.path("name").asText(), chain, Optional.empty(), chain.isEmpty(), true);
         }
     }
 

@@ -48,10 +48,10 @@ abstract class TowerVerb implements Callable<Integer> {
     @Override
     public Integer call() {
         TowerOptions.Place place = options.place(session);
-        ChainState chain = new TowerRegistry(place.rpc()).now();
+        ChainState chain = place.read(new TowerRegistry(place.rpc()));
         Optional<TowerView> one = Optional.ofNullable(name)
                 .or(() -> place.operator().map(Address::toString))
-                .map(word -> find(word, place.zone(), chain));
+                .map(word -> find(word, place, chain));
         List<TowerView> towers = one.map(List::of).orElseGet(() -> TowerView.in(place.zone(), chain));
         if (output.format().isDocument()) {
             List<ObjectNode> documents = towers.stream().map(this::document).toList();
@@ -74,7 +74,7 @@ abstract class TowerVerb implements Callable<Integer> {
         return 0;
     }
 
-    private static TowerView find(String word, String zone, ChainState chain) {
+    private static TowerView find(String word, TowerOptions.Place place, ChainState chain) {
         if (word.matches("0x[0-9a-fA-F]{40}")) {
             return TowerView.of(Address.ofHex(word), chain)
                     .orElseThrow(() -> new StateMeshException(
@@ -83,11 +83,15 @@ abstract class TowerVerb implements Callable<Integer> {
                             List.of("it has not registered yet, or has left"),
                             List.of("statemesh node join ZONE")));
         }
+        String zone = place.zone();
         List<TowerView> all = TowerView.in(zone, chain);
         boolean isWhole = all.stream().anyMatch(view -> view.node().equals(word));
         List<TowerView> found = all.stream()
                 .filter(view -> isWhole ? view.node().equals(word) : view.node().startsWith(word))
                 .toList();
+        if (found.isEmpty() && place.lacksElections()) {
+            throw ChainErrors.noElections(zone);
+        }
         if (found.size() != 1) {
             throw new StateMeshException(
                     ChainErrors.NO_TOWER,

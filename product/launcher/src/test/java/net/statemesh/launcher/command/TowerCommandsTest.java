@@ -87,6 +87,10 @@ class TowerCommandsTest {
     }
 
     private int run(OutputStream out, String words) {
+        return runExactly(out, words + " --zone eu-1 --rpc " + rpc.getFirst());
+    }
+
+    private int runExactly(OutputStream out, String words) {
         err.reset();
         return Main.command(
                 new Environment(
@@ -98,7 +102,7 @@ class TowerCommandsTest {
                         false,
                         false,
                         false),
-                (words + " --zone eu-1 --rpc " + rpc.getFirst()).split(" ", -1));
+                words.split(" ", -1));
     }
 
     private String type(int exitCode, String words) {
@@ -124,6 +128,20 @@ class TowerCommandsTest {
         assertThat(type(0, "node earnings " + operators.getFirst().address())).contains("box-b", "0 MESH for 0 proofs");
         assertThat(type(1, "node status box")).contains("SM-TOWER-002", "2 towers for 'box'", "box-a of 0x");
         assertThat(type(1, "node status " + Address.ZERO)).contains("has no tower");
+    }
+
+    @Test
+    void zoneWithoutElectionsSaysSo(@TempDir Path zone) throws IOException {
+        Files.writeString(zone.resolve("zone.json"), "{\"name\":\"local-1\"}");
+        for (boolean elections : List.of(false, true)) {
+            Files.writeString(
+                    zone.resolve("chain.json"), "{\"rpc\":\"" + rpc.getFirst() + "\",\"elections\":" + elections + "}");
+
+            assertThat(runExactly(OutputStream.nullOutputStream(), "node status node-2 --data " + zone))
+                    .isEqualTo(1);
+            assertThat(err.toString(StandardCharsets.UTF_8))
+                    .contains("SM-TOWER-002", elections ? "has no tower for 'node-2'" : "local-1 has no elections");
+        }
     }
 
     @Test
