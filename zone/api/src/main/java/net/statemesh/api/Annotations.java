@@ -36,6 +36,9 @@ public final class Annotations {
     /** On applications: the authenticated user who last changed the spec. The embedded API server sets it and ignores a client's value. */
     public static final String AUTHOR = PREFIX + "author";
 
+    /** On CustomResourceDefinitions: paths, separated by commas, below which the embedded API server rejects unknown fields. */
+    public static final String STRICT_FIELDS = PREFIX + "strict-fields";
+
     /** On applications: {@code least-requests} balances by requests in flight; else replicas take turns. */
     public static final String BALANCING = PREFIX + "balancing";
 

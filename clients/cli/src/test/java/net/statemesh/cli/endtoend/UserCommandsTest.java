@@ -7,7 +7,10 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,7 +19,9 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.client.ApiClient;
+import net.statemesh.cli.client.ApiPaths;
 import net.statemesh.cli.client.DeployToken;
 import net.statemesh.cli.client.Kubeconfig;
 import net.statemesh.cli.client.SelfReviews;
@@ -146,6 +151,57 @@ class UserCommandsTest extends EndToEndFixture {
 
         assertThat(zoneFolder.resolve("kubeconfig")).hasContent("the administrator's");
         assertThat(laptop.resolve(".statemesh")).doesNotExist();
+    }
+
+    @Test
+    void towerCommandsOfALoginUseTheChainInTheZonesSettings() throws IOException {
+        ok(login(add("gina", "towers")));
+        assertThat(user("node", "status", "node-2").err()).contains("SM-TOWER-002", "test-1 has no elections");
+
+        HttpServer broken = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 1);
+        broken.createContext("/", exchange -> exchange.close());
+        broken.start();
+        String url = "http://127.0.0.1:" + broken.getAddress().getPort();
+        try {
+            setChain(url);
+            for (Run run : List.of(user("towers"), user("node", "status", "node-2"))) {
+                assertThat(run.err()).contains("SM-CHAIN-005", "cannot be reached", url, "--zone test-1 --rpc URL");
+            }
+        } finally {
+            setChain("");
+            broken.stop(0);
+        }
+    }
+
+    @Test
+    void ownersPatchWithAMisspelledRuleIsRejected() throws IOException {
+        Path folder = laptop.resolve("hana");
+        ok(login(add("hana", "sites"), "--data", folder.toString()));
+        String site = ApiPaths.application("sites", "site");
+        ok(run("deploy", "site", "--image", "site:1", "--port", "8080", "--project", "sites"));
+
+        try (ApiClient api = new ApiClient(Kubeconfig.read(folder.resolve("kubeconfig")))) {
+            JsonNode before = api.get(site).path("spec");
+            for (Map.Entry<String, String> mistake : Map.of(
+                            "rules.basicAuht", "\"rules\": {\"basicAuht\": {}}", "rule", "\"rule\": {}")
+                    .entrySet()) {
+                JsonNode patch =
+                        new ObjectMapper().readTree("{\"spec\": {\"entrypoints\": [{" + mistake.getValue() + "}]}}");
+                assertThatThrownBy(() -> api.mergePatch(site, patch))
+                        .isInstanceOfSatisfying(
+                                StateMeshException.class,
+                                e -> assertThat(e.sentence() + e.evidence())
+                                        .contains("unknown field \"spec.entrypoints[0]." + mistake.getKey() + "\""));
+            }
+            assertThat(api.get(site).path("spec")).isEqualTo(before);
+        }
+    }
+
+    private static void setChain(String url) throws IOException {
+        try (ApiClient api = new ApiClient(Kubeconfig.read(zone.folder().resolve("kubeconfig")))) {
+            api.mergePatch(
+                    ApiPaths.zoneSettings(), new ObjectMapper().readTree("{\"data\": {\"chain\": \"" + url + "\"}}"));
+        }
     }
 
     private static JsonNode role(String name, String resource, String verb) throws IOException {

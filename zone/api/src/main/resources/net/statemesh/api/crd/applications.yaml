@@ -2,6 +2,8 @@
 apiVersion: "apiextensions.k8s.io/v1"
 kind: "CustomResourceDefinition"
 metadata:
+  annotations:
+    statemesh.net/strict-fields: "spec.entrypoints"
   name: "applications.statemesh.net"
 spec:
   group: "statemesh.net"

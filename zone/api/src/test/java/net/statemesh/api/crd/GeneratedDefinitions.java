@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import net.statemesh.api.Annotations;
 import net.statemesh.api.Hostnames;
 import net.statemesh.api.Quantities;
 import net.statemesh.api.application.Application;
@@ -46,6 +47,9 @@ final class GeneratedDefinitions {
             "Reason",
             "Age");
     private static final String DNS_LABEL = "^[a-z0-9]([-a-z0-9]*[a-z0-9])?$";
+    /** Entrypoints carry guards, which a misspelling must not remove. */
+    private static final Map<String, String> STRICT_FIELDS =
+            Map.of("Application", "spec.entrypoints", "Release", "spec.template.entrypoints");
 
     private GeneratedDefinitions() {}
 
@@ -88,6 +92,10 @@ final class GeneratedDefinitions {
 
     private static HasMetadata complete(HasMetadata resource) {
         CustomResourceDefinition definition = (CustomResourceDefinition) resource;
+        String strict = STRICT_FIELDS.get(definition.getSpec().getNames().getKind());
+        if (strict != null) {
+            definition.getMetadata().setAnnotations(Map.of(Annotations.STRICT_FIELDS, strict));
+        }
         definition.getSpec().getVersions().forEach(version -> {
             version.getAdditionalPrinterColumns()
                     .sort(Comparator.comparingInt(

@@ -81,6 +81,33 @@ class CustomResourceTest {
     }
 
     @Test
+    void unknownFieldBelowAStrictFieldIsRejectedInEveryMode() {
+        String merge = "application/merge-patch+json";
+        String yawls = "/apis/test.example.com/v1/namespaces/default/yawls";
+        zone.post(DEFINITIONS, definition("yawls", "Yawl"));
+        zone.patch(
+                DEFINITIONS + "/yawls.test.example.com",
+                merge,
+                "{\"metadata\":{\"annotations\":{\"statemesh.net/strict-fields\":\"spec.other, spec.crew\"}}}");
+        zone.post(yawls, """
+                {"apiVersion":"test.example.com/v1","kind":"Yawl","metadata":{"name":"one"},
+                 "spec":{"masts":2,"crew":[{"name":"a","rank":"mate"}]}}""");
+
+        for (String mode : new String[] {"", "Ignore", "Warn", "Strict"}) {
+            TestZone.Answer rejected = zone.patch(
+                    yawls + "/one?fieldValidation=" + mode,
+                    merge,
+                    "{\"spec\":{\"crew\":[{\"name\":\"a\",\"rnak\":\"mate\"}]}}");
+            assertThat(rejected.code()).as(mode).isEqualTo(400);
+            assertThat(rejected.message()).contains("unknown field \"spec.crew[0].rnak\"");
+        }
+
+        TestZone.Answer elsewhere = zone.patch(yawls + "/one", merge, "{\"spec\":{\"crewed\":true}}");
+        assertThat(elsewhere.code()).isEqualTo(200);
+        assertThat(elsewhere.at("/spec/crew/0/rank")).isEqualTo("mate");
+    }
+
+    @Test
     void everyViolationIsNamed() {
         TestZone.Answer refused =
                 zone.post(BOATS, boat("wrong", "{\"masts\":0,\"rig\":\"box\",\"replicas\":\"many\"}"));

@@ -14,6 +14,7 @@ import net.statemesh.kube.embedded.resource.ResourceRegistry;
 import net.statemesh.kube.embedded.resource.ResourceType;
 import net.statemesh.kube.embedded.resource.WebhookConversion;
 import net.statemesh.kube.embedded.schema.Schema;
+import net.statemesh.kube.embedded.schema.StrictFields;
 import net.statemesh.kube.embedded.store.Change;
 import net.statemesh.kube.embedded.store.ChangeListener;
 import org.jspecify.annotations.Nullable;
@@ -45,7 +46,7 @@ public final class CustomTypes implements ChangeListener {
         WebhookConversion conversion = conversion(definition.path("spec"));
         for (JsonNode version : definition.path("spec").path("versions")) {
             if (version.path("served").asBoolean(false)) {
-                types.add(type(definition.path("spec"), version, conversion));
+                types.add(type(definition.path("spec"), StrictFields.recordedIn(version, definition), conversion));
             }
         }
         return types;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.kube.embedded.crud;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Optional;
@@ -12,6 +13,7 @@ import net.statemesh.kube.embedded.request.ResourceCall;
 import net.statemesh.kube.embedded.resource.ResourceType;
 import net.statemesh.kube.embedded.schema.Fields;
 import net.statemesh.kube.embedded.schema.Schema;
+import net.statemesh.kube.embedded.schema.StrictFields;
 import net.statemesh.kube.embedded.schema.Times;
 import net.statemesh.kube.embedded.schema.TypeCheck;
 import net.statemesh.kube.embedded.status.ApiException;
@@ -25,7 +27,7 @@ final class Intake {
         this.objectMeta = objectMeta;
     }
 
-    /** Checks and prunes in place; unknown fields are refused, warned about or ignored, as {@code fieldValidation} says. */
+    /** Checks and prunes in place; unknown fields are handled as {@code fieldValidation} says, except below {@link StrictFields}. */
     ObjectNode accept(ResourceCall call, ObjectNode sent) {
         report(
                 call,
@@ -70,9 +72,12 @@ final class Intake {
 
     private static void report(ResourceCall call, List<String> unknown) {
         String mode = call.http().parameter("fieldValidation");
+        JsonNode version = call.type().custom();
+        boolean isStrict =
+                version != null && !StrictFields.among(unknown, version).isEmpty();
         List<String> lines =
                 unknown.stream().map(field -> "unknown field \"" + field + "\"").toList();
-        switch (mode) {
+        switch (isStrict ? "Strict" : mode) {
             case "Strict" -> {
                 if (!lines.isEmpty()) {
                     ResourceType type = call.type();
