@@ -91,7 +91,7 @@ public record ApplicationRoutes(
      * @param endpoints ready replicas only
      * @param scaled whose requests these are, where they are counted
      * @param handling null for plain HTTP
-     * @param backends for a path of an Ingress, its {@link net.statemesh.api.route.BackendIds}
+     * @param backends for a path of an Ingress, its {@link net.statemesh.api.ingress.BackendIds}
      */
     public record PathClaim(
             String host,

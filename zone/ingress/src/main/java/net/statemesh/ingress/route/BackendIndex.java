@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
-import net.statemesh.api.route.BackendIds;
+import net.statemesh.api.ingress.BackendIds;
 import net.statemesh.api.route.RequestMatch;
 import org.jspecify.annotations.Nullable;
 

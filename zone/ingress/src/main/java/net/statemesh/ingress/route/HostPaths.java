@@ -11,7 +11,7 @@ import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import net.statemesh.api.application.Entrypoint;
-import net.statemesh.api.route.BackendIds;
+import net.statemesh.api.ingress.BackendIds;
 import net.statemesh.api.route.Precedence;
 import net.statemesh.api.route.Refused;
 import net.statemesh.api.route.RoutePath;

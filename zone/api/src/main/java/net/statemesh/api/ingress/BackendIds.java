@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package net.statemesh.api.route;
+package net.statemesh.api.ingress;
 
 import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.Service;
@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import net.statemesh.api.Labels;
-import net.statemesh.api.ingress.IngressPath;
 import org.jspecify.annotations.Nullable;
 
 /** Identifies what a route leads to. Two routes of a project have the same backend if they have an identifier in common. */
