@@ -172,7 +172,7 @@ abstract class VolumeLife extends ZoneSubject<Zone> {
             withKeys(KEY, "words", "backup", "diary-data", "--to", url).succeeded();
             assertThat(zone.kubectl("get", "volumes", "-o", "json").succeeded()).containsPattern("\"provenAt\": \"2");
             if (zone instanceof EmbeddedZone) { // a cluster has no `status`
-                assertThat(zone.admin().ok("status")).contains("default/diary-data", "restore proven 2");
+                assertThat(zone.admin().ok("status")).contains("default/diary-data", "backup verified 2");
             }
             delete("diary");
             ok("volumes", "delete", "diary-data", "--purge", "--yes");

@@ -75,7 +75,7 @@ final class StoragePodProgram implements Program {
                                     () -> Page.verdict(
                                             service.hasCaughtUp(),
                                             service.complaint().isEmpty()
-                                                    ? "its copies have to be in step\n"
+                                                    ? "its volume replicas are not in sync yet\n"
                                                     : service.complaint()),
                                     Metrics.PATH,
                                     metrics::page))) {

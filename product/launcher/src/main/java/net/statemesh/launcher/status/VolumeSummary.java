@@ -18,6 +18,6 @@ public record VolumeSummary(String project, String name, String phase, String co
 
     public String line() {
         return project + "/" + name + " · " + phase + " · " + copies + " copies · "
-                + (provenAt.isEmpty() ? "no proven restore" : "restore proven " + provenAt);
+                + (provenAt.isEmpty() ? "no verified backup" : "backup verified " + provenAt);
     }
 }

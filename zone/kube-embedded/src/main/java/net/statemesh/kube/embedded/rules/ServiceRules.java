@@ -65,7 +65,7 @@ public final class ServiceRules implements KindRules {
         List<String> warnings = new ArrayList<>();
         if (spec.path("type").asText().equals("LoadBalancer")) {
             warnings.add(
-                    "spec.type: this zone has no load balancers, the Service stays without an external address, and whoever waits for one waits in vain; use ClusterIP with an Ingress to get a URL");
+                    "spec.type: this zone has no load balancers, so the Service never gets an external address; use ClusterIP with an Ingress to get a URL");
         }
         if (hasNodePorts(spec)
                 && spec.path("ports")
