@@ -102,9 +102,11 @@ class PodWorkersTest {
 
     @AfterEach
     void stop() {
-        workers.abandon();
-        // else they may still write when their folder is removed
-        await().atMost(LIMIT).until(() -> workers.all().isEmpty());
+        // A status update that is still on its way starts a new worker, which could write while its folder is removed.
+        await().atMost(LIMIT).until(() -> {
+            workers.abandon();
+            return workers.all().isEmpty();
+        });
         events.close();
         http.close();
     }
