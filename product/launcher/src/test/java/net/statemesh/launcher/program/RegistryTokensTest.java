@@ -49,10 +49,12 @@ import net.statemesh.machine.Parts;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** docker-registry, the token service and the API server on loopback, configured as in a zone. */
+@Tag("acceptance")
 class RegistryTokensTest {
     @TempDir
     static Path root;
