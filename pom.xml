@@ -45,10 +45,14 @@
     <module>tests/storage-cluster</module>
     <module>storage/volumes</module>
     <module>node/datapath</module>
+    <module>region/mesh</module>
+    <module>node/network</module>
     <module>node/agent</module>
     <module>zone/master</module>
     <module>tests/load</module>
     <module>zone/ingress</module>
+    <module>zone/cluster</module>
+    <module>node/join</module>
     <module>clients/cli</module>
     <module>product/launcher</module>
     <module>tests/bench</module>
@@ -245,6 +249,26 @@
       <dependency>
         <groupId>net.statemesh</groupId>
         <artifactId>datapath</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>net.statemesh</groupId>
+        <artifactId>mesh</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>net.statemesh</groupId>
+        <artifactId>network</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>net.statemesh</groupId>
+        <artifactId>cluster</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>net.statemesh</groupId>
+        <artifactId>join</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
