@@ -17,5 +17,17 @@
       <groupId>net.statemesh</groupId>
       <artifactId>machine</artifactId>
     </dependency>
+    <dependency>
+      <groupId>net.statemesh</groupId>
+      <artifactId>errors</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.fasterxml.jackson.core</groupId>
+      <artifactId>jackson-databind</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.commons</groupId>
+      <artifactId>commons-compress</artifactId>
+    </dependency>
   </dependencies>
 </project>

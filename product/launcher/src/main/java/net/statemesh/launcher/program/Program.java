@@ -11,6 +11,8 @@ import java.util.function.UnaryOperator;
 import net.statemesh.api.ZoneSettings;
 import net.statemesh.launcher.component.Component;
 import net.statemesh.launcher.component.Site;
+import net.statemesh.launcher.control.ControlComponent;
+import net.statemesh.launcher.control.ControlMachine;
 import net.statemesh.launcher.role.Role;
 
 /**
@@ -56,6 +58,11 @@ public interface Program {
 
     /** What brings its pods to somebody's Kubernetes; {@code image} as nodes pull it. */
     default List<HasMetadata> pods(ZoneSettings zone, String image) {
+        return List.of();
+    }
+
+    /** Returns its services on a control machine of a zone on upstream Kubernetes. */
+    default List<ControlComponent> onControlMachine(ControlMachine machine) {
         return List.of();
     }
 

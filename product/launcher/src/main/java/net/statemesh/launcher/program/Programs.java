@@ -43,8 +43,12 @@ public final class Programs {
             new TowerProgram());
 
     /** What only pods, units or people start. */
-    private static final List<Program> ELSEWHERE =
-            List.of(new ControllersProgram(), new MemberProgram(), new StoragePodProgram(), new VolumesPodProgram());
+    private static final List<Program> ELSEWHERE = List.of(
+            new ControllersProgram(),
+            new MemberProgram(),
+            new StoragePodProgram(),
+            new VolumesPodProgram(),
+            new HostSupervisorProgram());
 
     private static final String NODE = "node-\\d+";
 

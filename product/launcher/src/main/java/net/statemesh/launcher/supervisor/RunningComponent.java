@@ -19,12 +19,17 @@ final class RunningComponent {
         }
         String mark = ComponentSpec.ZONE_VARIABLE + "=" + zone;
         return ProcessTable.pids().stream()
-                .filter(pid -> isOneEndOfTheOther(ProcessTable.commandLine(pid), spec.command()))
+                .filter(pid -> isOneEndOfTheOther(ProcessTable.commandLine(pid), visible(spec.command())))
                 .filter(pid -> ProcessTable.hasEnvironment(pid, mark))
                 .map(ProcessTable::identify)
                 .flatMap(Optional::stream)
                 .filter(ProcessTable::isAlive)
                 .toList();
+    }
+
+    /** The product's script replaces itself with Java, and only its arguments remain. */
+    private static List<String> visible(List<String> command) {
+        return command.getFirst().endsWith("/bin/statemesh") ? command.subList(1, command.size()) : command;
     }
 
     /** Wrappers such as nsenter come first and are gone when the program runs. */

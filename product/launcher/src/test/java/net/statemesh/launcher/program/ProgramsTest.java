@@ -146,7 +146,7 @@ class ProgramsTest {
                     .isInstanceOfSatisfying(
                             StateMeshException.class,
                             refusal -> assertThat(refusal.evidence())
-                                    .hasSize(12)
+                                    .hasSameSizeAs(Programs.roles().keySet())
                                     .contains("accepted: run agent --config FILE"));
         }
     }

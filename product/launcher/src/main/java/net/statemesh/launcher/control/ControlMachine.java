@@ -1,0 +1,113 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.launcher.control;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import net.statemesh.api.ZoneSettings;
+import net.statemesh.api.error.StateMeshException;
+import net.statemesh.cluster.ClusterErrors;
+import net.statemesh.identity.Identity;
+import net.statemesh.identity.Kubeconfig;
+import net.statemesh.identity.PemFiles;
+import net.statemesh.launcher.folder.JsonFile;
+import net.statemesh.launcher.folder.ZoneFolder;
+import net.statemesh.launcher.pki.ZonePki;
+import net.statemesh.machine.AtomicFile;
+
+/** A control machine: its zone folder, and the record from which its components are configured. */
+public record ControlMachine(ZoneFolder folder, ControlRecord record) {
+    public static final Path FOLDER = Path.of("/var/lib/statemesh/zone");
+    public static final int API_PORT = 6443;
+    public static final int REGISTRY_PORT = 5000;
+    public static final int CHAIN_PORT = 8545;
+
+    /** The API server as the machine's own processes reach it. */
+    public static final String LOCAL_API = "https://127.0.0.1:" + API_PORT;
+
+    public static boolean isIn(ZoneFolder folder) {
+        return Files.exists(folder.root().resolve(ControlRecord.FILE));
+    }
+
+    public static ControlMachine read(ZoneFolder folder) throws IOException {
+        Path file = folder.root().resolve(ControlRecord.FILE);
+        return new ControlMachine(
+                folder,
+                JsonFile.read(file, ControlRecord.class)
+                        .orElseThrow(() -> new StateMeshException(
+                                ClusterErrors.NOT_A_CONTROL_MACHINE,
+                                "this machine is not a control machine of a zone.",
+                                List.of(file + " does not exist"),
+                                List.of(
+                                        "run the command on a control machine",
+                                        "or create a zone: statemesh zone create --help"))));
+    }
+
+    /** Stores a record, and returns the machine that it describes. */
+    public ControlMachine save(ControlRecord next) throws IOException {
+        JsonFile.write(folder.root().resolve(ControlRecord.FILE), next);
+        return new ControlMachine(folder, next);
+    }
+
+    public String name() {
+        return record.self().name();
+    }
+
+    public int number() {
+        return record.self().number();
+    }
+
+    public String address() {
+        return record.self().address();
+    }
+
+    public String meshAddress() {
+        return record.self().meshAddress();
+    }
+
+    public ZoneSettings settings() {
+        return record.settings();
+    }
+
+    /** Image names contain the registry's address, so the registry runs on the machine that has this address. */
+    public boolean hasRegistry() {
+        return settings().registry().equals(address() + ":" + REGISTRY_PORT);
+    }
+
+    /** Returns a component's private folder, and creates it if necessary. */
+    public Path home(String component) {
+        return privateFolder(folder.root().resolve(component));
+    }
+
+    /** Returns the folder whose files are copied to joining control machines and included in backups. */
+    public Path sharedSecrets() {
+        return privateFolder(folder.pki().resolve("shared"));
+    }
+
+    private static Path privateFolder(Path path) {
+        try {
+            return Files.createDirectories(path, PosixFilePermissions.asFileAttribute(AtomicFile.PROGRAM));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Writes the kubeconfig with which an identity reaches the local API server, and returns its path. */
+    public Path kubeconfig(String identity) {
+        Path file = folder.pki().resolve(identity + ".kubeconfig");
+        new Kubeconfig(
+                        settings().name(),
+                        identity,
+                        URI.create(LOCAL_API),
+                        PemFiles.readCertificates(folder.certificate(ZonePki.ZONE_CA))
+                                .getFirst(),
+                        Identity.load(folder.certificate(identity), folder.key(identity)),
+                        "default")
+                .store(file);
+        return file;
+    }
+}

@@ -1,0 +1,89 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.cluster.service;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import net.statemesh.cluster.Sha256;
+import net.statemesh.machine.DnsNames;
+
+/**
+ * A process that a machine keeps running. Services have no start order, so each one must retry or exit while it lacks a dependency.
+ *
+ * @param name a DNS label; the systemd unit is {@code statemesh-NAME.service}
+ * @param command the executable and its arguments, which every user of the machine can read
+ * @param revision identifies the inputs that the process reads at startup; a service is restarted when any of its fields changes
+ * @param unitSettings additional lines of the unit's {@code [Service]} section, which apply only under systemd
+ */
+public record Service(
+        String name,
+        String description,
+        List<String> command,
+        Map<String, String> environment,
+        String revision,
+        List<String> unitSettings) {
+    public Service {
+        if (!DnsNames.isLabel(name) || command.isEmpty()) {
+            throw new IllegalArgumentException("a service needs a DNS label as its name, and a command: " + name);
+        }
+        command = List.copyOf(command);
+        environment = Collections.unmodifiableMap(new TreeMap<>(environment));
+        unitSettings = List.copyOf(unitSettings);
+    }
+
+    public static Service of(String name, String description, List<String> command) {
+        return new Service(name, description, command, Map.of(), "", List.of());
+    }
+
+    /** Adds the current content of these files to the revision. */
+    public Service reading(Path... files) throws IOException {
+        String next = revision;
+        for (Path file : files) {
+            next = Sha256.of(next + Sha256.of(file));
+        }
+        return new Service(name, description, command, environment, next, unitSettings);
+    }
+
+    public Service withEnvironment(String variable, String value) {
+        Map<String, String> extended = new TreeMap<>(environment);
+        extended.put(variable, value);
+        return new Service(name, description, command, extended, revision, unitSettings);
+    }
+
+    public Service withUnitSettings(String... lines) {
+        return new Service(
+                name,
+                description,
+                command,
+                environment,
+                revision,
+                Stream.concat(unitSettings.stream(), Stream.of(lines)).toList());
+    }
+
+    /** Under systemd, lets the process write only to these existing folders, and leaves it the capabilities to read files and bind low ports. */
+    public Service confinedTo(Path... writable) {
+        return withUnitSettings(
+                "CapabilityBoundingSet=CAP_NET_BIND_SERVICE CAP_DAC_READ_SEARCH",
+                "NoNewPrivileges=yes",
+                "ProtectSystem=strict",
+                "ProtectHome=read-only",
+                "PrivateTmp=yes",
+                "PrivateDevices=yes",
+                "ProtectControlGroups=yes",
+                "ProtectKernelModules=yes",
+                "ProtectKernelTunables=yes",
+                "RestrictNamespaces=yes",
+                "SystemCallFilter=@system-service",
+                "SystemCallErrorNumber=EPERM",
+                "LimitCORE=0",
+                "ReadWritePaths="
+                        + Stream.of(writable)
+                                .map(path -> UnitFile.quoted(path.toString()))
+                                .collect(Collectors.joining(" ")));
+    }
+}

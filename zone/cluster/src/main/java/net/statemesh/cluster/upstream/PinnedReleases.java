@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.cluster.upstream;
+
+import java.net.URI;
+import java.util.List;
+
+/** The upstream releases for linux/amd64 that this version of StateMesh downloads. */
+public final class PinnedReleases {
+    private static final String KUBERNETES = "https://dl.k8s.io/release/v1.34.10/bin/linux/amd64/";
+    private static final String ETCD =
+            "https://github.com/etcd-io/etcd/releases/download/v3.5.29/etcd-v3.5.29-linux-amd64.tar.gz";
+
+    /** Kubernetes publishes each checksum at the file's URL plus {@code .sha256}, and etcd in the release's {@code SHA256SUMS}. */
+    static final List<Artifact> ARTIFACTS = List.of(
+            new Artifact(
+                    URI.create(ETCD),
+                    "7692f812db0bfeee3a731c45046864cf729e552bad82ce7cb5b507053d033267",
+                    List.of("etcd", "etcdctl", "etcdutl")),
+            kubernetes("kube-apiserver", "daef57d947b3f9cf3058e7c9635339ee4a54de7ff2c7d94e0c5721280e088396"),
+            kubernetes("kube-controller-manager", "2096d333229562714e9ea683eeb745d36b49e0d48d871a8f64892bf349c9294b"),
+            kubernetes("kubelet", "59669fd1233989fda877aa8a785bd56d4c73e739afcd90596c62e0172af2738c"));
+
+    private PinnedReleases() {}
+
+    /** Returns the executables of control machines and of nodes. */
+    public static List<String> programs() {
+        return ARTIFACTS.stream()
+                .flatMap(artifact -> artifact.programs().stream())
+                .toList();
+    }
+
+    private static Artifact kubernetes(String program, String sha256) {
+        return new Artifact(URI.create(KUBERNETES + program), sha256, List.of(program));
+    }
+}
