@@ -39,6 +39,17 @@
     </dependency>
     <dependency>
       <groupId>net.statemesh</groupId>
+      <artifactId>network</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>net.statemesh</groupId>
+      <artifactId>network</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>net.statemesh</groupId>
       <artifactId>health</artifactId>
     </dependency>
     <dependency>

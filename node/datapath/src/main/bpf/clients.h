@@ -18,11 +18,6 @@ struct introduction {
     __be16 replica_port;
 };
 
-static __always_inline bool is_beyond_zone(const struct node *node, __be32 address)
-{
-    return (address & node->zone_mask) != node->zone && !is_node(node, address);
-}
-
 /* Whether a datagram of a node is an introduction, which ends here. No client passes for somebody in the zone: pods believe those addresses. */
 static __noinline bool take_introduction(struct __sk_buff *skb, __u32 link, const struct node *node,
                                          const struct packet *packet)

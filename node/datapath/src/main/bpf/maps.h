@@ -10,8 +10,8 @@ enum peer { EVERYONE, PODS, OUTSIDE };
 enum icmp { ICMP_UNREACHABLE = 3, ICMP_REDIRECT = 5, ICMP_TIME_EXCEEDED = 11, ICMP_PARAMETER_PROBLEM = 12 };
 /* Whom a pod talks to, as the bill tells them apart. */
 enum traffic { PROJECT, ZONE, INTERNET, KINDS_OF_TRAFFIC };
-/* Why a packet was kept back: no rule lets it in or out, or the pod asks for more names than its share. */
-enum refused { INCOMING, OUTGOING, TOO_MANY_QUESTIONS };
+/* Why a packet was dropped: by a policy in either direction, or by a limit of perimeter.h. */
+enum refused { INCOMING, OUTGOING, TOO_MANY_QUESTIONS, BLOCKED_RANGE, BLOCKED_MAIL, TOO_MANY_CONNECTIONS };
 
 /* The node and its zone; addresses in network order. */
 struct node {
@@ -19,6 +19,16 @@ struct node {
     __be32 nodes, nodes_mask;
     __be32 gateway;
     __be32 services, services_mask;
+    __be32 address;
+    __be32 trusted, trusted_mask;
+    __be32 api;
+    __u32 allows_smtp;
+    __u32 connection_interval_ns;
+};
+
+struct prefix {
+    __u32 bits;
+    __be32 address;
 };
 
 struct pod {
@@ -170,7 +180,8 @@ struct refusal {
         __type(value, values);                                                                                         \
     } name SEC(".maps")
 
-MAP(nodes, BPF_MAP_TYPE_ARRAY, __u32, struct node, 1, 0);
+MAP(place, BPF_MAP_TYPE_ARRAY, __u32, struct node, 1, 0); /* earlier versions have pinned a smaller one as `nodes` */
+MAP(blocked, BPF_MAP_TYPE_LPM_TRIE, struct prefix, __u8, 16384, BPF_F_NO_PREALLOC);
 MAP(changes, BPF_MAP_TYPE_ARRAY, __u32, __u32, 1, 0); /* another number after each change of the maps below */
 MAP(pods, BPF_MAP_TYPE_HASH, __u32, struct pod, 4096, BPF_F_NO_PREALLOC);
 MAP(nearby, BPF_MAP_TYPE_HASH, __be32, struct near, 4096, BPF_F_NO_PREALLOC);
@@ -187,6 +198,7 @@ MAP(clients, BPF_MAP_TYPE_LRU_HASH, struct flow, struct state, 32768, 0); /* two
 MAP(fragments, BPF_MAP_TYPE_LRU_HASH, struct fragment, __be32, 4096, 0);
 MAP(ways, BPF_MAP_TYPE_LRU_HASH, struct like, struct way, 65536, 0);
 MAP(questions, BPF_MAP_TYPE_LRU_HASH, __u32, __u64, 4096, 0);
+MAP(connections, BPF_MAP_TYPE_LRU_HASH, __u32, __u64, 4096, 0);
 MAP(counters, BPF_MAP_TYPE_PERCPU_ARRAY, __u32, struct traffic_bytes, 1024, 0);
 MAP(traffic, BPF_MAP_TYPE_PERCPU_HASH, __u32, struct traffic_bytes, 4096, BPF_F_NO_PREALLOC); /* of earlier versions */
 MAP(refusals, BPF_MAP_TYPE_LRU_HASH, struct refusal, __u64, 1024, 0);

@@ -1,20 +1,28 @@
 // SPDX-License-Identifier: GPL-2.0-only OR MIT
 /* Who may talk to whom. */
 #pragma once
-#include "packet.h"
+#include "perimeter.h"
 
 #define MAX_RULES 256
 #define DNS_PORT 53
-#define QUESTIONS_A_SECOND 2000
-#define QUESTIONS_AT_ONCE 2000
-#define SECOND_NS 1000000000ULL
 #define TCP_IDLE_NS (6 * 3600 * SECOND_NS)
 #define OTHER_IDLE_NS (180 * SECOND_NS)
 
-/* The node itself and its fellows, from whose addresses probes and routed requests come. */
+/* Any machine of the zone. */
 static __always_inline bool is_node(const struct node *node, __be32 address)
 {
     return address == node->gateway || (address & node->nodes_mask) == node->nodes;
+}
+
+/* This node, which sends probes, and the control machines and routers. Other nodes belong to other operators. */
+static __always_inline bool is_trusted(const struct node *node, __be32 address)
+{
+    return address == node->gateway || address == node->address || (address & node->trusted_mask) == node->trusted;
+}
+
+static __always_inline bool is_beyond_zone(const struct node *node, __be32 address)
+{
+    return (address & node->zone_mask) != node->zone && !is_node(node, address);
 }
 
 /*
@@ -26,7 +34,7 @@ __noinline int allows(__u64 ruleset, __u32 remote, __u32 protocol, __u32 port)
     if (ruleset == 0)
         return 1;
     __u32 first = 0;
-    struct node *node = bpf_map_lookup_elem(&nodes, &first);
+    struct node *node = bpf_map_lookup_elem(&place, &first);
     if (!node)
         return 0;
     struct identity *found = bpf_map_lookup_elem(&groups, &remote);
@@ -66,12 +74,12 @@ static __always_inline int refuse(__u32 link, __be32 remote, __u8 protocol, __u1
 }
 
 /*
- * The API server is beside the nodes, behind the first address for Services. Policies are written for the port of that Service as often as
+ * The API server runs on a trusted machine, behind its own Service. Policies are written for the port of that Service as often as
  * for the server's own, which they cannot know.
  */
 static __always_inline bool asks_api(const struct pod *pod, const struct node *node, const struct flow *flow, const struct target *as)
 {
-    return pod->reaches_api && as->address == node->services && flow->protocol == IPPROTO_TCP
+    return pod->reaches_api && as->address == node->api && flow->protocol == IPPROTO_TCP
         && (allows(pod->egress, flow->remote, IPPROTO_TCP, bpf_ntohs(as->port))
             || allows(pod->egress, flow->remote, IPPROTO_TCP, bpf_ntohs(flow->remote_port)));
 }
@@ -105,11 +113,13 @@ static __always_inline int decide(__u32 link, const struct pod *pod, const struc
     }
     __u16 port = bpf_ntohs(packet->target_port);
     bool allowed;
-    if (is_node(node, flow.remote)) {
+    if (is_trusted(node, flow.remote)) {
         /* of a node, pods need names and the API; at port 0 it says for a Service that nobody is there */
         allowed = !outgoing || packet->protocol == IPPROTO_ICMP || (port == 0 && as->address)
             || (port == DNS_PORT && (packet->protocol == IPPROTO_UDP || packet->protocol == IPPROTO_TCP))
             || asks_api(pod, node, &flow, as);
+    } else if (is_node(node, flow.remote)) {
+        allowed = !outgoing && allows(pod->ingress, flow.remote, packet->protocol, port);
     } else {
         allowed = allows(outgoing ? pod->egress : pod->ingress, flow.remote, packet->protocol, port);
         /* a connection that `flows` has forgotten goes on if it could begin now, whoever began it */
@@ -119,27 +129,15 @@ static __always_inline int decide(__u32 link, const struct pod *pod, const struc
     }
     if (!allowed)
         return refuse(link, flow.remote, packet->protocol, port, outgoing ? OUTGOING : INCOMING);
+    if (outgoing && is_beyond_zone(node, flow.remote)) {
+        if (is_blocked_mail(node, packet))
+            return refuse(link, flow.remote, packet->protocol, port, BLOCKED_MAIL);
+        /* one record for each pod, so that a scan does not evict the records of others */
+        if (connects_too_often(link, node))
+            return refuse(link, 0, 0, 0, TOO_MANY_CONNECTIONS);
+    }
     if (outgoing)
         state.as = *as;
     bpf_map_update_elem(&flows, &flow, &state, BPF_ANY);
     return TC_ACT_OK;
-}
-
-/*
- * A node answers all its pods, so none may ask for more than its share. The value is when the next question is due if the pod asks at the
- * permitted rate; one that asks less may catch up.
- */
-static __always_inline bool asks_too_much(__u32 link)
-{
-    __u64 now = bpf_ktime_get_ns();
-    __u64 *due = bpf_map_lookup_elem(&questions, &link);
-    __u64 next = due && *due > now ? *due : now;
-    if (next > now + QUESTIONS_AT_ONCE * (SECOND_NS / QUESTIONS_A_SECOND))
-        return true;
-    next += SECOND_NS / QUESTIONS_A_SECOND;
-    if (due)
-        *due = next;
-    else
-        bpf_map_update_elem(&questions, &link, &next, BPF_ANY);
-    return false;
 }

@@ -30,7 +30,7 @@ __noinline int leave(struct __sk_buff *skb)
     }
     struct packet packet = {};
     __u32 first = 0;
-    struct node *node = bpf_map_lookup_elem(&nodes, &first);
+    struct node *node = bpf_map_lookup_elem(&place, &first);
     if (!node || ethernet.h_proto != bpf_htons(ETH_P_IP) || !read_packet(skb, &packet) || packet.source != pod->address)
         return TC_ACT_SHOT;
     if (packet.target_port == bpf_htons(DNS_PORT) && is_node(node, packet.target) && asks_too_much(link))
@@ -57,6 +57,9 @@ __noinline int leave(struct __sk_buff *skb)
     } else if (is_error(&packet) && is_beyond_zone(node, packet.target)) {
         error_to_router(skb, link, &packet);
     }
+    /* after the translation, because the endpoints of a Service can be any address */
+    if (is_beyond_zone(node, packet.target) && is_blocked(packet.target))
+        return refuse(link, packet.target, packet.protocol, bpf_ntohs(packet.target_port), BLOCKED_RANGE);
     int verdict = decide(link, pod, node, &packet, true, &as);
     if (verdict == TC_ACT_OK)
         add(pod->counter, true, traffic_with(pod, node, packet.target), wire_bytes(skb, packet.headers));
@@ -73,11 +76,11 @@ __noinline int enter(struct __sk_buff *skb, __u32 link)
         return TC_ACT_OK;
     struct packet packet = {};
     __u32 first = 0;
-    struct node *node = bpf_map_lookup_elem(&nodes, &first);
+    struct node *node = bpf_map_lookup_elem(&place, &first);
     /* a bridge sends to everybody what it cannot place */
     if (!node || skb->protocol != bpf_htons(ETH_P_IP) || !read_packet(skb, &packet) || packet.target != pod->address)
         return TC_ACT_SHOT;
-    bool may_be_relayed = packet.protocol == IPPROTO_UDP && !packet.follows && is_node(node, packet.source);
+    bool may_be_relayed = packet.protocol == IPPROTO_UDP && !packet.follows && is_trusted(node, packet.source);
     if (may_be_relayed && take_introduction(skb, link, node, &packet))
         return TC_ACT_SHOT;
     struct target as = {};

@@ -111,7 +111,7 @@ static __noinline void remember(const struct __sk_buff *skb, const struct like *
     __u32 link = near->link;
     struct pod *pod = bpf_map_lookup_elem(&pods, &like->link);
     struct pod *other = bpf_map_lookup_elem(&pods, &link);
-    struct node *node = bpf_map_lookup_elem(&nodes, &first);
+    struct node *node = bpf_map_lookup_elem(&place, &first);
     if (!pod || !other || !node || !read_like(skb, &now, &headers))
         return;
     struct way way = {

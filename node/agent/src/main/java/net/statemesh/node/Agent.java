@@ -9,7 +9,6 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import net.statemesh.api.error.StateMeshException;
@@ -32,7 +31,6 @@ import net.statemesh.node.housekeeping.VolumeUpdates;
 import net.statemesh.node.image.ImagePull;
 import net.statemesh.node.kube.KubernetesApi;
 import net.statemesh.node.kube.NodeApi;
-import net.statemesh.node.network.Bandwidth;
 import net.statemesh.node.network.CniConfig;
 import net.statemesh.node.network.PodLinks;
 import net.statemesh.node.network.RouteTable;
@@ -81,7 +79,7 @@ public final class Agent implements AutoCloseable {
 
     private final Parts parts = new Parts();
     private int port;
-    private @Nullable NodeWalls walls;
+    private volatile @Nullable NodeWalls walls;
 
     private Agent() {}
 
@@ -137,7 +135,7 @@ public final class Agent implements AutoCloseable {
                 clock,
                 config.address(),
                 capacity,
-                network(dns, runtime, isolation));
+                network(dns, isolation));
         PodWorkers pods = new PodWorkers(services, new Checkpoints(paths));
         NodeWalls walls = parts.keep(new NodeWalls(
                 NodeWalls.place(config.podCidr(), config.address()),
@@ -198,20 +196,30 @@ public final class Agent implements AutoCloseable {
         api.followPolicies(walls);
     }
 
-    private static PodLinks podLinks(AgentConfig config) {
+    private PodLinks podLinks(AgentConfig config) {
         Path socket = config.containerdSocket()
                 .resolveSibling(config.containerdSocket().getFileName() + ".cni");
         Ipv4Range range = Ipv4Range.of(config.podCidr());
         PodLinks links = new PodLinks(
                 new NodeLinks(range, Uplink.mtuBytes(config.address())),
                 new PodAddresses(config.stateDirectory().resolve("addresses/statemesh"), range),
-                socket);
+                socket,
+                (_, podUid, link) -> walls().protect(podUid, link));
         CniConfig.write(config.cniConfDirectory(), socket);
         return links;
     }
 
+    /** containerd may still be creating a sandbox for the previous agent while this one starts. */
+    private NodeWalls walls() {
+        NodeWalls opened = walls;
+        if (opened == null) {
+            throw new StateMeshException(NodeErrors.NETWORK, "the agent is still starting.", List.of(), List.of());
+        }
+        return opened;
+    }
+
     /** Pods are connected when everything has been opened. */
-    private PodNetwork network(NodeDns dns, ContainerRuntime runtime, IsolationGuard isolation) {
+    private PodNetwork network(NodeDns dns, IsolationGuard isolation) {
         return new PodNetwork() {
             @Override
             public Optional<String> refusal(Pod pod) {
@@ -240,8 +248,7 @@ public final class Agent implements AutoCloseable {
 
             @Override
             public void connected(Pod pod, String sandboxId) {
-                Objects.requireNonNull(walls).connected(pod, sandboxId);
-                Bandwidth.limit(pod, () -> runtime.link(sandboxId).orElseThrow());
+                walls().connected(pod, sandboxId);
             }
         };
     }
@@ -257,14 +264,14 @@ public final class Agent implements AutoCloseable {
                 port,
                 config.podCidr(),
                 NodeDescription.labels(config, found),
-                NodeDescription.annotations(found, Objects.requireNonNull(walls).stand()),
+                NodeDescription.annotations(found, walls().stand()),
                 capacity,
                 version.name() + "://" + version.version(),
                 found.kernel(),
                 found.osName(),
                 MachineIds.machine(),
                 MachineIds.boot(),
-                walls.failure());
+                walls().failure());
     }
 
     /** Port of the kubelet API, also when the configuration left the choice to the system. */

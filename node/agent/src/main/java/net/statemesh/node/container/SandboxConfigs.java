@@ -57,8 +57,9 @@ public final class SandboxConfigs {
                         .setCgroupParent(cgroupParent)
                         .putAllSysctls(sysctls(spec.getSecurityContext()))
                         .setSecurityContext(security));
-        return config.setDnsConfig(("None".equals(spec.getDnsPolicy()) ? Resolver.NONE : resolver)
-                        .with(Objects.requireNonNullElseGet(spec.getDnsConfig(), PodDNSConfig::new)))
+        return config.setDnsConfig(DnsConfigs.of(
+                        "None".equals(spec.getDnsPolicy()) ? Resolver.NONE : resolver,
+                        Objects.requireNonNullElseGet(spec.getDnsConfig(), PodDNSConfig::new)))
                 .build();
     }
 

@@ -32,6 +32,7 @@ public final class PodWorkers implements NodeApi.PodListener {
     /** What the API has bound to this node, whether a worker looks after it or not. */
     private final Map<String, Pod> bound = new ConcurrentHashMap<>();
 
+    private boolean abandoned;
     private volatile boolean listed;
     private volatile Map<String, PodGlance> lastGlances = Map.of();
 
@@ -55,7 +56,10 @@ public final class PodWorkers implements NodeApi.PodListener {
         bound.put(pod.getMetadata().getUid(), pod);
         PodWorker worker = workers.get(pod.getMetadata().getUid());
         if (worker == null) {
-            worker = worker(pod, admission.refusal(pod, placed()));
+            worker = worker(pod, admission.refusal(pod, placed())).orElse(null);
+        }
+        if (worker == null) {
+            return;
         }
         worker.changed(pod);
         if (!worker.isRefused()) {
@@ -134,7 +138,7 @@ public final class PodWorkers implements NodeApi.PodListener {
                 .forEach(glance -> {
                     LOG.info("pod={}/{} runs here and nobody knows it: removing", glance.namespace(), glance.name());
                     worker(Strangers.pod(glance, node.runtime().observe(glance.podUid())), Optional.empty())
-                            .gone();
+                            .ifPresent(PodWorker::gone);
                 });
     }
 
@@ -161,17 +165,22 @@ public final class PodWorkers implements NodeApi.PodListener {
         return listed;
     }
 
-    /** Ends all workers; pods stay as they are. */
-    public void abandon() {
+    /** Ends all workers and starts no new ones; pods stay as they are. */
+    public synchronized void abandon() {
+        abandoned = true;
         workers.values().forEach(PodWorker::abandon);
     }
 
-    private PodWorker worker(Pod pod, Optional<Refusal> refused) {
-        return workers.computeIfAbsent(pod.getMetadata().getUid(), uid -> {
+    /** Empty after {@link #abandon()}, when updates from the API may still arrive. */
+    private synchronized Optional<PodWorker> worker(Pod pod, Optional<Refusal> refused) {
+        if (abandoned) {
+            return Optional.empty();
+        }
+        return Optional.of(workers.computeIfAbsent(pod.getMetadata().getUid(), uid -> {
             PodWorker worker = new PodWorker(pod, refused, node, this::ended);
             worker.start();
             return worker;
-        });
+        }));
     }
 
     private void ended(String uid) {

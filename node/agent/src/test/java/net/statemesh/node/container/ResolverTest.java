@@ -28,7 +28,7 @@ class ResolverTest {
                 .addNewOption("timeout", "5")
                 .addNewOption("use-vc", null)
                 .build();
-        assertThat(NODE.with(more))
+        assertThat(DnsConfigs.of(NODE, more))
                 .isEqualTo(DNSConfig.newBuilder()
                         .addAllServers(List.of("10.0.0.53", "10.0.0.54", "10.0.0.55"))
                         .addAllSearches(List.of("example.com", "corp.example.com", "shop.example"))
@@ -38,8 +38,8 @@ class ResolverTest {
 
     @Test
     void oneOptionLeavesTheServersWhereTheyAre() {
-        DNSConfig config =
-                NODE.with(new PodDNSConfigBuilder().addNewOption("ndots", "2").build());
+        DNSConfig config = DnsConfigs.of(
+                NODE, new PodDNSConfigBuilder().addNewOption("ndots", "2").build());
         assertThat(config.getServersList()).containsExactly("10.0.0.53", "10.0.0.54");
     }
 }

@@ -102,11 +102,9 @@ class PodWorkersTest {
 
     @AfterEach
     void stop() {
-        // A status update that is still on its way starts a new worker, which could write while its folder is removed.
-        await().atMost(LIMIT).until(() -> {
-            workers.abandon();
-            return workers.all().isEmpty();
-        });
+        workers.abandon();
+        // else they may still write when their folder is removed
+        await().atMost(LIMIT).until(() -> workers.all().isEmpty());
         events.close();
         http.close();
     }

@@ -106,11 +106,8 @@ class UnisolatedNodeTest {
     @AfterEach
     void stop() {
         guard.close();
-        // A status update that is still on its way starts a new worker, which could write while its folder is removed.
-        await().atMost(LIMIT).until(() -> {
-            workers.abandon();
-            return workers.all().isEmpty();
-        });
+        workers.abandon();
+        await().atMost(LIMIT).until(() -> workers.all().isEmpty());
         events.close();
         http.close();
     }

@@ -7,13 +7,16 @@ import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import net.statemesh.datapath.kernel.Refused.Cause;
 import net.statemesh.datapath.policy.PodGroup;
 import net.statemesh.datapath.policy.PolicyCompiler.Walls;
 import net.statemesh.datapath.policy.Rule;
@@ -37,7 +40,11 @@ public final class Datapath {
     private static final int PODS = 1;
     private static final int OUTSIDE = 2;
     private static final int INCOMING = 0;
-    private static final int TOO_MANY_QUESTIONS = 2;
+    private static final int PLACE_BYTES = 52;
+
+    /** In the order of {@code enum refused}. */
+    private static final List<Cause> CAUSES =
+            List.of(Cause.POLICY, Cause.POLICY, Cause.DNS_RATE, Cause.BLOCKED_RANGE, Cause.SMTP, Cause.CONNECTION_RATE);
 
     private final Hooks hooks;
     private final int fromPod;
@@ -49,6 +56,7 @@ public final class Datapath {
     private final KernelMap members;
     private final KernelMap rules;
     private final KernelMap refusals;
+    private final KernelMap blocked;
     private final TrafficCounters traffic;
     private final ServiceMaps services;
 
@@ -58,6 +66,11 @@ public final class Datapath {
      * @param pins folder on a BPF file system
      */
     public Datapath(Path pins, Place place) {
+        this(pins, place, Perimeter.ofLocalZone(place));
+    }
+
+    /** The same for a node that does not trust all other nodes. */
+    public Datapath(Path pins, Place place, Perimeter perimeter) {
         Libbpf libbpf = new Libbpf();
         hooks = new Hooks(libbpf, pins.resolve("links"));
         LoadedObject object = new LoadedObject(libbpf, OBJECT, pins.resolve(LAYOUT));
@@ -79,7 +92,8 @@ public final class Datapath {
                 processors,
                 pods.present());
         services = new ServiceMaps(object::map);
-        object.map("nodes", 4, 28).put(Map.of(Layout.number(0), place(place)));
+        blocked = object.map("blocked", 8, 1);
+        object.map("place", 4, PLACE_BYTES).put(Map.of(Layout.number(0), place(place, perimeter)));
         forgetEarlier(pins);
     }
 
@@ -154,6 +168,19 @@ public final class Datapath {
         tellChange();
     }
 
+    /** Replaces the ranges outside the zone that no pod may reach. This also cuts established connections. */
+    public synchronized void block(Collection<Ipv4Range> ranges) {
+        Map<ByteBuffer, ByteBuffer> wanted = new HashMap<>();
+        ranges.forEach(range -> wanted.put(
+                Layout.struct(8)
+                        .putInt(range.prefix())
+                        .put(Layout.network(range.first()))
+                        .flip(),
+                Layout.struct(1).put((byte) 1).flip()));
+        blocked.put(wanted);
+        blocked.keepOnly(wanted);
+    }
+
     /** What pods have sent and received, by the index of their link. */
     public synchronized Map<Integer, Traffic> traffic() {
         return traffic.read();
@@ -176,7 +203,7 @@ public final class Datapath {
                     port,
                     protocol,
                     why != INCOMING,
-                    why == TOO_MANY_QUESTIONS,
+                    CAUSES.get(why),
                     count.duplicate().order(ByteOrder.nativeOrder()).getLong()));
         });
         return found;
@@ -262,12 +289,17 @@ public final class Datapath {
                 .flip();
     }
 
-    private static ByteBuffer place(Place place) {
-        return Layout.struct(28)
+    private static ByteBuffer place(Place place, Perimeter perimeter) {
+        return Layout.struct(PLACE_BYTES)
                 .put(Layout.range(place.zone()))
                 .put(Layout.range(place.nodes()))
                 .put(Layout.network(place.gateway().first()))
                 .put(Layout.range(place.services()))
+                .put(Layout.network(perimeter.address().first()))
+                .put(Layout.range(perimeter.trusted()))
+                .put(Layout.network(perimeter.apiService().first()))
+                .putInt(perimeter.allowsSmtp() ? 1 : 0)
+                .putInt((int) (TimeUnit.SECONDS.toNanos(1) / perimeter.connectionsPerSecond()))
                 .flip();
     }
 

@@ -2,18 +2,35 @@
 package net.statemesh.datapath.kernel;
 
 /**
- * Packets that a wall kept back.
+ * Packets that the datapath dropped.
  *
- * @param link of the pod whose wall it was
+ * @param link the index of the pod's interface
  * @param remote the other address
- * @param port that was to be reached
- * @param protocol number of IANA
+ * @param port the destination port
+ * @param protocol the IANA protocol number
  * @param isOutgoing whether the pod sent them
- * @param isTooMuch whether the pod may reach that port, but not as often
  */
-public record Refused(
-        int link, String remote, int port, int protocol, boolean isOutgoing, boolean isTooMuch, long packets) {
+public record Refused(int link, String remote, int port, int protocol, boolean isOutgoing, Cause cause, long packets) {
+    /** The rule that dropped the packets. */
+    public enum Cause {
+        POLICY,
+        DNS_RATE,
+        BLOCKED_RANGE,
+        SMTP,
+        CONNECTION_RATE
+    }
+
+    public Refused(
+            int link, String remote, int port, int protocol, boolean isOutgoing, boolean isTooMuch, long packets) {
+        this(link, remote, port, protocol, isOutgoing, isTooMuch ? Cause.DNS_RATE : Cause.POLICY, packets);
+    }
+
     public Refused(int link, String remote, int port, int protocol, boolean isOutgoing, long packets) {
-        this(link, remote, port, protocol, isOutgoing, false, packets);
+        this(link, remote, port, protocol, isOutgoing, Cause.POLICY, packets);
+    }
+
+    /** Whether the pod may reach that port, but not as often. */
+    public boolean isTooMuch() {
+        return cause == Cause.DNS_RATE || cause == Cause.CONNECTION_RATE;
     }
 }

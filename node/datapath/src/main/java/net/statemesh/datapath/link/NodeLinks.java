@@ -64,6 +64,15 @@ public final class NodeLinks {
         }
     }
 
+    /** Removes the address and the route of {@link #prepare()}, if they exist. Forwarding stays on, because other software may need it. */
+    public void removeGateway() {
+        run(List.of("ip", "-batch", "-"), """
+                address flush dev lo to %s/32
+                route replace unreachable %2$s metric %3$d
+                route delete unreachable %2$s metric %3$d
+                """.formatted(gateway, pods, LAST));
+    }
+
     /**
      * Gives a pod its link.
      *

@@ -1,0 +1,119 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.node.host;
+
+import java.util.List;
+import net.statemesh.api.error.StateMeshException;
+import net.statemesh.api.node.ZoneAddresses;
+import net.statemesh.node.NodeErrors;
+import net.statemesh.node.process.SystemCommand;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The nftables table of a node. It masquerades pods, keeps the mesh apart from the operator's networks, and closes the machine's own ports
+ * to other operators. It leaves traffic that has nothing to do with the zone alone. The limits on what pods may reach are in the eBPF programs,
+ * where {@code nft flush ruleset} cannot remove them.
+ */
+public final class HostFirewall {
+    private static final String TABLE = "ip statemesh-network";
+
+    /** Adding the table first lets the deletion succeed if there is none. */
+    private static final String REMOVAL = "add table " + TABLE + "\ndelete table " + TABLE + "\n";
+
+    /** Bounds one pod's share of the machine's connection tracking table. */
+    private static final int MAX_CONNECTIONS_PER_POD = 8192;
+
+    private static final String CHAINS = """
+            set connections { type ipv4_addr; flags dynamic; size 256; }
+            chain arriving {
+                type filter hook prerouting priority raw;
+                iifname $mesh ip daddr != { $node, $pods } counter drop
+                ip saddr $pods iifname "veth*" ip daddr $zone ip daddr != { $node, $gateway } notrack
+                ip saddr $pods iifname "veth*" accept
+                iifname $mesh ip daddr $pods notrack
+                iifname $mesh accept
+                iifname "lo" accept
+                ip saddr $zone counter drop
+                ip daddr $zone counter drop
+            }
+            chain to_host {
+                type filter hook input priority filter - 10;
+                ip saddr $pods iifname "veth*" ip daddr != { $node, $gateway } counter drop
+                iifname != $mesh accept
+                ct state established,related accept
+                ip saddr $control accept
+                ip saddr $machines ip protocol icmp accept
+                ip saddr $machines udp dport { 10250, 21830-21836 } accept comment "health protocol and mesh probes"
+                ip saddr $machines tcp dport { 10270, 10271 } accept comment "volume replication"
+                counter drop
+            }
+            chain through_host {
+                type filter hook forward priority filter - 10;
+                iifname $mesh ip daddr != $pods counter drop comment "ports that other software redirects"
+                ip saddr != $pods accept
+                ct status dnat counter drop
+                oifname $mesh accept
+                ip daddr $pods accept
+                ip daddr $zone counter drop comment "never in plaintext by the default route"
+                ct state invalid counter drop comment "would leave without masquerading"
+                ct state new add @connections { ip saddr ct count over %d } counter drop
+                tcp flags syn tcp option maxseg size set rt mtu
+            }
+            chain leaving {
+                type nat hook postrouting priority srcnat;
+                ip saddr $pods ip daddr != $zone masquerade fully-random
+            }
+            """.formatted(MAX_CONNECTIONS_PER_POD);
+
+    private static final Logger LOG = LoggerFactory.getLogger(HostFirewall.class);
+
+    private final String rules;
+
+    public HostFirewall(NodeAddresses node) {
+        ZoneAddresses zone = node.zone();
+        rules = REMOVAL
+                + """
+                define mesh = "smesh*"
+                define zone = %s
+                define machines = %s
+                define control = %s
+                define node = %s
+                define gateway = %s
+                define pods = %s
+                table %s {
+                %s}
+                """.formatted(
+                                zone.range(),
+                                zone.machines(),
+                                zone.control(),
+                                node.address(),
+                                node.gateway(),
+                                node.pods(),
+                                TABLE,
+                                CHAINS);
+    }
+
+    /** Replaces the table in one transaction. */
+    public void install() {
+        apply(rules);
+    }
+
+    /** Installs the table again if it is gone, as it is after a reload of the machine's own firewall. */
+    public void repair() {
+        try {
+            SystemCommand.run(NodeErrors.NETWORK, List.of("nft", "list chain " + TABLE + " leaving"));
+        } catch (StateMeshException e) {
+            LOG.warn("the nftables table {} is missing and will be installed again", TABLE);
+            install();
+        }
+    }
+
+    /** Removes the table if it exists. */
+    public static void remove() {
+        apply(REMOVAL);
+    }
+
+    private static void apply(String script) {
+        SystemCommand.run(NodeErrors.NETWORK, List.of("nft", "-f", "-"), script);
+    }
+}

@@ -1,0 +1,32 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.node.kube;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
+import io.fabric8.kubernetes.client.informers.cache.BasicItemStore;
+import io.fabric8.kubernetes.client.informers.cache.Cache;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/** Objects without what no agent reads, which is most of their memory: every agent has all Services of its zone. */
+final class LeanStore<T extends HasMetadata> extends BasicItemStore<T> {
+    LeanStore() {
+        super(Cache::metaNamespaceKeyFunc);
+    }
+
+    @Override
+    public T put(String key, T object) {
+        ObjectMeta metadata = object.getMetadata();
+        metadata.setManagedFields(List.of());
+        metadata.setAnnotations(Map.of());
+        metadata.setOwnerReferences(List.of());
+        if (object instanceof EndpointSlice slice) {
+            // Upstream Kubernetes sends null for these lists while a Service has no pods.
+            slice.setEndpoints(Objects.requireNonNullElse(slice.getEndpoints(), List.of()));
+            slice.setPorts(Objects.requireNonNullElse(slice.getPorts(), List.of()));
+        }
+        return super.put(key, object);
+    }
+}

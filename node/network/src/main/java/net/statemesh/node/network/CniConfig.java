@@ -1,0 +1,52 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.node.network;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import net.statemesh.machine.AtomicFile;
+import net.statemesh.node.state.PrivateFiles;
+
+/** Tells containerd that {@link CniPlugin} connects the pods of this node. */
+public final class CniConfig {
+    static final String VERSION = "0.4.0";
+    private static final String FILE = "10-statemesh.conflist";
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    private CniConfig() {}
+
+    /** Where the plugin is, beside the configuration. */
+    public static Path programs(Path directory) {
+        return directory.resolve("bin");
+    }
+
+    /** Writes both where containerd watches for them; {@code socket} is where the plugin finds the agent. */
+    public static void write(Path directory, Path socket) {
+        Path programs = PrivateFiles.directory(programs(directory));
+        CniPlugin.files(socket)
+                .forEach((name, content) -> PrivateFiles.replace(programs.resolve(name), content, AtomicFile.PROGRAM));
+        PrivateFiles.replace(directory.resolve(FILE), render().getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Removes both, if they exist. */
+    public static void remove(Path directory) throws IOException {
+        Files.deleteIfExists(directory.resolve(FILE));
+        Files.deleteIfExists(programs(directory).resolve(CniPlugin.NAME));
+        Files.deleteIfExists(programs(directory).resolve(CniPlugin.LOOPBACK));
+    }
+
+    static String render() {
+        ObjectNode list = JSON.createObjectNode().put("cniVersion", VERSION).put("name", "statemesh");
+        list.putArray("plugins").addObject().put("type", CniPlugin.NAME);
+        try {
+            return JSON.writerWithDefaultPrettyPrinter().writeValueAsString(list);
+        } catch (JsonProcessingException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

@@ -1,0 +1,15 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.node.network;
+
+import net.statemesh.node.cri.SandboxLink;
+
+/** Protects the interface of a sandbox during CNI ADD, so that the runtime never gets an unfiltered one. */
+@FunctionalInterface
+public interface SandboxGuard {
+    /**
+     * Applies the pod's network policies and bandwidth limits. If it throws, the interface is removed and the sandbox fails.
+     *
+     * @param podUid empty if the runtime did not send it
+     */
+    void protect(String sandboxId, String podUid, SandboxLink link);
+}

@@ -1,0 +1,49 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.node.process;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import net.statemesh.api.error.ErrorCode;
+import net.statemesh.api.error.StateMeshException;
+import net.statemesh.machine.SystemProgram;
+
+/** A command that ends within seconds, such as {@code ip} or {@code mount}. */
+public final class SystemCommand {
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+    private static final int MAX_OUTPUT_BYTES = 4_096;
+
+    private SystemCommand() {}
+
+    /** Runs the command; when it fails, throws {@code code} with what the command said. */
+    public static void run(ErrorCode code, List<String> command) {
+        run(code, command, "");
+    }
+
+    /** The same, with text on its standard input. */
+    public static void run(ErrorCode code, List<String> command, String input) {
+        try {
+            SystemProgram.Result ended = SystemProgram.of(command)
+                    .input(input)
+                    .limit(TIMEOUT)
+                    .keep(MAX_OUTPUT_BYTES)
+                    .run();
+            if (ended.late()) {
+                throw failed(code, command, "did not finish within " + TIMEOUT.toSeconds() + " s");
+            }
+            if (!ended.succeeded()) {
+                throw failed(code, command, ended.output().strip());
+            }
+        } catch (IOException e) {
+            throw failed(code, command, String.valueOf(e.getMessage()));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw failed(code, command, "interrupted");
+        }
+    }
+
+    private static StateMeshException failed(ErrorCode code, List<String> command, String why) {
+        return new StateMeshException(
+                code, "'" + String.join(" ", command) + "' failed: " + why, List.of(why), List.of());
+    }
+}

@@ -1,0 +1,54 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.node.service;
+
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.informers.cache.Cache;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import net.statemesh.node.kube.NodeApi;
+import org.jspecify.annotations.Nullable;
+
+/** The pods that are bound to this node. A new watch replaces the previous one only once it has listed all pods. */
+final class LocalPods {
+    private volatile @Nullable Map<String, Pod> byName;
+
+    boolean isListed() {
+        return byName != null;
+    }
+
+    Collection<Pod> all() {
+        Map<String, Pod> known = byName;
+        return known == null ? List.of() : List.copyOf(known.values());
+    }
+
+    boolean contains(String uid) {
+        return all().stream().anyMatch(pod -> uid.equals(pod.getMetadata().getUid()));
+    }
+
+    /** The listener for one watch, which calls {@code onChange} after each change. */
+    NodeApi.PodListener listener(Runnable onChange) {
+        Map<String, Pod> watched = new ConcurrentHashMap<>();
+        return new NodeApi.PodListener() {
+            @Override
+            public void changed(Pod pod) {
+                watched.put(Cache.metaNamespaceKeyFunc(pod), pod);
+                onChange.run();
+            }
+
+            @Override
+            public void gone(Pod pod) {
+                watched.remove(Cache.metaNamespaceKeyFunc(pod));
+                onChange.run();
+            }
+
+            @Override
+            public void listed(List<Pod> all) {
+                all.forEach(pod -> watched.putIfAbsent(Cache.metaNamespaceKeyFunc(pod), pod));
+                byName = watched;
+                onChange.run();
+            }
+        };
+    }
+}

@@ -1,0 +1,210 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.node.service;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.fabric8.kubernetes.client.Config;
+import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import net.statemesh.api.error.StateMeshException;
+import net.statemesh.daemon.Daemon;
+import net.statemesh.daemon.Metrics;
+import net.statemesh.daemon.StatusPages;
+import net.statemesh.daemon.StatusPages.Page;
+import net.statemesh.datapath.kernel.LinkNames;
+import net.statemesh.datapath.link.NodeLinks;
+import net.statemesh.datapath.link.PodAddresses;
+import net.statemesh.machine.Ipv4Range;
+import net.statemesh.machine.Parts;
+import net.statemesh.node.NodeErrors;
+import net.statemesh.node.cri.SandboxLink;
+import net.statemesh.node.dns.NodeDns;
+import net.statemesh.node.event.EventQueue;
+import net.statemesh.node.host.HostFirewall;
+import net.statemesh.node.host.HostNetworks;
+import net.statemesh.node.host.NodeAddresses;
+import net.statemesh.node.kube.NodeApi;
+import net.statemesh.node.network.CniConfig;
+import net.statemesh.node.network.PodLinks;
+import net.statemesh.node.usage.TrafficFigures;
+import net.statemesh.node.wall.PinFolder;
+import net.statemesh.node.wall.PodDatapath;
+
+/**
+ * The pod network beside an upstream kubelet: CNI, Services, network policies, DNS and traffic counters. It does not start unless every guard
+ * is in place. While it is stopped, running pods keep their connections and policies, and new pods do not start.
+ */
+public final class NetworkService implements AutoCloseable {
+    /** Serves {@code /readyz}, {@code /metrics} and {@code /traffic} at the node's mesh address. */
+    public static final int STATUS_PORT = 10_275;
+
+    /** The kubelet may learn of a pod before this service does. It retries a sandbox that fails. */
+    private static final Duration POD_TIMEOUT = Duration.ofSeconds(5);
+
+    /** Narrower paths are handled by MSS clamping and by ICMP errors from this node. */
+    private static final int POD_MTU_BYTES = 1500;
+
+    private static final Duration HOST_CHECK_INTERVAL = Duration.ofSeconds(2);
+    private static final String PINS = "bpf";
+    private static final String NOT_SYNCED =
+            "the network service has not yet read pods and network policies from the API server.";
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    private final Parts parts;
+    private final NetworkConfig config;
+    private final LocalPods pods = new LocalPods();
+    private final PodEvents events = new PodEvents();
+    private final NodeDns dns;
+    private final Sandboxes sandboxes;
+    private final PodDatapath datapath;
+
+    private NetworkService(NetworkConfig config, Parts parts) {
+        this.config = config;
+        this.parts = parts;
+        Path state = config.stateDirectory();
+        // The port also keeps a second instance from touching the state.
+        dns = parts.keep(ClusterDns.listen(
+                config.nodeName(),
+                config.zone(),
+                config.addresses().zone(),
+                config.addresses().address(),
+                state));
+        sandboxes = sandboxes(state);
+        // Compiling before the pods are listed would disconnect those that are running.
+        Supplier<Optional<Set<String>>> unprotected = () -> pods.isListed() ? Optional.of(Set.of()) : Optional.empty();
+        datapath = parts.keep(new PodDatapath(
+                config.place(),
+                config.perimeter(),
+                state.resolve(PINS),
+                sandboxes::links,
+                pods::all,
+                events,
+                unprotected));
+        datapath.failure().ifPresent(why -> {
+            throw new StateMeshException(
+                    NodeErrors.NETWORK,
+                    why,
+                    List.of(),
+                    List.of("run as root on Linux 5.15 or later, with libbpf installed"));
+        });
+    }
+
+    /**
+     * Starts once the mesh address exists, without waiting for the API server.
+     *
+     * @param access reads the node's current credentials; it may throw while there are none
+     */
+    public static NetworkService start(NetworkConfig config, Supplier<Config> access) throws IOException {
+        Parts parts = new Parts();
+        try {
+            NetworkService service = new NetworkService(config, parts);
+            service.guardHost();
+            parts.keep(new ApiConnection(config.nodeName(), access, service::subscribe));
+            service.serveCni();
+            service.serveStatus();
+            return service;
+        } catch (IOException | RuntimeException e) {
+            parts.close();
+            throw e;
+        }
+    }
+
+    /** Removes what a stopped service has left in the kernel and in containerd's directory. It can be repeated. */
+    public static void remove(Path stateDirectory, Path cniDirectory, Ipv4Range podRange) throws IOException {
+        CniConfig.remove(cniDirectory);
+        NodeLinks links = new NodeLinks(podRange, POD_MTU_BYTES);
+        sandboxes(stateDirectory)
+                .live()
+                .forEach(sandbox -> links.remove(sandbox.link().name()));
+        links.removeGateway();
+        PinFolder.unmount(stateDirectory.resolve(PINS));
+        HostFirewall.remove();
+    }
+
+    private static Sandboxes sandboxes(Path stateDirectory) {
+        return new Sandboxes(
+                stateDirectory.resolve("sandboxes.json"),
+                name -> LinkNames.index(name).isPresent());
+    }
+
+    private void guardHost() throws IOException {
+        HostFirewall firewall = new HostFirewall(config.addresses());
+        firewall.install();
+        blockHostNetworks();
+        parts.keep(Daemon.start("host-guard", Set.of(StateMeshException.class, IOException.class), () -> {
+            blockHostNetworks();
+            firewall.repair();
+            return HOST_CHECK_INTERVAL;
+        }));
+    }
+
+    private void blockHostNetworks() throws IOException {
+        datapath.block(config.egress().blocked(HostNetworks.read()));
+    }
+
+    private void subscribe(NodeApi api, Parts connection) {
+        events.sendTo(connection.keep(new EventQueue(api, config.nodeName(), Clock.systemUTC())));
+        api.followPods(pods.listener(datapath::refresh));
+        api.followPolicies(datapath);
+        api.followNodes(all -> {
+            dns.lostNodes().nodes(all);
+            datapath.nodes(all);
+        });
+        api.followServices((all, slices) -> {
+            dns.names(true).services(all, slices);
+            datapath.services(all, slices);
+        });
+    }
+
+    private void serveCni() {
+        NodeAddresses node = config.addresses();
+        PodAddresses addresses = new PodAddresses(config.stateDirectory().resolve("addresses"), node.pods());
+        addresses.keepOnly(sandboxes.live().map(Sandboxes.Sandbox::id).collect(Collectors.toSet()));
+        Path socket = config.stateDirectory().resolve("cni.sock").toAbsolutePath();
+        NodeLinks links = new NodeLinks(node.pods(), POD_MTU_BYTES);
+        parts.keep(new PodLinks(links, addresses, socket, this::protect));
+        CniConfig.write(config.cniDirectory(), socket);
+    }
+
+    private void protect(String sandboxId, String podUid, SandboxLink link) {
+        if (!Preconditions.holdsWithin(POD_TIMEOUT, () -> datapath.isSynced() && pods.contains(podUid))) {
+            String why =
+                    datapath.isSynced() ? "no pod with the UID '" + podUid + "' is bound to this node." : NOT_SYNCED;
+            throw new StateMeshException(NodeErrors.NETWORK, why, List.of(), List.of());
+        }
+        datapath.protect(podUid, link);
+        sandboxes.add(new Sandboxes.Sandbox(sandboxId, podUid, link));
+    }
+
+    private void serveStatus() throws IOException {
+        Metrics metrics = parts.keep(new Metrics(parts.keep(new TrafficFigures(datapath::traffic, pods::all))));
+        parts.keep(StatusPages.start(
+                new InetSocketAddress(config.addresses().address().toString(), STATUS_PORT),
+                Map.of(Metrics.PATH, metrics::page, "/readyz", this::readiness, "/traffic", this::traffic)));
+    }
+
+    private Page readiness() {
+        return datapath.isSynced() ? Page.verdict(true, "ok") : Page.verdict(false, NOT_SYNCED);
+    }
+
+    private Page traffic() {
+        return new Page(
+                HttpURLConnection.HTTP_OK,
+                "application/json",
+                JSON.valueToTree(datapath.traffic()).toString());
+    }
+
+    @Override
+    public void close() {
+        parts.close();
+    }
+}

@@ -1,0 +1,73 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.node.state;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.FileVisitResult;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.SimpleFileVisitor;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Set;
+import net.statemesh.machine.AtomicFile;
+import org.jspecify.annotations.NullMarked;
+
+/** Files and folders that only the agent's user may read. Failures are {@link UncheckedIOException}. */
+@NullMarked
+public final class PrivateFiles {
+    private PrivateFiles() {}
+
+    /** A folder of mode 0700; existing parents keep their mode. */
+    public static Path directory(Path path) {
+        return directory(path, "rwx------");
+    }
+
+    public static Path directory(Path path, String mode) {
+        try {
+            Files.createDirectories(path);
+            return Files.setPosixFilePermissions(path, PosixFilePermissions.fromString(mode));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Replaces a file as {@link AtomicFile} does. Mode 0600. */
+    public static void replace(Path path, byte[] content) {
+        replace(path, content, AtomicFile.OWNER_ONLY);
+    }
+
+    public static void replace(Path path, byte[] content, Set<PosixFilePermission> permissions) {
+        try {
+            AtomicFile.replace(path, content, permissions);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Removes a folder with all that is in it, without following links. What is already gone is fine. */
+    public static void removeTree(Path root) {
+        try {
+            Files.walkFileTree(root, new SimpleFileVisitor<>() {
+                @Override
+                public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
+                    Files.deleteIfExists(file);
+                    return FileVisitResult.CONTINUE;
+                }
+
+                @Override
+                public FileVisitResult postVisitDirectory(
+                        Path directory, @org.jspecify.annotations.Nullable IOException failure) throws IOException {
+                    Files.deleteIfExists(directory);
+                    return FileVisitResult.CONTINUE;
+                }
+            });
+        } catch (NoSuchFileException e) {
+            // already gone
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

@@ -1,0 +1,85 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.node.wall;
+
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.discovery.v1.EndpointPort;
+import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import net.statemesh.datapath.policy.PodGroup;
+
+/** Which pods a zone has, as far as network policies can tell them apart. Pure. */
+final class ZonePods {
+    /** On EndpointSlices that belong to no Service and carry the labels of their pods. */
+    private static final String MANAGED_BY = "endpointslice.kubernetes.io/managed-by";
+
+    private static final String POD_GROUPS = "pod-groups";
+
+    private ZonePods() {}
+
+    /** Slices that say which pods there are, and not where a Service leads. */
+    static List<EndpointSlice> members(Collection<EndpointSlice> slices) {
+        return slices.stream()
+                .filter(slice -> slice.getMetadata().getLabels() != null
+                        && POD_GROUPS.equals(slice.getMetadata().getLabels().get(MANAGED_BY)))
+                .toList();
+    }
+
+    /**
+     * Pods by what policies can tell of them.
+     *
+     * @param own pods of this node by address, of which the API may not have heard yet
+     */
+    static List<PodGroup> groups(Collection<EndpointSlice> members, Map<String, Pod> own) {
+        Map<Long, PodGroup> groups = new HashMap<>();
+        members.forEach(slice -> add(groups, group(slice, own.keySet())));
+        own.forEach((address, pod) ->
+                add(groups, new PodGroup(pod.getMetadata().getNamespace(), labels(pod), ports(pod), Set.of(address))));
+        return List.copyOf(groups.values());
+    }
+
+    static SortedMap<String, String> labels(Pod pod) {
+        return new TreeMap<>(Objects.requireNonNullElse(pod.getMetadata().getLabels(), Map.of()));
+    }
+
+    /** Numbers of named ports, by protocol and name. */
+    static SortedMap<String, Integer> ports(Pod pod) {
+        SortedMap<String, Integer> ports = new TreeMap<>();
+        pod.getSpec().getContainers().stream()
+                .flatMap(container -> container.getPorts().stream())
+                .filter(port -> port.getName() != null)
+                .forEach(port -> ports.put(
+                        Objects.requireNonNullElse(port.getProtocol(), "TCP") + "/" + port.getName(),
+                        port.getContainerPort()));
+        return ports;
+    }
+
+    /** A slice can still list the previous owner of a local address. */
+    private static PodGroup group(EndpointSlice slice, Set<String> local) {
+        SortedMap<String, String> labels = new TreeMap<>(slice.getMetadata().getLabels());
+        labels.remove(MANAGED_BY);
+        SortedMap<String, Integer> ports = new TreeMap<>();
+        for (EndpointPort port : slice.getPorts()) {
+            ports.put(port.getProtocol() + "/" + port.getName(), port.getPort());
+        }
+        Set<String> addresses = new HashSet<>();
+        slice.getEndpoints().forEach(endpoint -> addresses.addAll(endpoint.getAddresses()));
+        addresses.removeAll(local);
+        return new PodGroup(slice.getMetadata().getNamespace(), labels, ports, addresses);
+    }
+
+    private static void add(Map<Long, PodGroup> groups, PodGroup group) {
+        groups.merge(group.id(), group, (a, b) -> {
+            Set<String> addresses = new HashSet<>(a.addresses());
+            addresses.addAll(b.addresses());
+            return new PodGroup(a.namespace(), a.labels(), a.ports(), addresses);
+        });
+    }
+}
