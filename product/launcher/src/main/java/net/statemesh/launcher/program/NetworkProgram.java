@@ -1,0 +1,42 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.launcher.program;
+
+import java.io.IOException;
+import java.util.Optional;
+import java.util.Set;
+import net.statemesh.launcher.role.KubeconfigAccess;
+import net.statemesh.launcher.role.NetworkOptions;
+import net.statemesh.launcher.role.Role;
+import net.statemesh.launcher.role.RoleLife;
+import net.statemesh.launcher.role.RoleOptions;
+import net.statemesh.node.service.NetworkService;
+
+/** The pod network of a machine that runs an upstream kubelet. */
+public final class NetworkProgram implements Program {
+    @Override
+    public String name() {
+        return "network";
+    }
+
+    @Override
+    public Optional<Role> role() {
+        return Optional.of(new Role(
+                Set.of("--node", "--zone", "--range", "--address", "--pod-range", "--kubeconfig", "--state", "--cni"),
+                Set.of("--allow-egress", "--deny-egress", "--allow-smtp", "--connection-rate"),
+                "--node NAME --zone NAME --range CIDR --address IP --pod-range CIDR --kubeconfig FILE --state DIR --cni DIR"
+                        + " [--allow-egress CIDR,...] [--deny-egress CIDR,...] [--allow-smtp true|false] [--connection-rate N]",
+                NetworkProgram::run));
+    }
+
+    /** Starts the service in this process. */
+    public static NetworkService start(RoleOptions options) throws IOException {
+        return NetworkService.start(NetworkOptions.config(options), () -> KubeconfigAccess.of(options));
+    }
+
+    private static void run(RoleOptions options) throws IOException, InterruptedException {
+        try (RoleLife life = new RoleLife();
+                NetworkService _ = start(options)) {
+            life.untilSignalled();
+        }
+    }
+}
