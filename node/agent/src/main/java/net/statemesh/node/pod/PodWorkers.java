@@ -56,10 +56,13 @@ public final class PodWorkers implements NodeApi.PodListener {
         bound.put(pod.getMetadata().getUid(), pod);
         PodWorker worker = workers.get(pod.getMetadata().getUid());
         if (worker == null) {
-            worker = worker(pod, admission.refusal(pod, placed())).orElse(null);
-        }
-        if (worker == null) {
-            return;
+            Optional<Refusal> refusal = admission.refusal(pod, placed());
+            synchronized (this) {
+                if (abandoned) {
+                    return;
+                }
+                worker = worker(pod, refusal);
+            }
         }
         worker.changed(pod);
         if (!worker.isRefused()) {
@@ -138,7 +141,7 @@ public final class PodWorkers implements NodeApi.PodListener {
                 .forEach(glance -> {
                     LOG.info("pod={}/{} runs here and nobody knows it: removing", glance.namespace(), glance.name());
                     worker(Strangers.pod(glance, node.runtime().observe(glance.podUid())), Optional.empty())
-                            .ifPresent(PodWorker::gone);
+                            .gone();
                 });
     }
 
@@ -165,22 +168,18 @@ public final class PodWorkers implements NodeApi.PodListener {
         return listed;
     }
 
-    /** Ends all workers and starts no new ones; pods stay as they are. */
+    /** Ends all workers, and lets no late update from the API start another one. Pods stay as they are. */
     public synchronized void abandon() {
         abandoned = true;
         workers.values().forEach(PodWorker::abandon);
     }
 
-    /** Empty after {@link #abandon()}, when updates from the API may still arrive. */
-    private synchronized Optional<PodWorker> worker(Pod pod, Optional<Refusal> refused) {
-        if (abandoned) {
-            return Optional.empty();
-        }
-        return Optional.of(workers.computeIfAbsent(pod.getMetadata().getUid(), uid -> {
+    private PodWorker worker(Pod pod, Optional<Refusal> refused) {
+        return workers.computeIfAbsent(pod.getMetadata().getUid(), uid -> {
             PodWorker worker = new PodWorker(pod, refused, node, this::ended);
             worker.start();
             return worker;
-        }));
+        });
     }
 
     private void ended(String uid) {

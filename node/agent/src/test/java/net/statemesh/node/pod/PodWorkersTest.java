@@ -139,6 +139,13 @@ class PodWorkersTest {
     }
 
     @Test
+    void lateUpdateStartsNoWorker() {
+        workers.abandon();
+        workers.changed(pod("a"));
+        assertThat(workers.all()).isEmpty();
+    }
+
+    @Test
     void podThatDoesNotBelongHereIsRefusedOnceAndToldSo() {
         api.labelNode(Map.of("disk", "hdd"));
         api.create(wantingSsd(pod("a")));
