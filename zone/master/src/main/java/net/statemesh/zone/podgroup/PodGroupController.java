@@ -15,9 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import net.statemesh.api.ConsistentIndex;
-import net.statemesh.api.node.ZoneAddresses;
 import net.statemesh.zone.cache.ChangeHandler;
-import net.statemesh.zone.cache.ZoneCache;
 import net.statemesh.zone.queue.WorkQueue;
 import net.statemesh.zone.queue.Workers;
 import org.jspecify.annotations.Nullable;
@@ -60,12 +58,6 @@ public final class PodGroupController implements AutoCloseable {
                 this::enqueue));
         var _ = slices.start();
         workers = Workers.start("pod-groups", WORKERS, queue, this::reconcile);
-    }
-
-    /** Whether the zone's nodes run StateMesh's network service. Other network plugins have no use for the slices. */
-    public static boolean isNeeded(ZoneCache cache) {
-        return cache.settings().getStore().list().stream()
-                .anyMatch(settings -> settings.getData().containsKey(ZoneAddresses.SETTING));
     }
 
     private void enqueue(HasMetadata object) {

@@ -1,0 +1,98 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.launcher.program;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import net.statemesh.api.node.ZoneAddresses;
+import net.statemesh.cluster.service.Service;
+import net.statemesh.identity.Subject;
+import net.statemesh.identity.Usage;
+import net.statemesh.launcher.control.ControlComponent;
+import net.statemesh.launcher.control.ControlMachine;
+import net.statemesh.launcher.host.Host;
+import net.statemesh.launcher.pki.ZoneIdentity;
+import net.statemesh.launcher.role.KubeconfigAccess;
+import net.statemesh.launcher.role.NetworkOptions;
+import net.statemesh.launcher.role.Role;
+import net.statemesh.launcher.role.RoleLife;
+import net.statemesh.launcher.role.RoleOptions;
+import net.statemesh.node.dns.DnsServer;
+import net.statemesh.node.service.ClusterDns;
+import net.statemesh.node.service.NetworkRoles;
+
+/** The DNS server on each control machine, which pods use while the server on their own node is unavailable. */
+public final class ClusterDnsProgram implements Program {
+    private static final String NAME = "cluster-dns";
+
+    @Override
+    public String name() {
+        return NAME;
+    }
+
+    @Override
+    public Optional<Role> role() {
+        return Optional.of(new Role(
+                Set.of("--zone", "--range", "--address", "--kubeconfig", "--state"),
+                Set.of(),
+                "--zone NAME --range CIDR --address IP --kubeconfig FILE --state DIR",
+                ClusterDnsProgram::run));
+    }
+
+    @Override
+    public List<ControlComponent> onControlMachine(ControlMachine machine) {
+        return List.of(new OnControlMachine(NAME, machine));
+    }
+
+    private static void run(RoleOptions options) throws InterruptedException {
+        try (RoleLife life = new RoleLife();
+                ClusterDns _ = new ClusterDns(
+                        options.required("--zone"),
+                        ZoneAddresses.parse("--range", options.required("--range")),
+                        NetworkOptions.range(options, "--address"),
+                        options.file("--state"),
+                        () -> KubeconfigAccess.of(options))) {
+            life.untilSignalled();
+        }
+    }
+
+    private record OnControlMachine(String name, ControlMachine machine) implements ControlComponent {
+        @Override
+        public Service configure() throws IOException {
+            return Host.product(
+                            name,
+                            "StateMesh cluster DNS",
+                            NAME,
+                            "--zone",
+                            machine.settings().name(),
+                            "--range",
+                            machine.record().range(),
+                            "--address",
+                            machine.meshAddress(),
+                            "--kubeconfig",
+                            machine.kubeconfig(name).toString(),
+                            "--state",
+                            machine.home(name).toString())
+                    .confinedTo(machine.home(name));
+        }
+
+        @Override
+        public Optional<String> missing() {
+            return ControlComponent.unlessListening(machine.meshAddress(), DnsServer.PORT);
+        }
+
+        @Override
+        public List<ZoneIdentity> identities() {
+            Subject subject = new Subject(NetworkRoles.DNS_GROUP, NetworkRoles.DNS_GROUP);
+            return List.of(new ZoneIdentity(name, subject, Usage.CLIENT, List.of(), List.of()));
+        }
+
+        /** These include the permissions of the nodes' network services. */
+        @Override
+        public List<HasMetadata> manifests() {
+            return NetworkRoles.all();
+        }
+    }
+}
