@@ -1,0 +1,10 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.mesh.membership;
+
+/** What the zone trusts a member with. */
+public enum MemberRole {
+    /** A machine of the zone's owner. It distributes the membership and relays packets. */
+    CONTROL,
+    /** An operator's machine. It may send only from its own address and pod range. */
+    NODE
+}
