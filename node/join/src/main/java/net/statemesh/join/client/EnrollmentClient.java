@@ -1,0 +1,158 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.join.client;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.HttpURLConnection;
+import java.net.Proxy;
+import java.net.URI;
+import java.security.GeneralSecurityException;
+import java.security.cert.CertificateExpiredException;
+import java.security.cert.CertificateNotYetValidException;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import javax.net.ssl.HttpsURLConnection;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLHandshakeException;
+import javax.net.ssl.TrustManager;
+import net.statemesh.api.error.ErrorKind;
+import net.statemesh.api.error.StateMeshException;
+import net.statemesh.evm.crypto.SigningKey;
+import net.statemesh.identity.Trust;
+import net.statemesh.join.EnrollmentErrors;
+import net.statemesh.join.protocol.EnrollmentJson;
+import net.statemesh.join.protocol.Messages;
+import net.statemesh.join.protocol.SignedRequest;
+import net.statemesh.join.protocol.ZoneProfile;
+import org.jspecify.annotations.Nullable;
+
+/** Calls the enrollment service on the first control machine that is available. It trusts only the zone's CA. */
+public final class EnrollmentClient {
+    /** Well below the five minutes by which certificates are backdated. */
+    private static final Duration MAX_CLOCK_SKEW = Duration.ofMinutes(2);
+
+    private static final int CONNECT_TIMEOUT_MILLIS = 10_000;
+    private static final int READ_TIMEOUT_MILLIS = 60_000;
+    private static final String SET_CLOCK =
+            "synchronize this machine's clock, then run the command again: timedatectl set-ntp true";
+
+    private final List<URI> servers;
+    private final X509Certificate authority;
+    private final InstantSource clock;
+
+    public EnrollmentClient(List<URI> servers, X509Certificate authority, InstantSource clock) {
+        this.servers = List.copyOf(servers);
+        this.authority = authority;
+        this.clock = clock;
+    }
+
+    /** Fails unless the zone would accept the invitation and both clocks agree. */
+    public ZoneProfile check(Messages.Check request) {
+        Messages.Checked checked = call(Messages.Check.PATH, request, Messages.Checked.class);
+        Duration skew = Duration.between(checked.time(), clock.instant());
+        if (skew.abs().compareTo(MAX_CLOCK_SKEW) > 0) {
+            throw EnrollmentErrors.error(
+                    EnrollmentErrors.WRONG_CLOCK,
+                    "this machine's clock is " + skew.abs().toSeconds() + " s "
+                            + (skew.isNegative() ? "behind" : "ahead of") + " the zone's; at most "
+                            + MAX_CLOCK_SKEW.toSeconds() + " s are accepted.",
+                    SET_CLOCK);
+        }
+        return checked.zone();
+    }
+
+    public Messages.Enrolled enroll(Messages.Enroll request, SigningKey nodeKey) {
+        return callSigned(Messages.Enroll.PATH, request, nodeKey, Messages.Enrolled.class);
+    }
+
+    public Messages.Enrolled renew(Messages.Renew request, SigningKey nodeKey) {
+        return callSigned(Messages.Renew.PATH, request, nodeKey, Messages.Enrolled.class);
+    }
+
+    public void leave(Messages.Leave request, SigningKey nodeKey) {
+        callSigned(Messages.Leave.PATH, request, nodeKey, Messages.Leave.class);
+    }
+
+    private <T> T callSigned(String path, Record request, SigningKey nodeKey, Class<T> type) {
+        return call(path, SignedRequest.of(request, path, authority, nodeKey), type);
+    }
+
+    private <T> T call(String path, Record request, Class<T> type) {
+        List<String> evidence = new ArrayList<>();
+        boolean outsideValidity = false;
+        for (URI server : servers) {
+            try {
+                return EnrollmentJson.read(post(server.resolve(path), EnrollmentJson.write(request)), type);
+            } catch (IOException e) {
+                Throwable cause = rootCause(e);
+                outsideValidity |= cause instanceof CertificateExpiredException
+                        || cause instanceof CertificateNotYetValidException;
+                evidence.add("TCP port " + server.getPort() + " of " + server.getHost() + ": "
+                        + (e instanceof SSLHandshakeException ? "the server was not verified with the zone's CA: " : "")
+                        + cause.getMessage());
+            }
+        }
+        if (outsideValidity) {
+            throw new StateMeshException(
+                    EnrollmentErrors.WRONG_CLOCK,
+                    "this machine's clock shows " + clock.instant().truncatedTo(ChronoUnit.SECONDS)
+                            + ", when the zone's certificate is not valid.",
+                    evidence,
+                    List.of(SET_CLOCK));
+        }
+        throw new StateMeshException(
+                EnrollmentErrors.UNAVAILABLE,
+                "the zone's enrollment service is not available from this machine.",
+                evidence,
+                List.of(
+                        "allow connections to that port in the firewalls of both machines, then run the command again",
+                        "on a control machine: statemesh host status"));
+    }
+
+    private String post(URI url, String request) throws IOException {
+        HttpsURLConnection connection = (HttpsURLConnection) url.toURL().openConnection(Proxy.NO_PROXY);
+        try {
+            connection.setSSLSocketFactory(tls().getSocketFactory());
+            connection.setConnectTimeout(CONNECT_TIMEOUT_MILLIS);
+            connection.setReadTimeout(READ_TIMEOUT_MILLIS);
+            connection.setInstanceFollowRedirects(false);
+            connection.setRequestProperty("Content-Type", "application/json");
+            connection.setDoOutput(true);
+            connection.getOutputStream().write(request.getBytes(UTF_8));
+            if (connection.getResponseCode() == HttpURLConnection.HTTP_OK) {
+                return text(connection.getInputStream());
+            }
+            Messages.Failure failure = EnrollmentJson.read(text(connection.getErrorStream()), Messages.Failure.class);
+            if (failure.error().kind() == ErrorKind.PLATFORM) {
+                throw new IOException(failure.message());
+            }
+            throw new StateMeshException(failure.error(), failure.message(), List.of(), failure.next());
+        } finally {
+            connection.disconnect();
+        }
+    }
+
+    private SSLContext tls() {
+        try {
+            SSLContext context = SSLContext.getInstance("TLSv1.3");
+            context.init(null, new TrustManager[] {Trust.in(List.of(authority))}, null);
+            return context;
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("every Java platform has TLS 1.3", e);
+        }
+    }
+
+    private static String text(@Nullable InputStream body) throws IOException {
+        return body == null ? "" : new String(body.readNBytes(EnrollmentJson.MAX_MESSAGE_BYTES), UTF_8);
+    }
+
+    private static Throwable rootCause(Throwable failure) {
+        return failure.getCause() == null ? failure : rootCause(failure.getCause());
+    }
+}

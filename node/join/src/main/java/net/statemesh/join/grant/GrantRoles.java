@@ -1,0 +1,75 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.join.grant;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.NamespaceBuilder;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.fabric8.kubernetes.api.model.rbac.ClusterRoleBindingBuilder;
+import io.fabric8.kubernetes.api.model.rbac.ClusterRoleBuilder;
+import io.fabric8.kubernetes.api.model.rbac.PolicyRule;
+import io.fabric8.kubernetes.api.model.rbac.PolicyRuleBuilder;
+import io.fabric8.kubernetes.api.model.rbac.RoleBindingBuilder;
+import io.fabric8.kubernetes.api.model.rbac.RoleBuilder;
+import java.util.ArrayList;
+import java.util.List;
+import net.statemesh.api.SystemNames;
+
+/** The namespace of the grants, and the permissions of the two components that use it. */
+public final class GrantRoles {
+    public static final String NAMESPACE = "statemesh-grants";
+    /** The group of the enrollment service. */
+    public static final String ENROLLMENT_GROUP = "statemesh:enrollment";
+    /** The group of the mesh service on control machines. */
+    public static final String MESH_GROUP = "statemesh:mesh";
+
+    private static final String RBAC = "rbac.authorization.k8s.io";
+
+    private GrantRoles() {}
+
+    public static List<HasMetadata> all() {
+        List<HasMetadata> all = new ArrayList<>();
+        all.add(new NamespaceBuilder()
+                .withNewMetadata()
+                .withName(NAMESPACE)
+                .endMetadata()
+                .build());
+        all.addAll(role(NAMESPACE, MESH_GROUP, rule("configmaps", "get", "list", "watch", "update")));
+        all.addAll(role(NAMESPACE, ENROLLMENT_GROUP, rule("configmaps", "get", "list", "create", "update", "delete")));
+        all.addAll(role(SystemNames.NAMESPACE, ENROLLMENT_GROUP, rule("configmaps", "get")));
+        ObjectMeta name = named(ENROLLMENT_GROUP).build();
+        all.add(new ClusterRoleBuilder()
+                .withMetadata(name)
+                .withRules(rule("nodes", "get", "create", "delete"), rule("pods", "list", "delete"))
+                .build());
+        all.add(new ClusterRoleBindingBuilder()
+                .withMetadata(name)
+                .withNewRoleRef(RBAC, "ClusterRole", name.getName())
+                .addNewSubject(RBAC, "Group", ENROLLMENT_GROUP, null)
+                .build());
+        return all;
+    }
+
+    private static List<HasMetadata> role(String namespace, String group, PolicyRule rule) {
+        ObjectMeta name = named(group).withNamespace(namespace).build();
+        return List.of(
+                new RoleBuilder().withMetadata(name).withRules(rule).build(),
+                new RoleBindingBuilder()
+                        .withMetadata(name)
+                        .withNewRoleRef(RBAC, "Role", name.getName())
+                        .addNewSubject(RBAC, "Group", group, null)
+                        .build());
+    }
+
+    private static ObjectMetaBuilder named(String group) {
+        return new ObjectMetaBuilder().withName(group.replace(':', '-'));
+    }
+
+    private static PolicyRule rule(String resource, String... verbs) {
+        return new PolicyRuleBuilder()
+                .withApiGroups("")
+                .withResources(resource)
+                .withVerbs(verbs)
+                .build();
+    }
+}

@@ -1,0 +1,119 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.join.grant;
+
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
+import net.statemesh.identity.CertificateAuthority;
+import net.statemesh.join.EnrollmentErrors;
+import net.statemesh.join.protocol.NodeNames;
+
+/** Invites and revokes nodes. */
+public final class NodeAdministration {
+    /** For this long, a machine can still learn that it was revoked or that its invitation expired. */
+    private static final Duration RETENTION = Duration.ofDays(30);
+
+    private final KubernetesClient client;
+    private final GrantStore store;
+    private final InstantSource clock;
+
+    public NodeAdministration(KubernetesClient client, InstantSource clock) {
+        this.client = client;
+        this.store = new GrantStore(client);
+        this.clock = clock;
+    }
+
+    /** Whether the zone runs the enrollment service. */
+    public boolean isAvailable() {
+        return client.namespaces().withName(GrantRoles.NAMESPACE).get() != null;
+    }
+
+    /** Stores an invitation. It replaces an unused invitation for the same name. */
+    public void invite(String name, NodeTerms terms) {
+        NodeNames.require(name);
+        MachineEntry _ = GrantStore.retryOnConflict(() -> {
+            MachineEntry entry = store.find(name).orElseGet(() -> MachineEntry.named(name));
+            if (isMember(entry) || client.nodes().withName(name).get() != null) {
+                throw EnrollmentErrors.error(
+                        EnrollmentErrors.NAME_TAKEN,
+                        "the zone already has a machine named '" + name + "'.",
+                        "choose another name",
+                        "or remove that node: statemesh node revoke " + name);
+            }
+            entry.terms().ifPresent(before -> requireReusable(name, before, terms));
+            return store.save(entry.emptied()
+                    .with(terms.withKeyReservedUntil(
+                            entry.terms().map(NodeTerms::keyReservedUntil).orElse(Instant.EPOCH))));
+        });
+    }
+
+    /**
+     * Revokes an invitation or a grant, which removes the node from the mesh. Then deletes its Node and its pods, through which its
+     * certificate could read Secrets. Repeating the call completes an interrupted one.
+     */
+    public void revoke(String name, String reason) {
+        NodeNames.require(name);
+        MachineEntry _ = GrantStore.retryOnConflict(() -> {
+            MachineEntry entry = store.find(name)
+                    .filter(found -> found.terms().isPresent())
+                    .orElseThrow(() -> EnrollmentErrors.error(
+                            EnrollmentErrors.UNKNOWN_NODE,
+                            "the zone has neither invited nor enrolled a node named '" + name + "'.",
+                            "statemesh node list",
+                            "in a zone that was not built by 'statemesh zone create': kubectl delete node " + name));
+            return entry.revocation().isPresent() ? entry : store.save(revoked(entry, reason));
+        });
+        client.nodes().withName(name).delete();
+        for (Pod pod : client.pods()
+                .inAnyNamespace()
+                .withField("spec.nodeName", name)
+                .list()
+                .getItems()) {
+            client.resource(pod).withGracePeriod(0).delete();
+        }
+    }
+
+    /** Deletes old revocations and expired invitations, which releases their addresses. */
+    public void prune() {
+        Instant limit = clock.instant().minus(RETENTION);
+        store.entries().list().getItems().stream()
+                .map(MachineEntry::new)
+                .filter(entry -> !isMember(entry))
+                .filter(entry -> entry.revocation()
+                        .map(MachineEntry.Revocation::time)
+                        .or(() -> entry.terms().map(NodeTerms::expires))
+                        .filter(limit::isAfter)
+                        .isPresent())
+                .forEach(store::delete);
+    }
+
+    private MachineEntry revoked(MachineEntry entry, String reason) {
+        Instant now = clock.instant().truncatedTo(ChronoUnit.SECONDS);
+        MachineEntry revoked = entry.with(new MachineEntry.Revocation(now, reason));
+        Instant lastExpiry = now.plus(NodeTerms.CERTIFICATE_LIFETIME).plus(CertificateAuthority.BACKDATED);
+        return entry.grant().isEmpty()
+                ? revoked
+                : revoked.with(entry.terms().orElseThrow().withKeyReservedUntil(lastExpiry));
+    }
+
+    /** Kubernetes cannot revoke a certificate, so the previous machine could act as the new one until its certificate expires. */
+    private void requireReusable(String name, NodeTerms before, NodeTerms wanted) {
+        if (clock.instant().isBefore(before.keyReservedUntil()) && !before.hasKey(wanted.nodeKey())) {
+            throw EnrollmentErrors.error(
+                    EnrollmentErrors.NAME_TAKEN,
+                    "the previous machine named '" + name + "' can have a valid certificate until "
+                            + before.keyReservedUntil() + ".",
+                    "choose another name, or wait until then",
+                    "to invite the same machine again, add: --node-key " + before.nodeKey());
+        }
+    }
+
+    private static boolean isMember(MachineEntry entry) {
+        return entry.revocation().isEmpty()
+                && (entry.grant().isPresent()
+                        || entry.terms().filter(NodeTerms::used).isPresent());
+    }
+}

@@ -1,0 +1,19 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.join.protocol;
+
+import java.net.InetAddress;
+import net.statemesh.machine.Ipv4Range;
+
+/**
+ * What the zone has granted to a node.
+ *
+ * @param id differs for each invitation, also under the same name
+ * @param address the node's address in the mesh, which is its InternalIP
+ */
+public record NodeGrant(String id, String name, String address, String podRange, Allocatable allocatable) {
+    public NodeGrant {
+        NodeNames.require(name);
+        InetAddress _ = InetAddress.ofLiteral(address);
+        Ipv4Range _ = Ipv4Range.of(podRange);
+    }
+}

@@ -1,0 +1,169 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.join.server;
+
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import net.statemesh.api.node.ZoneAddresses;
+import net.statemesh.identity.AlternativeNames;
+import net.statemesh.identity.CertificateAuthority;
+import net.statemesh.identity.CertificateRequest;
+import net.statemesh.identity.PemFiles;
+import net.statemesh.identity.Subject;
+import net.statemesh.identity.Usage;
+import net.statemesh.join.EnrollmentErrors;
+import net.statemesh.join.grant.GrantStore;
+import net.statemesh.join.grant.MachineEntry;
+import net.statemesh.join.grant.NodeAdministration;
+import net.statemesh.join.grant.NodeTerms;
+import net.statemesh.join.protocol.EnrollmentJson;
+import net.statemesh.join.protocol.Messages;
+import net.statemesh.join.protocol.NodeGrant;
+import net.statemesh.join.protocol.NodeNames;
+import net.statemesh.join.protocol.SignedRequest;
+import net.statemesh.join.protocol.ZoneProfile;
+import net.statemesh.mesh.membership.Grant;
+import net.statemesh.mesh.membership.MemberRole;
+import net.statemesh.mesh.membership.WireGuardKey;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The operations of the enrollment service. It keeps no state of its own, so any control machine can continue what another began. */
+public final class Enrollment {
+    private static final Logger LOG = LoggerFactory.getLogger(Enrollment.class);
+
+    private final KubernetesClient client;
+    private final GrantStore store;
+    private final CertificateAuthority authority;
+    private final Supplier<ZoneProfile> zone;
+    private final InstantSource clock;
+
+    public Enrollment(
+            KubernetesClient client, CertificateAuthority authority, Supplier<ZoneProfile> zone, InstantSource clock) {
+        this.client = client;
+        this.store = new GrantStore(client);
+        this.authority = authority;
+        this.zone = zone;
+        this.clock = clock;
+    }
+
+    /** Handles one request. An IOException means that it is malformed. */
+    Record handle(String path, String body) throws IOException {
+        if (path.equals(Messages.Check.PATH)) {
+            return check(EnrollmentJson.read(body, Messages.Check.class));
+        }
+        SignedRequest signed = EnrollmentJson.read(body, SignedRequest.class);
+        String nodeKey = signed.signer(path, authority.certificate());
+        return switch (path) {
+            case Messages.Enroll.PATH -> enroll(EnrollmentJson.read(signed.payload(), Messages.Enroll.class), nodeKey);
+            case Messages.Renew.PATH -> renew(EnrollmentJson.read(signed.payload(), Messages.Renew.class), nodeKey);
+            case Messages.Leave.PATH -> leave(EnrollmentJson.read(signed.payload(), Messages.Leave.class), nodeKey);
+            default -> throw new IOException("this version has no such operation");
+        };
+    }
+
+    private Messages.Checked check(Messages.Check request) {
+        EnrollmentRules.requireInvited(find(request.name()), request.token(), request.nodeKey(), clock.instant());
+        return new Messages.Checked(zone.get(), clock.instant());
+    }
+
+    private Messages.Enrolled enroll(Messages.Enroll request, String nodeKey) {
+        return GrantStore.retryOnConflict(() -> {
+            MachineEntry entry =
+                    EnrollmentRules.requireInvited(find(request.name()), request.token(), nodeKey, clock.instant());
+            CertificateRequest tlsKey = CertificateRequest.parse(request.certificateRequest());
+            WireGuardKey meshKey = new WireGuardKey(request.wireGuardKey());
+            store.requireUnused(meshKey, entry.name());
+            NodeTerms terms = entry.terms().orElseThrow();
+            MachineEntry bound = terms.used()
+                    ? entry
+                    : store.save(entry.with(terms.usedBy(nodeKey, request.offer(), request.hardware())));
+            Grant grant =
+                    bound.grant().map(before -> before.withKey(meshKey)).orElseGet(() -> register(bound, meshKey));
+            return issue(store.save(bound.with(grant)), tlsKey);
+        });
+    }
+
+    /** Creates the Node before the grant is stored, and never afterwards: a machine cannot bring back a Node that was deleted. */
+    private Grant register(MachineEntry entry, WireGuardKey meshKey) {
+        NodeTerms terms = entry.terms().orElseThrow();
+        ZoneProfile profile = zone.get();
+        ZoneAddresses addresses = profile.addresses();
+        int slot = store.claimSlot(entry, addresses);
+        Grant grant = new Grant(
+                terms.id(),
+                entry.name(),
+                terms.nodeKey(),
+                meshKey,
+                addresses.nodeAddress(slot),
+                addresses.podRange(slot),
+                MemberRole.NODE,
+                null);
+        NodeGrant granted = describe(grant, terms);
+        Node existing = client.nodes().withName(entry.name()).get();
+        if (existing == null) {
+            client.resource(GrantedNode.of(granted, terms, profile.name())).create();
+        } else if (!GrantedNode.belongsTo(existing, granted)) {
+            throw EnrollmentErrors.error(
+                    EnrollmentErrors.NAME_TAKEN,
+                    "the zone has another Node named '" + entry.name() + "'.",
+                    EnrollmentRules.ASK_AGAIN);
+        }
+        LOG.info("event=node-enrolled node={} key={} address={}", entry.name(), terms.nodeKey(), grant.address());
+        return grant;
+    }
+
+    private Messages.Enrolled renew(Messages.Renew request, String nodeKey) {
+        MachineEntry entry = EnrollmentRules.requireHolder(find(request.name()), request.grantId(), nodeKey);
+        EnrollmentRules.requireNotRevoked(entry);
+        return issue(entry, CertificateRequest.parse(request.certificateRequest()));
+    }
+
+    private Messages.Leave leave(Messages.Leave request, String nodeKey) {
+        EnrollmentRules.requireHolder(find(request.name()), request.grantId(), nodeKey);
+        new NodeAdministration(client, clock).revoke(request.name(), "its operator left the zone");
+        LOG.info("event=node-left node={}", request.name());
+        return request;
+    }
+
+    /** The serving certificate names only the mesh address, so that it cannot stand for any other server of the zone. */
+    private Messages.Enrolled issue(MachineEntry entry, CertificateRequest tlsKey) {
+        NodeGrant grant = describe(entry.grant().orElseThrow(), entry.terms().orElseThrow());
+        if (!GrantedNode.belongsTo(client.nodes().withName(grant.name()).get(), grant)) {
+            throw EnrollmentErrors.error(
+                    EnrollmentErrors.REVOKED,
+                    "the Node " + grant.name() + " was deleted.",
+                    "statemesh node leave --force",
+                    EnrollmentRules.ASK_AGAIN);
+        }
+        Subject subject = new Subject("system:node:" + grant.name(), "system:nodes");
+        AlternativeNames address = new AlternativeNames(List.of(), List.of(InetAddress.ofLiteral(grant.address())));
+        return new Messages.Enrolled(
+                zone.get(),
+                grant,
+                sign(tlsKey, subject, AlternativeNames.NONE, Usage.CLIENT),
+                sign(tlsKey, subject, address, Usage.SERVER));
+    }
+
+    private String sign(CertificateRequest key, Subject subject, AlternativeNames names, Usage usage) {
+        return PemFiles.text(List.of(authority.sign(key, subject, names, usage, NodeTerms.CERTIFICATE_LIFETIME)));
+    }
+
+    private Optional<MachineEntry> find(String name) {
+        return store.find(NodeNames.require(name));
+    }
+
+    private static NodeGrant describe(Grant grant, NodeTerms terms) {
+        return new NodeGrant(
+                grant.id(),
+                grant.name(),
+                grant.address().toString(),
+                String.valueOf(grant.podRange()),
+                terms.allocatable());
+    }
+}

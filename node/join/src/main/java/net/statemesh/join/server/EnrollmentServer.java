@@ -1,0 +1,110 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.join.server;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsServer;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Semaphore;
+import javax.net.ssl.SSLContext;
+import net.statemesh.api.error.StateMeshException;
+import net.statemesh.join.EnrollmentErrors;
+import net.statemesh.join.protocol.EnrollmentJson;
+import net.statemesh.join.protocol.Messages;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Serves {@link Enrollment} over HTTPS, outside the mesh. */
+public final class EnrollmentServer implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(EnrollmentServer.class);
+    /** Further requests wait, up to the limit on connections. */
+    private static final int MAX_CONCURRENT_REQUESTS = 4;
+
+    private static final int MAX_CONNECTIONS = 512;
+    private static final int MAX_REQUEST_SECONDS = 20;
+
+    private final Enrollment enrollment;
+    private final Semaphore permits = new Semaphore(MAX_CONCURRENT_REQUESTS, true);
+    private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+    private final HttpsServer server;
+
+    /** Starts listening. */
+    public EnrollmentServer(InetSocketAddress address, SSLContext tls, Enrollment enrollment) throws IOException {
+        this.enrollment = enrollment;
+        // The JDK's server takes its limits only from system properties.
+        System.getProperties().putIfAbsent("jdk.httpserver.maxConnections", Integer.toString(MAX_CONNECTIONS));
+        System.getProperties().putIfAbsent("sun.net.httpserver.maxReqTime", Integer.toString(MAX_REQUEST_SECONDS));
+        server = HttpsServer.create(address, 0);
+        server.setHttpsConfigurator(new HttpsConfigurator(tls));
+        server.setExecutor(threads);
+        server.createContext("/", this::serve);
+        server.start();
+    }
+
+    public int port() {
+        return server.getAddress().getPort();
+    }
+
+    private void serve(HttpExchange exchange) throws IOException {
+        try (exchange) {
+            byte[] request = exchange.getRequestBody().readNBytes(EnrollmentJson.MAX_MESSAGE_BYTES + 1);
+            Record response =
+                    exchange.getRequestMethod().equals("POST") && request.length <= EnrollmentJson.MAX_MESSAGE_BYTES
+                            ? respond(exchange.getRequestURI().getPath(), new String(request, UTF_8))
+                            : malformed("it must be a POST of at most " + EnrollmentJson.MAX_MESSAGE_BYTES + " bytes");
+            byte[] body = EnrollmentJson.write(response).getBytes(UTF_8);
+            exchange.getResponseHeaders().set("Content-Type", "application/json");
+            exchange.getResponseHeaders().set("Connection", "close");
+            exchange.sendResponseHeaders(
+                    response instanceof Messages.Failure failure ? status(failure) : HttpURLConnection.HTTP_OK,
+                    body.length);
+            exchange.getResponseBody().write(body);
+        }
+    }
+
+    private Record respond(String path, String body) {
+        permits.acquireUninterruptibly();
+        try {
+            return enrollment.handle(path, body);
+        } catch (IOException | IllegalArgumentException e) {
+            return malformed(String.valueOf(e.getMessage()));
+        } catch (StateMeshException e) {
+            return new Messages.Failure(e.code(), e.sentence(), e.next());
+        } catch (KubernetesClientException e) {
+            LOG.warn("event=enrollment-failed reason=\"{}\"", e.getMessage());
+            return new Messages.Failure(
+                    EnrollmentErrors.UNAVAILABLE, "the control machine cannot use its API server.", List.of());
+        } finally {
+            permits.release();
+        }
+    }
+
+    private static Messages.Failure malformed(String problem) {
+        return new Messages.Failure(
+                EnrollmentErrors.INVALID,
+                "the request is malformed: " + problem + ".",
+                List.of("use the zone's version of StateMesh"));
+    }
+
+    private static int status(Messages.Failure failure) {
+        return switch (failure.error().kind()) {
+            case USER -> HttpURLConnection.HTTP_BAD_REQUEST;
+            case NOT_AUTHORISED -> HttpURLConnection.HTTP_FORBIDDEN;
+            case PLATFORM, TIMEOUT -> HttpURLConnection.HTTP_UNAVAILABLE;
+        };
+    }
+
+    @Override
+    public void close() {
+        server.stop(0);
+        threads.shutdownNow();
+    }
+}
