@@ -20,6 +20,7 @@ import net.statemesh.launcher.command.DevNodeStart;
 import net.statemesh.launcher.command.DevNodeStopTower;
 import net.statemesh.launcher.command.DoctorCommand;
 import net.statemesh.launcher.command.DownCommand;
+import net.statemesh.launcher.command.HostCommands;
 import net.statemesh.launcher.command.NodeJoinCommand;
 import net.statemesh.launcher.command.NodeLeaveCommand;
 import net.statemesh.launcher.command.NodePreflightCommand;
@@ -29,6 +30,7 @@ import net.statemesh.launcher.command.TrustCommand;
 import net.statemesh.launcher.command.UpCommand;
 import net.statemesh.launcher.command.ZoneBackupCommand;
 import net.statemesh.launcher.command.ZoneChartCommand;
+import net.statemesh.launcher.command.ZoneCreateCommand;
 import net.statemesh.launcher.command.ZoneFolderCommand;
 import net.statemesh.launcher.command.ZoneImageCommand;
 import net.statemesh.launcher.command.ZoneInstallCommand;
@@ -126,9 +128,14 @@ public final class Main {
                                         DevNodeStopTower::new),
                                 CommandEntry.leaf(
                                         "start", "Power on and reconnect a virtual node.", DevNodeStart::new))),
+                HostCommands.entry(),
                 CommandEntry.group(
                         "zone",
                         "Install and administer a zone.",
+                        CommandEntry.leaf(
+                                "create",
+                                "Create a zone with this machine as its first control machine.",
+                                ZoneCreateCommand::new),
                         CommandEntry.leaf(
                                 "backup",
                                 "Write the state of a zone on this machine to an encrypted file.",

@@ -48,7 +48,7 @@ public final class TrustCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        ZoneFolder folder = ZoneChoice.toStart(session, zone);
+        ZoneFolder folder = zone == null ? ZoneChoice.ofAnyKind(session) : ZoneChoice.toStart(session, zone);
         Trust trust = new Trust(folder.caCertificate(), session.environment());
         TrustResult result = remove ? trust.remove() : trust.add();
         if (!remove && result.places().isEmpty()) {

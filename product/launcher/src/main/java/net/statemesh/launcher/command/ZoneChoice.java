@@ -2,8 +2,12 @@
 package net.statemesh.launcher.command;
 
 import java.nio.file.Path;
+import java.util.List;
+import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.ZoneContext;
+import net.statemesh.cluster.ClusterErrors;
+import net.statemesh.launcher.control.ControlMachine;
 import net.statemesh.launcher.folder.ZoneFolder;
 import org.jspecify.annotations.Nullable;
 
@@ -15,6 +19,27 @@ final class ZoneChoice {
 
     /** A zone to start: the one named, else the chosen one, else the default one. */
     static ZoneFolder toStart(Session session, @Nullable String zone) {
+        ZoneFolder folder = chosen(session, zone);
+        if (ControlMachine.isIn(folder)) {
+            throw new StateMeshException(
+                    ClusterErrors.MACHINE_IN_USE,
+                    "this command is for local zones, and " + folder.root() + " belongs to a control machine.",
+                    List.of(),
+                    List.of(
+                            "manage this machine with 'statemesh host' and 'statemesh zone'",
+                            "or name a local zone: --data DIR"));
+        }
+        return folder;
+    }
+
+    /** Returns the chosen folder, which may also be that of a control machine. */
+    static ZoneFolder ofAnyKind(Session session) {
+        boolean isDefault =
+                session.context().data().isEmpty() && ControlMachine.isIn(new ZoneFolder(ControlMachine.FOLDER));
+        return isDefault ? new ZoneFolder(ControlMachine.FOLDER) : chosen(session, null);
+    }
+
+    private static ZoneFolder chosen(Session session, @Nullable String zone) {
         boolean byFolder = session.options().data() != null
                 || session.environment().variables().containsKey(ZoneContext.DATA_VARIABLE);
         if (zone != null && !byFolder) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.launcher.control;
 
+import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -8,15 +9,21 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.Locale;
 import net.statemesh.api.ZoneSettings;
 import net.statemesh.api.error.StateMeshException;
+import net.statemesh.api.node.ZoneAddresses;
 import net.statemesh.cluster.ClusterErrors;
+import net.statemesh.cluster.etcd.EtcdServer;
+import net.statemesh.cluster.kubernetes.KubernetesServers;
 import net.statemesh.identity.Identity;
 import net.statemesh.identity.Kubeconfig;
 import net.statemesh.identity.PemFiles;
 import net.statemesh.launcher.folder.JsonFile;
 import net.statemesh.launcher.folder.ZoneFolder;
+import net.statemesh.launcher.pki.ZoneIdentity;
 import net.statemesh.launcher.pki.ZonePki;
+import net.statemesh.launcher.role.RoleClient;
 import net.statemesh.machine.AtomicFile;
 
 /** A control machine: its zone folder, and the record from which its components are configured. */
@@ -47,6 +54,14 @@ public record ControlMachine(ZoneFolder folder, ControlRecord record) {
                                         "or create a zone: statemesh zone create --help"))));
     }
 
+    /** Returns the first label of the host name, which is the default name of a control machine. */
+    public static String hostName() throws IOException {
+        return Files.readString(Path.of("/proc/sys/kernel/hostname"))
+                .strip()
+                .toLowerCase(Locale.ROOT)
+                .replaceFirst("\\..*", "");
+    }
+
     /** Stores a record, and returns the machine that it describes. */
     public ControlMachine save(ControlRecord next) throws IOException {
         JsonFile.write(folder.root().resolve(ControlRecord.FILE), next);
@@ -71,6 +86,49 @@ public record ControlMachine(ZoneFolder folder, ControlRecord record) {
 
     public ZoneSettings settings() {
         return record.settings();
+    }
+
+    public ZoneAddresses addresses() {
+        return ZoneAddresses.parse(ZoneAddresses.SETTING, record.range());
+    }
+
+    public EtcdServer etcd() {
+        return new EtcdServer(Path.of(record.binaries()), home("etcd"), folder.pki(), name(), address());
+    }
+
+    KubernetesServers kubernetes() {
+        return new KubernetesServers(
+                Path.of(record.binaries()), home("kubernetes"), privateFolder(folder.pki()), ZonePki.ZONE_CA);
+    }
+
+    /** Opens a client of the local API server with all permissions. */
+    public KubernetesClient administrator() {
+        return RoleClient.of(LOCAL_API, folder.pki(), ZoneIdentity.ADMIN.name());
+    }
+
+    /** Throws if an operation other than {@code resumed} was interrupted on this machine. */
+    public void requireFinishedOr(ControlRecord.Phase resumed) {
+        if (record.phase() != resumed && record.phase() != ControlRecord.Phase.ESTABLISHED) {
+            throw new StateMeshException(
+                    ClusterErrors.MACHINE_IN_USE,
+                    "'zone " + record.phase().command + "' has not finished on this machine.",
+                    List.of(),
+                    List.of("run that command again to resume", "or start over: statemesh zone control reset"));
+        }
+    }
+
+    /** Throws if a repeated command names another value for something that is fixed. */
+    public void requireUnchanged(String field, String given, String present) {
+        if (!given.equals(present)) {
+            throw new StateMeshException(
+                    ClusterErrors.MACHINE_IN_USE,
+                    field + " is '" + given + "', but this control machine of zone "
+                            + settings().name() + " has '" + present + "', which cannot be changed.",
+                    List.of(),
+                    List.of(
+                            "repeat the command with the existing value",
+                            "or start over: statemesh zone control reset"));
+        }
     }
 
     /** Image names contain the registry's address, so the registry runs on the machine that has this address. */

@@ -31,10 +31,17 @@ public record ControlRecord(
 
     /** The operation that has not finished on this machine, if any. */
     public enum Phase {
-        CREATING,
-        JOINING,
-        RESTORING,
-        ESTABLISHED
+        CREATING("create"),
+        JOINING("join"),
+        RESTORING("restore"),
+        ESTABLISHED("");
+
+        /** The subcommand of {@code zone} that finishes it. */
+        final String command;
+
+        Phase(String command) {
+            this.command = command;
+        }
     }
 
     public ControlRecord {

@@ -39,16 +39,26 @@ public final class ZonePki {
     /** Of an authority. */
     public static final Duration AUTHORITY_VALIDITY = Duration.ofDays(3650);
 
+    private static final int MAX_COMMON_NAME_LENGTH = 64;
     private static final Duration IDENTITY_VALIDITY = Duration.ofDays(90);
 
     private final ZoneFolder folder;
-    private final ZoneRecord zone;
+    private final String zone;
+    private final String domain;
+    private final String apiUrl;
     private final Clock clock;
     private final SecureRandom random;
 
     public ZonePki(ZoneFolder folder, ZoneRecord zone, Clock clock, SecureRandom random) {
+        this(folder, zone.name(), zone.domain(), zone.apiUrl(), clock, random);
+    }
+
+    /** @param apiUrl the server in the administrator's kubeconfig */
+    public ZonePki(ZoneFolder folder, String zone, String domain, String apiUrl, Clock clock, SecureRandom random) {
         this.folder = folder;
         this.zone = zone;
+        this.domain = domain;
+        this.apiUrl = apiUrl;
         this.clock = clock;
         this.random = random;
     }
@@ -62,9 +72,9 @@ public final class ZonePki {
     public List<String> ensure(List<ZoneIdentity> processes) throws IOException {
         Files.createDirectories(
                 folder.pki(), PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
-        CertificateAuthority authority = authority(ZONE_CA, "StateMesh zone " + zone.name(), List.of());
+        CertificateAuthority authority = authority(ZONE_CA, "StateMesh zone " + zone, List.of());
         CertificateAuthority publicAuthority =
-                authority(PUBLIC_CA, "StateMesh names of " + zone.name(), List.of(zone.name() + "." + zone.domain()));
+                authority(PUBLIC_CA, "StateMesh names of " + zone, List.of(zone + "." + domain));
         PemFiles.publishCertificates(folder.caCertificate(), List.of(publicAuthority.certificate()));
         List<String> changed = new ArrayList<>();
         for (ZoneIdentity wanted :
@@ -77,11 +87,19 @@ public final class ZonePki {
         return changed;
     }
 
+    /** Does the same for a CA whose certificates must not be interchangeable with those of the zone CA. */
+    public void ensureSeparateAuthority(String name, List<ZoneIdentity> identities) throws IOException {
+        CertificateAuthority authority = authority(name, "StateMesh " + name, List.of());
+        for (ZoneIdentity wanted : identities) {
+            ensure(authority, wanted);
+        }
+    }
+
     private CertificateAuthority authority(String name, String commonName, List<String> permittedDomains) {
         return CertificateAuthority.loadOrCreate(
                 folder.certificate(name),
                 folder.key(name),
-                commonName,
+                commonName.substring(0, Math.min(commonName.length(), MAX_COMMON_NAME_LENGTH)),
                 permittedDomains,
                 AUTHORITY_VALIDITY,
                 clock,
@@ -111,13 +129,18 @@ public final class ZonePki {
     /** A key without its certificate, left by whoever was killed between writing the two, is as good as none. */
     private boolean isGood(Path certificate, Path key) {
         try {
-            return Files.exists(certificate)
-                    && Files.exists(key)
-                    && !Identity.load(certificate, key).expiresSoon(clock.instant());
+            return Files.exists(certificate) && Files.exists(key) && isCurrent(Identity.load(certificate, key));
         } catch (StateMeshException e) {
             LOG.log(Level.WARNING, "event=identity-made-anew reason=\"{0}\"", e.getMessage());
             return false;
         }
+    }
+
+    /** A certificate that was issued while the clock was ahead is not valid yet. */
+    private boolean isCurrent(Identity identity) {
+        return !identity.expiresSoon(clock.instant())
+                && !clock.instant()
+                        .isBefore(identity.certificate().getNotBefore().toInstant());
     }
 
     /** A later version may reach a process by more names than the one that issued its certificate. */
@@ -136,7 +159,6 @@ public final class ZonePki {
     private void writeKubeconfig(X509Certificate authority) {
         Identity admin =
                 Identity.load(folder.certificate(ZoneIdentity.ADMIN.name()), folder.key(ZoneIdentity.ADMIN.name()));
-        new Kubeconfig(zone.name(), "admin", URI.create(zone.apiUrl()), authority, admin, "default")
-                .store(folder.kubeconfig());
+        new Kubeconfig(zone, "admin", URI.create(apiUrl), authority, admin, "default").store(folder.kubeconfig());
     }
 }

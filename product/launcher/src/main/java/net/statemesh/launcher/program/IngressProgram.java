@@ -19,6 +19,8 @@ import net.statemesh.ingress.RouterConfig;
 import net.statemesh.launcher.component.Component;
 import net.statemesh.launcher.component.Launch;
 import net.statemesh.launcher.component.Site;
+import net.statemesh.launcher.control.ControlComponent;
+import net.statemesh.launcher.control.ControlMachine;
 import net.statemesh.launcher.folder.PrivateFile;
 import net.statemesh.launcher.folder.ZoneFolder;
 import net.statemesh.launcher.folder.ZoneRecord;
@@ -36,6 +38,9 @@ import org.jspecify.annotations.Nullable;
 /** The HTTPS router. */
 public final class IngressProgram implements Program {
     public static final String NAME = "ingress";
+
+    static final ZoneIdentity IDENTITY = new ZoneIdentity(
+            NAME, new Subject("statemesh:ingress", "statemesh:ingress"), Usage.CLIENT, List.of(), List.of());
 
     /** Where it reads what it was told. */
     public static Path config(ZoneFolder folder) {
@@ -118,6 +123,11 @@ public final class IngressProgram implements Program {
         return List.of(RouterPods.daemonSet(zone, image));
     }
 
+    @Override
+    public List<ControlComponent> onControlMachine(ControlMachine machine) {
+        return List.of(new ControlRouter(machine));
+    }
+
     private record OnMachine(Site site) implements Component {
         @Override
         public String name() {
@@ -126,8 +136,7 @@ public final class IngressProgram implements Program {
 
         @Override
         public List<ZoneIdentity> identities() {
-            return List.of(new ZoneIdentity(
-                    NAME, new Subject("statemesh:ingress", "statemesh:ingress"), Usage.CLIENT, List.of(), List.of()));
+            return List.of(IDENTITY);
         }
 
         @Override

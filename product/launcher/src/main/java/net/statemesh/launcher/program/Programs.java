@@ -4,6 +4,7 @@ package net.statemesh.launcher.program;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.io.IOException;
 import java.net.URI;
+import java.time.Clock;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,7 +17,12 @@ import net.statemesh.launcher.LauncherErrors;
 import net.statemesh.launcher.component.Component;
 import net.statemesh.launcher.component.Launch;
 import net.statemesh.launcher.component.Site;
+import net.statemesh.launcher.control.ControlComponent;
+import net.statemesh.launcher.control.ControlMachine;
+import net.statemesh.launcher.control.ControlPlane;
+import net.statemesh.launcher.control.ControlProgress;
 import net.statemesh.launcher.folder.ZoneFolders;
+import net.statemesh.launcher.host.Host;
 import net.statemesh.launcher.pki.ZoneIdentity;
 import net.statemesh.launcher.role.Role;
 import net.statemesh.launcher.role.RoleLog;
@@ -48,7 +54,11 @@ public final class Programs {
             new MemberProgram(),
             new StoragePodProgram(),
             new VolumesPodProgram(),
-            new HostSupervisorProgram());
+            new NetworkProgram(),
+            new ClusterDnsProgram(),
+            new HostSupervisorProgram(),
+            new ControlMasterProgram(),
+            new MaintenanceProgram());
 
     private static final String NODE = "node-\\d+";
 
@@ -59,6 +69,20 @@ public final class Programs {
         return SUPERVISED.stream()
                 .flatMap(program -> program.components(site).stream())
                 .toList();
+    }
+
+    /** Returns the control plane of this machine. */
+    public static ControlPlane controlPlane(ControlProgress progress) {
+        return new ControlPlane(Host.services(), Programs::controlStages, progress, Clock.systemUTC());
+    }
+
+    /** The mesh starts first, because other components listen on its address. */
+    public static List<List<ControlComponent>> controlStages(ControlMachine machine) {
+        List<ControlComponent> mesh = new ArrayList<>();
+        List<ControlComponent> others = new ArrayList<>(ControlChain.on(machine));
+        all().forEach(program ->
+                (program.name().equals("mesh") ? mesh : others).addAll(program.onControlMachine(machine)));
+        return List.of(mesh, others);
     }
 
     /** What the zone's own authority has to sign for them. */

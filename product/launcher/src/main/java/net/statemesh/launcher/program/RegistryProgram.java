@@ -12,11 +12,14 @@ import net.statemesh.identity.Usage;
 import net.statemesh.launcher.component.Component;
 import net.statemesh.launcher.component.Launch;
 import net.statemesh.launcher.component.Site;
+import net.statemesh.launcher.control.ControlComponent;
+import net.statemesh.launcher.control.ControlMachine;
 import net.statemesh.launcher.folder.PrivateFile;
 import net.statemesh.launcher.folder.ZoneFolder;
 import net.statemesh.launcher.pki.ZoneIdentity;
 import net.statemesh.launcher.supervisor.ComponentSpec;
 import net.statemesh.launcher.supervisor.Listening;
+import net.statemesh.launcher.up.Progress;
 
 /** docker-registry, with its images in the zone folder. Every request needs a token of the {@linkplain RegistryTokens token service}. */
 public final class RegistryProgram implements Program {
@@ -38,6 +41,11 @@ public final class RegistryProgram implements Program {
     @Override
     public Optional<Progress> progress(Site site, UnaryOperator<String> shortened) {
         return Optional.of(new Progress(NAME, site.zone().registry()));
+    }
+
+    @Override
+    public List<ControlComponent> onControlMachine(ControlMachine machine) {
+        return machine.hasRegistry() ? List.of(new ControlRegistry(machine)) : List.of();
     }
 
     /** Both addresses are host:port. */
@@ -96,7 +104,7 @@ public final class RegistryProgram implements Program {
 
         @Override
         public void whenReady() {
-            new ZoneImages(site.folder(), site.zone()).ensure();
+            new ZoneImages(site.folder(), site.zone().registry()).ensure();
         }
     }
 }

@@ -7,7 +7,6 @@ import net.statemesh.images.OciImage;
 import net.statemesh.images.PauseImage;
 import net.statemesh.images.Registry;
 import net.statemesh.launcher.folder.ZoneFolder;
-import net.statemesh.launcher.folder.ZoneRecord;
 import net.statemesh.launcher.pki.MutualTls;
 
 /** The images that a zone itself needs, in its own registry. */
@@ -16,16 +15,16 @@ final class ZoneImages {
     static final String PAUSE = "statemesh/pause:1";
 
     private final ZoneFolder folder;
-    private final ZoneRecord zone;
+    private final String address;
 
-    ZoneImages(ZoneFolder folder, ZoneRecord zone) {
+    ZoneImages(ZoneFolder folder, String address) {
         this.folder = folder;
-        this.zone = zone;
+        this.address = address;
     }
 
     void ensure() {
         try (OciImage pause = PauseImage.build();
-                Registry registry = Registry.secure(zone.registry(), MutualTls.administrator(folder))) {
+                Registry registry = Registry.secure(address, MutualTls.administrator(folder))) {
             Optional<Digest> present = registry.resolve(PAUSE);
             if (present.filter(pause.digest()::equals).isEmpty()) {
                 registry.push(pause, PAUSE);

@@ -16,13 +16,13 @@ import java.util.stream.Stream;
  * Keeps logs small. A process writes to its log by an inherited descriptor in append mode, so the content is copied away and the
  * file truncated in place; a line written between the two is lost.
  */
-final class LogRotation {
+public final class LogRotation {
     static final long MAX_BYTES = 10L << 20;
     private static final int KEPT = 3;
 
     private LogRotation() {}
 
-    static void rotate(Path folder) throws IOException {
+    public static void rotate(Path folder) throws IOException {
         for (Path log : logs(folder)) {
             if (Files.size(log) > MAX_BYTES) {
                 for (int number = KEPT - 1; number >= 1; number--) {

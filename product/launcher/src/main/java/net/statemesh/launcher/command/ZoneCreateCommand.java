@@ -1,0 +1,131 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.launcher.command;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import net.statemesh.api.error.StateMeshException;
+import net.statemesh.api.node.ZoneAddresses;
+import net.statemesh.cli.Session;
+import net.statemesh.cli.output.OutputOption;
+import net.statemesh.cluster.ClusterErrors;
+import net.statemesh.launcher.control.ControlLock;
+import net.statemesh.launcher.control.ZoneCreation;
+import net.statemesh.launcher.folder.ZoneFolder;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** {@code statemesh zone create}. */
+@Command(
+        description = {
+            "Make this machine the first control machine of a new zone. It runs etcd, Kubernetes and StateMesh's control components, but no applications.",
+            "Run the command again to resume after an interruption, or to change ports, the chain or public settings."
+        },
+        footer = {"", "Example:", "  sudo statemesh zone create --name eu-1 --domain example.com --address 203.0.113.10"
+        },
+        mixinStandardHelpOptions = true)
+public final class ZoneCreateCommand implements Callable<Integer> {
+    private final Session session;
+
+    @Spec
+    private CommandSpec command = CommandSpec.create();
+
+    @Option(names = "--name", paramLabel = "NAME", required = true, description = "Name of the new zone, a DNS label.")
+    private String name = "";
+
+    @Option(
+            names = "--domain",
+            paramLabel = "DOMAIN",
+            required = true,
+            description = "Base domain. Applications get host names below NAME.DOMAIN.")
+    private String domain = "";
+
+    @Mixin
+    private final ControlAddressOptions self = new ControlAddressOptions();
+
+    @Option(
+            names = "--range",
+            paramLabel = "CIDR",
+            description =
+                    "Private range from /10 to /16 for the zone's machines, pods and Services (default: 10.32.0.0/11).")
+    private @Nullable String range;
+
+    @Option(names = "--https-port", paramLabel = "PORT", description = "HTTPS port of the routers (default: 443).")
+    private @Nullable Integer httpsPort;
+
+    @Option(names = "--http-port", paramLabel = "PORT", description = "HTTP port of the routers (default: 80).")
+    private @Nullable Integer httpPort;
+
+    @Option(
+            names = "--chain",
+            paramLabel = "URL",
+            split = ",",
+            description =
+                    "JSON-RPC URL of the chain that elects the zone's nodes (default: a new development chain on this machine).")
+    private List<String> chain = new ArrayList<>();
+
+    @Option(names = "--no-chain", description = "Hold no elections, and use every node that has joined.")
+    private boolean withoutChain;
+
+    @Mixin
+    private final EdgeOptions edge = new EdgeOptions();
+
+    @Mixin
+    private final ControlOptions control = new ControlOptions();
+
+    @Mixin
+    private final OutputOption output = new OutputOption();
+
+    public ZoneCreateCommand(Session session) {
+        this.session = session;
+    }
+
+    @Override
+    public Integer call() throws IOException {
+        ZoneCreation creation = new ZoneCreation(
+                name,
+                domain,
+                self.address,
+                self.behindNat,
+                self.name(),
+                Optional.ofNullable(range).map(text -> ZoneAddresses.parse("--range", text)),
+                givenSettings());
+        ZoneFolder folder = ControlOptions.folder(session, command);
+        try (Closeable _ = ControlLock.take(folder)) {
+            ControlOptions.conclude(
+                    session,
+                    output,
+                    creation.run(folder, control.setup(session)),
+                    List.of(
+                            "Point the DNS name *." + name + "." + domain + " at the routers.",
+                            "Add a node with 'statemesh zone invite', and take a backup with 'statemesh zone backup FILE'."));
+        }
+        return 0;
+    }
+
+    private Map<String, String> givenSettings() {
+        if (withoutChain && !chain.isEmpty()) {
+            throw new StateMeshException(
+                    ClusterErrors.BAD_OPTION,
+                    "--chain and --no-chain exclude each other.",
+                    List.of(),
+                    List.of("leave out one of them"));
+        }
+        Map<String, String> given = new LinkedHashMap<>(edge.given());
+        Optional.ofNullable(httpsPort).ifPresent(port -> given.put("httpsPort", port.toString()));
+        Optional.ofNullable(httpPort).ifPresent(port -> given.put("httpPort", port.toString()));
+        if (withoutChain || !chain.isEmpty()) {
+            given.put("chain", String.join(",", chain));
+        }
+        return given;
+    }
+}

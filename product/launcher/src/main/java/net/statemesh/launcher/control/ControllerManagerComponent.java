@@ -1,0 +1,44 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.launcher.control;
+
+import java.util.List;
+import java.util.Optional;
+import net.statemesh.cluster.kubernetes.KubernetesServers;
+import net.statemesh.cluster.service.Service;
+import net.statemesh.identity.Subject;
+import net.statemesh.identity.Usage;
+import net.statemesh.launcher.pki.ZoneIdentity;
+
+/** The kube-controller-manager of a control machine. */
+record ControllerManagerComponent(ControlMachine machine) implements ControlComponent {
+    @Override
+    public String name() {
+        return KubernetesServers.CONTROLLER_MANAGER;
+    }
+
+    @Override
+    public List<ZoneIdentity> identities() {
+        return List.of(new ZoneIdentity(
+                name(),
+                new Subject("system:kube-controller-manager"),
+                Usage.CLIENT_AND_SERVER,
+                List.of(),
+                List.of("127.0.0.1")));
+    }
+
+    @Override
+    public List<Port> ports() {
+        return List.of(Port.tcp(KubernetesServers.CONTROLLER_MANAGER_PORT));
+    }
+
+    @Override
+    public Service configure() {
+        return machine.kubernetes().controllerManager(machine.kubeconfig(name()));
+    }
+
+    @Override
+    public Optional<String> missing() {
+        return HealthProbe.problem(
+                machine.folder(), "https://127.0.0.1:" + KubernetesServers.CONTROLLER_MANAGER_PORT + "/healthz");
+    }
+}

@@ -1,0 +1,86 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.launcher.control;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import net.statemesh.api.EdgeSettings;
+import net.statemesh.api.ZoneSettings;
+import net.statemesh.api.node.ZoneAddresses;
+import net.statemesh.cluster.checks.AddressCheck;
+import net.statemesh.launcher.folder.ZoneFolder;
+
+/**
+ * Creates a zone on its first control machine. On an existing control machine, it restarts what is missing and applies changed settings.
+ *
+ * @param range empty for the default, or for the range of the existing zone
+ * @param machineName empty for the host name, or for the name of the existing machine
+ * @param changes the settings that were given, by their keys in the zone's ConfigMap; a new zone without the key {@code chain} gets its own
+ */
+public record ZoneCreation(
+        String name,
+        String domain,
+        String address,
+        boolean behindNat,
+        Optional<String> machineName,
+        Optional<ZoneAddresses> range,
+        Map<String, String> changes) {
+    private static final int HTTPS_PORT = 443;
+    private static final int HTTP_PORT = 80;
+    private static final String UDP_PORTS = "20000-20099";
+
+    public ControlMachine run(ZoneFolder folder, MachineSetup setup) throws IOException {
+        ControlMachine machine;
+        if (ControlMachine.isIn(folder)) {
+            machine = ControlMachine.read(folder);
+            machine.requireFinishedOr(ControlRecord.Phase.CREATING);
+            requireSame(machine);
+            setup.checkPorts(
+                    new ControlMachine(
+                            folder, machine.record().withSettings(SettingChanges.apply(machine.settings(), changes))),
+                    setup.plane().components(machine));
+        } else {
+            ControlMachine planned = new ControlMachine(folder, plan());
+            setup.check(planned);
+            machine = planned.save(setup.install(planned, Optional.empty()));
+        }
+        setup.plane().startApi(machine);
+        return setup.plane().startZone(machine, settings -> SettingChanges.apply(settings, changes));
+    }
+
+    ControlRecord plan() throws IOException {
+        ZoneAddresses addresses = range.orElse(ZoneAddresses.DEFAULT);
+        AddressCheck.requireUsable(address, addresses.range());
+        ControlMember self =
+                ControlMember.numbered(machineName.orElse(ControlMachine.hostName()), 1, address, addresses);
+        ZoneSettings defaults = SettingChanges.validated(() -> new ZoneSettings(
+                name,
+                domain,
+                HTTPS_PORT,
+                HTTP_PORT,
+                address + ":" + ControlMachine.REGISTRY_PORT,
+                "",
+                self.chainUrl(),
+                EdgeSettings.from(Map.of("addresses", address, "udpPorts", UDP_PORTS))));
+        return new ControlRecord(
+                ControlRecord.FORMAT,
+                ControlRecord.Phase.CREATING,
+                self,
+                behindNat,
+                SettingChanges.apply(defaults, changes),
+                addresses.toString(),
+                !changes.containsKey("chain"),
+                "",
+                List.of());
+    }
+
+    private void requireSame(ControlMachine machine) {
+        machine.requireUnchanged("--name", name, machine.settings().name());
+        machine.requireUnchanged("--domain", domain, machine.settings().domain());
+        machine.requireUnchanged("--address", address, machine.address());
+        machineName.ifPresent(given -> machine.requireUnchanged("--machine", given, machine.name()));
+        range.ifPresent(given -> machine.requireUnchanged(
+                "--range", given.toString(), machine.record().range()));
+    }
+}

@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.launcher.control;
+
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+import net.statemesh.api.SystemNames;
+import net.statemesh.api.ZoneSettings;
+import net.statemesh.api.ingress.IngressClasses;
+import net.statemesh.api.node.ZoneAddresses;
+import net.statemesh.identity.Identity;
+import net.statemesh.launcher.folder.ZoneFolder;
+import net.statemesh.launcher.pki.ZonePki;
+import net.statemesh.zone.exact.ServerSideApply;
+import net.statemesh.zone.install.PublicAuthority;
+import net.statemesh.zone.install.ZoneInstaller;
+
+/** Installs what the API server of a zone with control machines must hold. */
+final class ZoneObjects {
+    private ZoneObjects() {}
+
+    /** Returns the machine's record with the settings and peers that the zone has now. */
+    static ControlRecord install(
+            KubernetesClient administrator,
+            ControlMachine machine,
+            List<ControlComponent> components,
+            UnaryOperator<ZoneSettings> change) {
+        // Another control machine may have changed the settings since this one stored them.
+        ConfigMap present = administrator
+                .configMaps()
+                .inNamespace(SystemNames.NAMESPACE)
+                .withName(SystemNames.ZONE_CONFIG_MAP)
+                .get();
+        ZoneSettings settings = change.apply(present == null ? machine.settings() : ZoneSettings.from(present));
+        List<HasMetadata> manifests = components.stream()
+                .flatMap(component -> component.manifests().stream())
+                .distinct()
+                .toList();
+        new ZoneInstaller(administrator, manifests).install(settings);
+
+        ConfigMap range = settings.toConfigMap();
+        range.setData(Map.of(ZoneAddresses.SETTING, machine.record().range()));
+        for (HasMetadata addition : List.of(range, IngressClasses.own(true))) {
+            administrator.resource(addition).patch(ServerSideApply.as("statemesh-engine"), addition);
+        }
+        ZoneFolder folder = machine.folder();
+        new PublicAuthority(administrator)
+                .ensure(
+                        settings,
+                        () -> Identity.load(folder.certificate(ZonePki.PUBLIC_CA), folder.key(ZonePki.PUBLIC_CA)));
+        List<ControlMember> members = ControlMembers.update(
+                administrator,
+                known -> known.isEmpty() ? List.of(machine.record().self()) : known);
+        return machine.record().withSettings(settings).withPeers(members);
+    }
+}

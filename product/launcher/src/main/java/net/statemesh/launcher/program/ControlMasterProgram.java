@@ -1,0 +1,129 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.launcher.program;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import net.statemesh.api.SystemNames;
+import net.statemesh.cluster.service.Service;
+import net.statemesh.daemon.Metrics;
+import net.statemesh.daemon.StatusPages;
+import net.statemesh.daemon.StatusPages.Page;
+import net.statemesh.identity.Subject;
+import net.statemesh.identity.Usage;
+import net.statemesh.launcher.control.ControlComponent;
+import net.statemesh.launcher.control.ControlMachine;
+import net.statemesh.launcher.control.HealthProbe;
+import net.statemesh.launcher.control.Port;
+import net.statemesh.launcher.folder.ZoneFolder;
+import net.statemesh.launcher.host.Host;
+import net.statemesh.launcher.pki.ZoneIdentity;
+import net.statemesh.launcher.role.Role;
+import net.statemesh.launcher.role.RoleClient;
+import net.statemesh.launcher.role.RoleLife;
+import net.statemesh.launcher.role.RoleOptions;
+import net.statemesh.machine.Parts;
+import net.statemesh.zone.Master;
+import net.statemesh.zone.MasterConfig;
+import net.statemesh.zone.install.RegistryRoles;
+
+/** The master of a control machine. On the machine with the registry, it also issues registry tokens and removes unused images. */
+final class ControlMasterProgram implements Program {
+    private static final String NAME = "zone-master";
+    private static final String USER = "statemesh:master";
+    private static final int STATUS_PORT = 19_630;
+
+    @Override
+    public String name() {
+        return NAME;
+    }
+
+    @Override
+    public Optional<Role> role() {
+        return Optional.of(new Role(Set.of("--data"), Set.of(), "--data DIR", ControlMasterProgram::run));
+    }
+
+    @Override
+    public List<ControlComponent> onControlMachine(ControlMachine machine) {
+        return List.of(new OnControlMachine(NAME, machine));
+    }
+
+    private static void run(RoleOptions options) throws IOException, InterruptedException {
+        ControlMachine machine = ControlMachine.read(new ZoneFolder(options.file("--data")));
+        ZoneFolder folder = machine.folder();
+        InetSocketAddress heartbeats = new InetSocketAddress(machine.meshAddress(), ControlMachine.API_PORT);
+        MasterConfig config = new MasterConfig(USER, machine.name() + "_" + UUID.randomUUID(), heartbeats)
+                .asOnlyScheduler()
+                .following(new ChainNodeSets());
+        try (RoleLife life = new RoleLife();
+                Parts parts = new Parts()) {
+            KubernetesClient client = parts.keep(RoleClient.of(ControlMachine.LOCAL_API, folder.pki(), NAME));
+            Master master = parts.keep(Master.start(client, config));
+            if (machine.hasRegistry()) {
+                String registry = machine.settings().registry();
+                parts.keep(new RegistryTokens(
+                        folder,
+                        ControlRegistry.NAME,
+                        new InetSocketAddress(RegistryTokens.PORT),
+                        ControlMachine.LOCAL_API,
+                        registry));
+                parts.keep(RegistryClearing.start(client, registry, folder.registryImages()));
+            }
+            Metrics metrics = parts.keep(new Metrics(master.figures()));
+            parts.keep(StatusPages.start(
+                    new InetSocketAddress(InetAddress.getLoopbackAddress(), STATUS_PORT),
+                    Map.of(
+                            Metrics.PATH,
+                            metrics::page,
+                            "/readyz",
+                            () -> Page.verdict(
+                                    master.standing().isDone() && master.isAlive(),
+                                    "it must take part in the leader election\n"))));
+            life.untilSignalledOrFailed(master.ready());
+        }
+    }
+
+    private record OnControlMachine(String name, ControlMachine machine) implements ControlComponent {
+        @Override
+        public List<ZoneIdentity> identities() {
+            return List.of(
+                    new ZoneIdentity(
+                            NAME, new Subject(USER, SystemNames.MASTERS_GROUP), Usage.CLIENT, List.of(), List.of()),
+                    RegistryTokens.REVIEWER,
+                    ControlRegistry.identity(machine));
+        }
+
+        @Override
+        public List<Port> ports() {
+            return List.of(Port.udp(ControlMachine.API_PORT), Port.tcp(RegistryTokens.PORT), Port.tcp(STATUS_PORT));
+        }
+
+        @Override
+        public List<HasMetadata> manifests() {
+            return RegistryRoles.all();
+        }
+
+        @Override
+        public Service configure() throws IOException {
+            return Host.product(
+                            name,
+                            "StateMesh zone: master",
+                            NAME,
+                            "--data",
+                            machine.folder().root().toString())
+                    .confinedTo(machine.home(ControlRegistry.NAME));
+        }
+
+        @Override
+        public Optional<String> missing() {
+            return HealthProbe.problem(machine.folder(), "http://127.0.0.1:" + STATUS_PORT + "/readyz");
+        }
+    }
+}

@@ -1,0 +1,98 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.launcher.program;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+import net.statemesh.api.error.StateMeshException;
+import net.statemesh.cluster.service.Service;
+import net.statemesh.daemon.Daemon;
+import net.statemesh.launcher.control.CertificateRenewal;
+import net.statemesh.launcher.control.ControlComponent;
+import net.statemesh.launcher.control.ControlLock;
+import net.statemesh.launcher.control.ControlMachine;
+import net.statemesh.launcher.control.ControlProgress;
+import net.statemesh.launcher.control.ControlRecord;
+import net.statemesh.launcher.folder.ZoneFolder;
+import net.statemesh.launcher.host.Host;
+import net.statemesh.launcher.role.Role;
+import net.statemesh.launcher.role.RoleLife;
+import net.statemesh.launcher.role.RoleOptions;
+import net.statemesh.launcher.supervisor.LogRotation;
+
+/** Renews the certificates of a control machine, and rotates its router's access log. */
+final class MaintenanceProgram implements Program {
+    private static final String NAME = "zone-maintenance";
+    private static final Duration CHECK_INTERVAL = Duration.ofMinutes(20);
+    private static final Duration RESTART_TIMEOUT = Duration.ofMinutes(3);
+    private static final Duration ROTATION_INTERVAL = Duration.ofMinutes(1);
+    private static final Logger LOG = Logger.getLogger(MaintenanceProgram.class.getName());
+
+    @Override
+    public String name() {
+        return NAME;
+    }
+
+    @Override
+    public Optional<Role> role() {
+        return Optional.of(new Role(Set.of("--data"), Set.of(), "--data DIR", MaintenanceProgram::run));
+    }
+
+    @Override
+    public List<ControlComponent> onControlMachine(ControlMachine machine) {
+        return List.of(new OnControlMachine(NAME, machine));
+    }
+
+    private static void run(RoleOptions options) throws InterruptedException {
+        ZoneFolder folder = new ZoneFolder(options.file("--data"));
+        try (RoleLife life = new RoleLife();
+                Daemon _ = Daemon.start(
+                        "certificate-renewal",
+                        Set.of(IOException.class, StateMeshException.class),
+                        () -> renew(folder));
+                Daemon _ = Daemon.start("log-rotation", Set.of(IOException.class), () -> {
+                    LogRotation.rotate(folder.ingress());
+                    return ROTATION_INTERVAL;
+                })) {
+            life.untilSignalled();
+        }
+    }
+
+    private static Duration renew(ZoneFolder folder) throws IOException {
+        CertificateRenewal renewal = new CertificateRenewal(
+                Programs.controlPlane(new ControlProgress(LOG::info, LOG::info, RESTART_TIMEOUT)));
+        ControlMachine machine = ControlMachine.read(folder);
+        if (machine.record().phase() == ControlRecord.Phase.ESTABLISHED && renewal.isDue(machine)) {
+            try (Closeable _ = ControlLock.take(folder)) {
+                renewal.run(ControlMachine.read(folder));
+                LOG.log(Level.INFO, "event=certificates-renewed valid_until={0}", renewal.expiry(machine));
+            } catch (StateMeshException e) {
+                // The long pause leaves the lock to an administrator who repairs the machine.
+                LOG.log(Level.WARNING, "event=certificate-renewal-failed reason=\"{0}\"", e.sentence());
+            }
+        }
+        return CHECK_INTERVAL;
+    }
+
+    private record OnControlMachine(String name, ControlMachine machine) implements ControlComponent {
+        @Override
+        public Service configure() throws IOException {
+            return Host.product(
+                    name,
+                    "StateMesh zone: certificate renewal and log rotation",
+                    NAME,
+                    "--data",
+                    machine.folder().root().toString());
+        }
+
+        @Override
+        public Optional<String> missing() {
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,58 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.cluster.upstream;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import net.statemesh.api.error.StateMeshException;
+import net.statemesh.cluster.ClusterErrors;
+import net.statemesh.cluster.Executable;
+import net.statemesh.machine.SystemProgram;
+
+/** The release of an upstream program. */
+public record Version(int major, int minor, int patch) implements Comparable<Version> {
+    private static final Pattern NUMBER = Pattern.compile("(\\d{1,4})\\.(\\d{1,4})\\.(\\d{1,4})");
+    private static final Comparator<Version> ORDER = Comparator.comparingInt(Version::major)
+            .thenComparingInt(Version::minor)
+            .thenComparingInt(Version::patch);
+
+    /** Runs the program with {@code --version}. */
+    static Version of(Path program) {
+        String output;
+        try {
+            SystemProgram.Result result = Executable.system(List.of(program.toString(), "--version"));
+            Matcher number = NUMBER.matcher(result.output());
+            if (result.succeeded() && number.find()) {
+                return new Version(
+                        Integer.parseInt(number.group(1)),
+                        Integer.parseInt(number.group(2)),
+                        Integer.parseInt(number.group(3)));
+            }
+            output = result.output() + result.errors();
+        } catch (IOException e) {
+            output = String.valueOf(e.getMessage());
+        }
+        throw new StateMeshException(
+                ClusterErrors.BINARY_UNAVAILABLE,
+                program + " does not run on this machine.",
+                output.lines().limit(3).toList(),
+                List.of("use executables for linux/amd64, and check that the file system is not mounted with noexec"));
+    }
+
+    Version withoutPatch() {
+        return new Version(major, minor, 0);
+    }
+
+    @Override
+    public int compareTo(Version other) {
+        return ORDER.compare(this, other);
+    }
+
+    @Override
+    public String toString() {
+        return major + "." + minor + "." + patch;
+    }
+}
