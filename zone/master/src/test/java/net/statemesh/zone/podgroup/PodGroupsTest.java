@@ -1,0 +1,121 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.zone.podgroup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
+import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.IntStream;
+import net.statemesh.zone.TestZone;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class PodGroupsTest {
+    /** The slices go to a second API server, because the one that has the pods publishes groups itself. */
+    @Test
+    void slicesFollowPodsAndLeftoversAreRemoved(@TempDir Path first, @TempDir Path second) {
+        try (TestZone source = TestZone.withoutMaster(first);
+                TestZone target = TestZone.withoutMaster(second);
+                SharedIndexInformer<Pod> pods =
+                        source.admin().pods().inAnyNamespace().inform();
+                PodGroupController _ = new PodGroupController(target.admin(), pods)) {
+            target.admin()
+                    .resource(PodGroupSlices.of("default", List.of(pod(9, "gone")))
+                            .getFirst())
+                    .create();
+            for (Pod pod : List.of(pod(2, "web"), pod(3, "web"))) {
+                source.admin().resource(pod).create();
+                source.admin().resource(pod).updateStatus();
+            }
+            awaitGroups(target, "web [10.32.32.2, 10.32.32.3]");
+
+            source.admin()
+                    .resource(pod(3, "web"))
+                    .edit(pod -> pod.edit()
+                            .editMetadata()
+                            .addToLabels("app", "db")
+                            .endMetadata()
+                            .build());
+            awaitGroups(target, "web [10.32.32.2]", "db [10.32.32.3]");
+
+            source.admin().resource(pod(2, "web")).withGracePeriod(0).delete();
+            awaitGroups(target, "db [10.32.32.3]");
+        }
+    }
+
+    @Test
+    void aLargeGroupIsSplitAndANewPodChangesOneSlice() {
+        List<Pod> pods = IntStream.range(0, 2500).mapToObj(i -> pod(i, "web")).toList();
+        List<EndpointSlice> before = PodGroupSlices.of("default", pods.subList(1, pods.size()));
+        List<EndpointSlice> after = PodGroupSlices.of("default", pods);
+
+        assertThat(after)
+                .allMatch(slice -> slice.getEndpoints().size() <= PodGroupSlices.MAX_ENDPOINTS)
+                .extracting(slice -> slice.getMetadata().getName())
+                .doesNotHaveDuplicates();
+        assertThat(after).flatMap(PodGroupsTest::addresses).hasSize(pods.size());
+        assertThat(after).filteredOn(slice -> !before.contains(slice)).hasSize(1);
+    }
+
+    @Test
+    void aFinishedPodDoesNotLendItsLabelsToTheNextOwnerOfItsAddress() {
+        Pod pod = pod(2, "job");
+        pod.getStatus().setPhase("Succeeded");
+
+        assertThat(PodGroupSlices.of("default", List.of(pod))).isEmpty();
+    }
+
+    @Test
+    void aPodCannotJoinAServiceByItsLabels() {
+        Pod pod = pod(2, "web");
+        pod.getMetadata().getLabels().put("kubernetes.io/service-name", "kubernetes");
+
+        assertThat(PodGroupSlices.of("default", List.of(pod))
+                        .getFirst()
+                        .getMetadata()
+                        .getLabels())
+                .containsOnlyKeys("app", PodGroupSlices.MANAGED_BY);
+    }
+
+    private static void awaitGroups(TestZone zone, String... groups) {
+        TestZone.await()
+                .untilAsserted(() -> assertThat(zone.admin()
+                                .discovery()
+                                .v1()
+                                .endpointSlices()
+                                .inNamespace("default")
+                                .list()
+                                .getItems())
+                        .map(slice -> slice.getMetadata().getLabels().get("app") + " " + addresses(slice))
+                        .containsExactlyInAnyOrder(groups));
+    }
+
+    private static List<String> addresses(EndpointSlice slice) {
+        return slice.getEndpoints().stream()
+                .map(endpoint -> endpoint.getAddresses().getFirst())
+                .toList();
+    }
+
+    private static Pod pod(int number, String app) {
+        return new PodBuilder()
+                .withNewMetadata()
+                .withNamespace("default")
+                .withName("pod-" + number)
+                .addToLabels("app", app)
+                .endMetadata()
+                .withNewSpec()
+                .addNewContainer()
+                .withName("main")
+                .withImage("none")
+                .endContainer()
+                .endSpec()
+                .withNewStatus()
+                .withPodIP("10.32." + (32 + number / 256) + "." + number % 256)
+                .endStatus()
+                .build();
+    }
+}
