@@ -27,11 +27,18 @@ public final class NodeDescription {
 
     /** Labels by which pods choose their node; those of the configuration win. */
     public static Map<String, String> labels(AgentConfig config, Capabilities found) {
-        Map<String, String> labels = new HashMap<>();
+        Map<String, String> labels = new HashMap<>(hardwareLabels(found));
         labels.put(Labels.HOSTNAME, config.nodeName());
         labels.put("kubernetes.io/arch", "amd64");
         labels.put("kubernetes.io/os", "linux");
         labels.put(Labels.ZONE, config.zone());
+        labels.putAll(config.labels());
+        return labels;
+    }
+
+    /** The labels that describe the machine itself. */
+    public static Map<String, String> hardwareLabels(Capabilities found) {
+        Map<String, String> labels = new HashMap<>();
         labels.put(Labels.NODE_CLASS, found.nodeClass().toString());
         labels.put(Labels.NODE_ADDRESS, found.publicAddress() ? "public" : "private");
         labels.put(Labels.NODE_VIRTUALISATION, String.valueOf(found.hardwareVirtualisation()));
@@ -40,7 +47,6 @@ public final class NodeDescription {
             labels.put(Labels.NODE_GPU, String.valueOf(found.gpus().size()));
         }
         found.cpuFeatures().forEach(feature -> labels.put(Labels.NODE_CPU_FEATURE_PREFIX + feature, "true"));
-        labels.putAll(config.labels());
         return labels;
     }
 
