@@ -110,7 +110,7 @@ public final class Mesh implements AutoCloseable {
         store.onChange(reconciler::wake);
         parts.keep(Daemon.start(
                 "mesh-checkpoint", Set.of(IOException.class), new Checkpoint(folder, store, candidates)::awaitAndSave));
-        Optional<Publisher> publisher = source.map(grants -> parts.keep(new Publisher(folder, store, grants)));
+        Optional<Publisher> publisher = source.map(grants -> parts.keep(new Publisher(config, store, grants)));
         parts.keep(Daemon.start("mesh-reconciler", Set.of(), () -> {
             subscriptions.update();
             reconciler.awaitAndReconcile();

@@ -7,7 +7,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import net.statemesh.daemon.Daemon;
 import net.statemesh.machine.Parts;
@@ -18,7 +17,6 @@ import net.statemesh.mesh.membership.Membership;
 import net.statemesh.mesh.membership.SigningKey;
 import net.statemesh.mesh.membership.ZoneKey;
 import net.statemesh.mesh.state.MeshConfig;
-import net.statemesh.mesh.state.MeshFolder;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,7 +27,7 @@ public final class Publisher implements AutoCloseable {
     private static final Duration IDLE = Duration.ofHours(1);
 
     private final Parts parts = new Parts();
-    private final MeshFolder folder;
+    private final MeshConfig config;
     private final MembershipStore store;
     private final GrantSource source;
     private volatile @Nullable MembershipServer server;
@@ -37,8 +35,8 @@ public final class Publisher implements AutoCloseable {
     private volatile long sourceVersion = Long.MAX_VALUE;
     private boolean watching;
 
-    public Publisher(MeshFolder folder, MembershipStore store, GrantSource source) {
-        this.folder = folder;
+    public Publisher(MeshConfig config, MembershipStore store, GrantSource source) {
+        this.config = config;
         this.store = store;
         this.source = source;
         parts.keep(Daemon.start("mesh-publisher", Set.of(IOException.class), this::start));
@@ -65,7 +63,7 @@ public final class Publisher implements AutoCloseable {
     private Duration start() throws IOException {
         try {
             if (server == null) {
-                MeshConfig config = folder.config();
+
                 server = parts.keep(new MembershipServer(
                         new InetSocketAddress(config.port()), signingKey(config.zoneKey()), store, source));
             }
@@ -81,14 +79,11 @@ public final class Publisher implements AutoCloseable {
     }
 
     private SigningKey signingKey(ZoneKey pinned) throws IOException {
-        Optional<SigningKey> stored = folder.signingKey();
-        SigningKey key = stored.isPresent() ? stored.get() : source.signingKey();
+        SigningKey key = source.signingKey();
         if (!key.zoneKey().equals(pinned)) {
             throw new IOException("the signing key does not belong to the zone key " + pinned);
         }
-        if (stored.isEmpty()) {
-            folder.save(key);
-        }
+
         return key;
     }
 

@@ -15,7 +15,6 @@ import net.statemesh.machine.AtomicFile;
 import net.statemesh.mesh.membership.Endpoint;
 import net.statemesh.mesh.membership.Membership;
 import net.statemesh.mesh.membership.MeshJson;
-import net.statemesh.mesh.membership.SigningKey;
 import net.statemesh.mesh.membership.WireGuardKey;
 import net.statemesh.mesh.membership.WireGuardSecret;
 
@@ -29,7 +28,6 @@ public record MeshFolder(Path path) {
     private static final String KEYS = "keys.json";
     private static final String MEMBERSHIP = "membership.json";
     private static final String ENDPOINTS = "endpoints.json";
-    private static final String SIGNING_KEY = "signing-key.json";
 
     record Stored(int format, Object content) {}
 
@@ -48,11 +46,21 @@ public record MeshFolder(Path path) {
         if (read(CONFIG, MeshConfig.class)
                 .filter(old -> !old.zoneKey().equals(config.zoneKey()))
                 .isPresent()) {
-            for (String file : List.of(MEMBERSHIP, ENDPOINTS, SIGNING_KEY)) {
+            for (String file : List.of(MEMBERSHIP, ENDPOINTS)) {
                 Files.deleteIfExists(path.resolve(file));
             }
         }
         write(CONFIG, config);
+    }
+
+    /** Returns the file that {@link #configure} writes. */
+    public Path configFile() {
+        return path.resolve(CONFIG);
+    }
+
+    /** Returns the file with the private keys, which is all that a backup needs. */
+    public Path keyFile() {
+        return path.resolve(KEYS);
     }
 
     public MeshConfig config() {
@@ -72,21 +80,12 @@ public record MeshFolder(Path path) {
         return read(ENDPOINTS, Endpoints.class).map(Endpoints::members).orElse(Map.of());
     }
 
-    /** Only a control machine has it. */
-    public Optional<SigningKey> signingKey() {
-        return read(SIGNING_KEY, String.class).map(SigningKey::parse);
-    }
-
     public void save(Keyring keyring) throws IOException {
         write(KEYS, keyring);
     }
 
     public void save(Membership membership) throws IOException {
         write(MEMBERSHIP, membership);
-    }
-
-    public void save(SigningKey key) throws IOException {
-        write(SIGNING_KEY, key.encoded());
     }
 
     public void saveEndpoints(Map<String, List<Endpoint>> endpoints) throws IOException {
@@ -110,8 +109,7 @@ public record MeshFolder(Path path) {
             throw unusable(file, "only root may read it");
         } catch (IOException e) {
             // A parser's message can quote the file.
-            boolean secret = file.equals(KEYS) || file.equals(SIGNING_KEY);
-            throw unusable(file, secret ? "it is damaged" : String.valueOf(e.getMessage()));
+            throw unusable(file, file.equals(KEYS) ? "it is damaged" : String.valueOf(e.getMessage()));
         }
     }
 

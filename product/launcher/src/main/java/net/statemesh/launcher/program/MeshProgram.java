@@ -1,0 +1,74 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.launcher.program;
+
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import net.statemesh.api.error.StateMeshException;
+import net.statemesh.join.grant.MeshGrants;
+import net.statemesh.launcher.LauncherErrors;
+import net.statemesh.launcher.control.ControlComponent;
+import net.statemesh.launcher.control.ControlMachine;
+import net.statemesh.launcher.mesh.ControlMesh;
+import net.statemesh.launcher.mesh.MeshService;
+import net.statemesh.launcher.role.KubeconfigAccess;
+import net.statemesh.launcher.role.Role;
+import net.statemesh.launcher.role.RoleLife;
+import net.statemesh.launcher.role.RoleOptions;
+import net.statemesh.machine.Parts;
+import net.statemesh.mesh.Mesh;
+import net.statemesh.mesh.membership.GrantSource;
+import net.statemesh.mesh.membership.SigningKey;
+import net.statemesh.mesh.state.MeshFolder;
+
+/** The mesh process of every machine in a zone. On a control machine it also publishes the grants. */
+public final class MeshProgram implements Program {
+    @Override
+    public String name() {
+        return MeshService.NAME;
+    }
+
+    @Override
+    public Optional<Role> role() {
+        return Optional.of(new Role(
+                Set.of("--data"),
+                Set.of("--kubeconfig", "--signing-key"),
+                "--data DIR [--kubeconfig FILE --signing-key FILE]",
+                MeshProgram::run));
+    }
+
+    @Override
+    public List<ControlComponent> onControlMachine(ControlMachine machine) {
+        return List.of(new ControlMesh(machine));
+    }
+
+    private static void run(RoleOptions options) throws IOException, InterruptedException {
+        try (RoleLife life = new RoleLife();
+                Parts parts = new Parts()) {
+            parts.keep(Mesh.start(new MeshFolder(options.file("--data")), grants(options, parts)));
+            life.untilSignalled();
+        }
+    }
+
+    private static Optional<GrantSource> grants(RoleOptions options, Parts parts) {
+        boolean control = options.text("--kubeconfig") != null;
+        if (control != (options.text("--signing-key") != null)) {
+            throw new StateMeshException(
+                    LauncherErrors.BAD_OPTION,
+                    "--kubeconfig and --signing-key must be given together.",
+                    List.of(),
+                    List.of("give both on a control machine, and neither on a node"));
+        }
+        if (!control) {
+            return Optional.empty();
+        }
+        SigningKey key = ControlMesh.readSigningKey(options.file("--signing-key"));
+        KubernetesClient client = parts.keep(new KubernetesClientBuilder()
+                .withConfig(KubeconfigAccess.of(options))
+                .build());
+        return Optional.of(new MeshGrants(client, key));
+    }
+}
