@@ -27,7 +27,7 @@ import net.statemesh.identity.Subject;
 import net.statemesh.join.EnrollmentErrors;
 import net.statemesh.join.protocol.EnrollmentJson;
 import net.statemesh.join.protocol.Messages;
-import net.statemesh.join.protocol.NodeGrant;
+import net.statemesh.join.protocol.NodeAssignment;
 import net.statemesh.join.protocol.ZoneProfile;
 import net.statemesh.machine.AtomicFile;
 
@@ -42,7 +42,7 @@ public record NodeFolder(Path path) {
     private static final int FORMAT = 1;
 
     /** The content of {@code enrollment.json}. */
-    public record State(int format, ZoneProfile zone, NodeGrant grant) {}
+    public record State(int format, ZoneProfile zone, NodeAssignment grant) {}
 
     public Path authority() {
         return path.resolve("ca.crt");

@@ -15,13 +15,16 @@ import java.util.ArrayList;
 import java.util.List;
 import net.statemesh.api.SystemNames;
 
-/** The namespace of the grants, and the permissions of the two components that use it. */
+/** The namespace of the grants, and the permissions that enrollment and enrolled nodes need. */
 public final class GrantRoles {
     public static final String NAMESPACE = "statemesh-grants";
     /** The group of the enrollment service. */
     public static final String ENROLLMENT_GROUP = "statemesh:enrollment";
     /** The group of the mesh service on control machines. */
     public static final String MESH_GROUP = "statemesh:mesh";
+
+    /** The audience of the tokens from which a kubelet's credential provider learns the name of a pod. */
+    public static final String REGISTRY_AUDIENCE = "statemesh-registry";
 
     private static final String RBAC = "rbac.authorization.k8s.io";
 
@@ -37,17 +40,27 @@ public final class GrantRoles {
         all.addAll(role(NAMESPACE, MESH_GROUP, rule("configmaps", "get", "list", "watch", "update")));
         all.addAll(role(NAMESPACE, ENROLLMENT_GROUP, rule("configmaps", "get", "list", "create", "update", "delete")));
         all.addAll(role(SystemNames.NAMESPACE, ENROLLMENT_GROUP, rule("configmaps", "get")));
-        ObjectMeta name = named(ENROLLMENT_GROUP).build();
-        all.add(new ClusterRoleBuilder()
-                .withMetadata(name)
-                .withRules(rule("nodes", "get", "create", "delete"), rule("pods", "list", "delete"))
-                .build());
-        all.add(new ClusterRoleBindingBuilder()
-                .withMetadata(name)
-                .withNewRoleRef(RBAC, "ClusterRole", name.getName())
-                .addNewSubject(RBAC, "Group", ENROLLMENT_GROUP, null)
-                .build());
+        all.addAll(clusterRole(
+                "statemesh-enrollment",
+                ENROLLMENT_GROUP,
+                rule("nodes", "get", "create", "delete"),
+                rule("pods", "list", "delete")));
+        all.addAll(clusterRole(
+                "statemesh-image-pulls",
+                "system:nodes",
+                rule(REGISTRY_AUDIENCE, "request-serviceaccounts-token-audience")));
         return all;
+    }
+
+    private static List<HasMetadata> clusterRole(String name, String group, PolicyRule... rules) {
+        ObjectMeta metadata = named(name).build();
+        return List.of(
+                new ClusterRoleBuilder().withMetadata(metadata).withRules(rules).build(),
+                new ClusterRoleBindingBuilder()
+                        .withMetadata(metadata)
+                        .withNewRoleRef(RBAC, "ClusterRole", name)
+                        .addNewSubject(RBAC, "Group", group, null)
+                        .build());
     }
 
     private static List<HasMetadata> role(String namespace, String group, PolicyRule rule) {

@@ -44,7 +44,8 @@ public final class Messages {
     }
 
     /** The response to {@link Enroll} and {@link Renew}. The certificates are in PEM format. */
-    public record Enrolled(ZoneProfile zone, NodeGrant grant, String clientCertificate, String servingCertificate) {}
+    public record Enrolled(
+            ZoneProfile zone, NodeAssignment grant, String clientCertificate, String servingCertificate) {}
 
     /** Revokes the sender's own grant. The response repeats the request. */
     public record Leave(String name, String grantId) {

@@ -23,7 +23,7 @@ import net.statemesh.join.grant.NodeAdministration;
 import net.statemesh.join.grant.NodeTerms;
 import net.statemesh.join.protocol.EnrollmentJson;
 import net.statemesh.join.protocol.Messages;
-import net.statemesh.join.protocol.NodeGrant;
+import net.statemesh.join.protocol.NodeAssignment;
 import net.statemesh.join.protocol.NodeNames;
 import net.statemesh.join.protocol.SignedRequest;
 import net.statemesh.join.protocol.ZoneProfile;
@@ -104,7 +104,7 @@ public final class Enrollment {
                 addresses.podRange(slot),
                 MemberRole.NODE,
                 null);
-        NodeGrant granted = describe(grant, terms);
+        NodeAssignment granted = describe(grant, terms);
         Node existing = client.nodes().withName(entry.name()).get();
         if (existing == null) {
             client.resource(GrantedNode.of(granted, terms, profile.name())).create();
@@ -133,7 +133,8 @@ public final class Enrollment {
 
     /** The serving certificate names only the mesh address, so that it cannot stand for any other server of the zone. */
     private Messages.Enrolled issue(MachineEntry entry, CertificateRequest tlsKey) {
-        NodeGrant grant = describe(entry.grant().orElseThrow(), entry.terms().orElseThrow());
+        NodeAssignment grant =
+                describe(entry.grant().orElseThrow(), entry.terms().orElseThrow());
         if (!GrantedNode.belongsTo(client.nodes().withName(grant.name()).get(), grant)) {
             throw EnrollmentErrors.error(
                     EnrollmentErrors.REVOKED,
@@ -158,8 +159,8 @@ public final class Enrollment {
         return store.find(NodeNames.require(name));
     }
 
-    private static NodeGrant describe(Grant grant, NodeTerms terms) {
-        return new NodeGrant(
+    private static NodeAssignment describe(Grant grant, NodeTerms terms) {
+        return new NodeAssignment(
                 grant.id(),
                 grant.name(),
                 grant.address().toString(),

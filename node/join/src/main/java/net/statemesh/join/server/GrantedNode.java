@@ -6,7 +6,7 @@ import io.fabric8.kubernetes.api.model.NodeBuilder;
 import net.statemesh.api.Labels;
 import net.statemesh.join.grant.NodeTerms;
 import net.statemesh.join.protocol.Allocatable;
-import net.statemesh.join.protocol.NodeGrant;
+import net.statemesh.join.protocol.NodeAssignment;
 import org.jspecify.annotations.Nullable;
 
 /** The Node of a grant. Its annotations repeat the grant, so that admission policies can compare a kubelet's updates with it. Pure. */
@@ -15,7 +15,7 @@ final class GrantedNode {
 
     private GrantedNode() {}
 
-    static Node of(NodeGrant grant, NodeTerms terms, String zone) {
+    static Node of(NodeAssignment grant, NodeTerms terms, String zone) {
         return new NodeBuilder()
                 .withNewMetadata()
                 .withName(grant.name())
@@ -42,7 +42,7 @@ final class GrantedNode {
                 .build();
     }
 
-    static boolean belongsTo(@Nullable Node node, NodeGrant grant) {
+    static boolean belongsTo(@Nullable Node node, NodeAssignment grant) {
         return node != null
                 && grant.id().equals(node.getMetadata().getAnnotations().get(PREFIX + "id"));
     }

@@ -87,6 +87,31 @@ public final class ZoneCgroups {
         }
     }
 
+    /** Lets a kubelet use a node's {@link #podsPath} as its root, for which it needs the cgroup with every controller. */
+    public void delegatePods(String node) throws IOException {
+        for (Path hierarchy : allHierarchies()) {
+            Path parent = hierarchy;
+            for (Path part : Path.of(podsPath(node).substring(1))) {
+                Path group = Files.createDirectories(parent.resolve(part));
+                inherit(parent, group);
+                parent = group;
+            }
+        }
+    }
+
+    private static void inherit(Path parent, Path group) throws IOException {
+        Path controllers = parent.resolve("cgroup.controllers");
+        if (Files.exists(controllers)) {
+            Files.writeString(
+                    parent.resolve("cgroup.subtree_control"),
+                    Files.readString(controllers).strip().replaceAll("\\S+", "+$0"));
+        } else if (Files.exists(parent.resolve("cpuset.cpus"))) {
+            for (String setting : List.of("cpuset.cpus", "cpuset.mems")) {
+                Files.writeString(group.resolve(setting), Files.readString(parent.resolve(setting)));
+            }
+        }
+    }
+
     /** As much as all processors, as kubelets have it: else one build on the machine counts as much as the whole zone. */
     private static void weigh(Path zone) throws IOException {
         long processors = Runtime.getRuntime().availableProcessors();

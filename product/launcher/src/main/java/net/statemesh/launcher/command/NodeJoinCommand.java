@@ -3,16 +3,24 @@ package net.statemesh.launcher.command;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.output.OutputOption;
+import net.statemesh.datapath.kernel.Perimeter;
 import net.statemesh.launcher.invitation.Invitation;
 import net.statemesh.launcher.invitation.InvitationFile;
+import net.statemesh.launcher.invitation.NodeInvitation;
+import net.statemesh.launcher.invitation.ZoneInvitation;
+import net.statemesh.launcher.join.EnrolledJoin;
 import net.statemesh.launcher.join.Join;
+import net.statemesh.launcher.join.NodeSettings;
 import net.statemesh.launcher.join.Places;
+import net.statemesh.launcher.role.NetworkOptions;
+import net.statemesh.launcher.role.RoleOptions;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -38,7 +46,10 @@ public final class NodeJoinCommand implements Callable<Integer> {
                     "The zone's invitation: a file, - for standard input, or NAME for NAME.invitation here or in /etc/statemesh.")
     private String zone = "";
 
-    @Option(names = "--name", paramLabel = "NAME", description = "Node name (default: the host name).")
+    @Option(
+            names = "--name",
+            paramLabel = "NAME",
+            description = "Node name (default: the name in the invitation, or else the host name).")
     private @Nullable String name;
 
     @Option(
@@ -57,6 +68,49 @@ public final class NodeJoinCommand implements Callable<Integer> {
     @Option(names = "--dry-run", description = "Run the checks and change nothing.")
     private boolean dryRun;
 
+    @Option(
+            names = "--binaries",
+            paramLabel = "DIR",
+            description = "Folder with the kubelet and a SHA256SUMS file (default: download the pinned release).")
+    private @Nullable Path binaries;
+
+    @Option(names = "--no-install", description = "Fail if system packages are missing instead of installing them.")
+    private boolean noInstall;
+
+    @Option(
+            names = "--cgroup-root",
+            paramLabel = "CGROUP",
+            description = "Existing cgroup under which the pods run (default: the root cgroup).")
+    private String cgroupRoot = "";
+
+    @Option(
+            names = "--allow-egress",
+            paramLabel = "CIDR,...",
+            description = "Private networks that pods may reach (default: the previous value, or none).")
+    private @Nullable String allowEgress;
+
+    @Option(
+            names = "--deny-egress",
+            paramLabel = "CIDR,...",
+            description = "Public networks that pods may not reach (default: the previous value, or none).")
+    private @Nullable String denyEgress;
+
+    @Option(
+            names = "--allow-smtp",
+            negatable = true,
+            description = "Let pods connect to port 25 (default: the previous value, or off).")
+    private @Nullable Boolean allowSmtp;
+
+    @Option(
+            names = "--connection-rate",
+            paramLabel = "N",
+            description = "New Internet connections per second and pod (default: the previous value, or "
+                    + Perimeter.DEFAULT_CONNECTIONS_PER_SECOND + ").")
+    private @Nullable String connectionRate;
+
+    @Mixin
+    private final ResourceOptions resources = new ResourceOptions();
+
     @Mixin
     private final StepTimeout timeout = new StepTimeout();
 
@@ -70,11 +124,13 @@ public final class NodeJoinCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException {
         RootOnly.require(session, command, "only root can set up the services of a node.");
-        Invitation invitation =
-                InvitationFile.read(zone, session.environment().in(), List.of(Path.of(""), Places.SETTINGS));
+        ZoneInvitation invitation =
+                InvitationFile.readAny(zone, session.environment().in(), List.of(Path.of(""), Places.SETTINGS));
         session.console().progress("Joining the zone " + invitation.zone());
-        Optional<Join.Joined> joined =
-                new Join(invitation, new Join.Wishes(name, address, operatorKey), timeout.steps(session)).run(dryRun);
+        Optional<Join.Joined> joined = switch (invitation) {
+            case Invitation cluster -> join(cluster);
+            case NodeInvitation single -> enroll(single);
+        };
         session.console()
                 .progress(
                         joined.isEmpty()
@@ -86,5 +142,48 @@ public final class NodeJoinCommand implements Callable<Integer> {
                             output.format(), joined.isPresent() ? joined.get() : Map.of("zone", invitation.zone())));
         }
         return 0;
+    }
+
+    private Optional<Join.Joined> join(Invitation invitation) throws IOException, InterruptedException {
+        InapplicableOptions.reject(
+                command,
+                "an invitation to an existing cluster",
+                "--binaries",
+                "--cgroup-root",
+                "--allow-egress",
+                "--deny-egress",
+                "--allow-smtp",
+                "--connection-rate",
+                "--cpu",
+                "--memory");
+        return new Join(invitation, new Join.Wishes(name, address, operatorKey), timeout.steps(session)).run(dryRun);
+    }
+
+    private Optional<Join.Joined> enroll(NodeInvitation invitation) throws IOException, InterruptedException {
+        InapplicableOptions.reject(command, "this invitation, because the zone assigns the address", "--address");
+        if (!invitation.node().equals(name)) {
+            InapplicableOptions.reject(
+                    command, "this invitation, which is for the name " + invitation.node(), "--name");
+        }
+        EnrolledJoin.Options options = new EnrolledJoin.Options(
+                Optional.ofNullable(operatorKey),
+                Optional.ofNullable(binaries),
+                !noInstall,
+                resources.limit(),
+                new NodeSettings(cgroupRoot, egressOptions()));
+        return new EnrolledJoin(invitation, options, timeout.steps(session)).run(dryRun);
+    }
+
+    /** The options that were given. An empty value removes a stored one. */
+    private Map<String, String> egressOptions() {
+        Map<String, String> given = new HashMap<>();
+        Optional.ofNullable(allowEgress).ifPresent(value -> given.put("--allow-egress", value));
+        Optional.ofNullable(denyEgress).ifPresent(value -> given.put("--deny-egress", value));
+        Optional.ofNullable(allowSmtp).ifPresent(value -> given.put("--allow-smtp", value.toString()));
+        Optional.ofNullable(connectionRate).ifPresent(value -> given.put("--connection-rate", value));
+        Map<String, String> toValidate = new HashMap<>(given);
+        toValidate.values().removeIf(String::isEmpty);
+        NetworkOptions.egress(new RoleOptions(toValidate));
+        return given;
     }
 }

@@ -11,7 +11,8 @@ import net.statemesh.launcher.status.ZoneStatus.ComponentStatus;
 
 /** {@code status} for people. */
 final class StatusPage {
-    private static final String ROW = "%-20s %-8s %8s %6s %8s %9s %9s";
+    private static final String ROW = " %-8s %8s %6s %8s %9s %9s";
+    private static final int MIN_NAME_WIDTH = 20;
     private static final long SECONDS_PER_MINUTE = 60;
     private static final long SECONDS_PER_HOUR = 3_600;
     private static final long SECONDS_PER_DAY = 86_400;
@@ -28,9 +29,13 @@ final class StatusPage {
         console.result("zone " + status.zone() + " · " + (status.ready() ? "ready" : "not ready") + " · API "
                 + status.api() + " · https :" + status.httpsPort() + " · http :" + status.httpPort());
         console.result("");
-        console.result(ROW.formatted("COMPONENT", "STATE", "PID", "AGE", "RESTARTS", "MEMORY", "CPU")
+        int width = status.components().stream()
+                .mapToInt(component -> component.name().length())
+                .reduce(MIN_NAME_WIDTH, Math::max);
+        String format = "%-" + width + "s" + ROW;
+        console.result(format.formatted("COMPONENT", "STATE", "PID", "AGE", "RESTARTS", "MEMORY", "CPU")
                 .stripTrailing());
-        status.components().forEach(component -> console.result(row(component)));
+        status.components().forEach(component -> console.result(row(format, component)));
         console.result("");
         console.result("nodes ready: "
                 + status.nodes().stream().filter(ZoneStatus.NodeStatus::ready).count()
@@ -43,8 +48,8 @@ final class StatusPage {
         status.problems().forEach(problem -> console.result("  ! " + problem));
     }
 
-    private String row(ComponentStatus component) {
-        return ROW.formatted(
+    private String row(String format, ComponentStatus component) {
+        return format.formatted(
                         component.name(),
                         component.state(),
                         component.pid() == 0 ? "-" : component.pid(),

@@ -12,6 +12,7 @@ import java.util.concurrent.Callable;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.ZoneContext;
 import net.statemesh.cli.output.OutputOption;
+import net.statemesh.launcher.folder.Engine;
 import net.statemesh.launcher.folder.ZoneFolder;
 import net.statemesh.launcher.person.CurrentZone;
 import net.statemesh.launcher.person.Person;
@@ -38,6 +39,20 @@ public final class UpCommand implements Callable<Integer> {
 
     @Option(names = "--zone", paramLabel = "NAME", description = "Name of the zone (default: local-1).")
     private @Nullable String zone;
+
+    @Option(
+            names = "--engine",
+            paramLabel = "ENGINE",
+            description =
+                    "embedded, or kubernetes for upstream Kubernetes and the mesh as in production (default: the zone's current engine; embedded for a new zone).")
+    private @Nullable Engine engine;
+
+    @Option(
+            names = "--binaries",
+            paramLabel = "DIR",
+            description =
+                    "With --engine kubernetes: folder with the upstream executables and a SHA256SUMS file (default: download the pinned releases).")
+    private @Nullable Path binaries;
 
     @Option(names = "--nodes", paramLabel = "N", description = "Number of virtual nodes (default: 3).")
     private @Nullable Integer nodes;
@@ -110,8 +125,18 @@ public final class UpCommand implements Callable<Integer> {
         Progress progress = new Progress(session.console(), System::nanoTime);
         Up up = new Up(folder, options(), progress, Clock.systemUTC(), session.environment());
         up.check();
+        boolean onKubernetes = (engine == null ? Engine.of(folder) : engine) == Engine.KUBERNETES;
+        if (onKubernetes) {
+            InapplicableOptions.reject(command, "--engine kubernetes", "--validators", "--allow-unisolated");
+            CommandSpec.forAnnotatedObject(new EdgeOptions())
+                    .options()
+                    .forEach(
+                            option -> InapplicableOptions.reject(command, "--engine kubernetes", option.longestName()));
+        } else {
+            InapplicableOptions.reject(command, "the embedded engine", "--binaries");
+        }
         RootOnly.require(session, command);
-        UpResult result = up.run();
+        UpResult result = onKubernetes ? up.runOnKubernetes(Optional.ofNullable(binaries)) : up.run();
         choose(folder);
         Typed typed = Typed.by(session.environment().variables());
         new UpPage(session.console(), typed).print(output.format(), result);

@@ -10,10 +10,12 @@ import net.statemesh.launcher.LauncherErrors;
 import net.statemesh.launcher.cgroup.ZoneCgroups;
 import net.statemesh.launcher.component.Component;
 import net.statemesh.launcher.component.Site;
+import net.statemesh.launcher.folder.Engine;
 import net.statemesh.launcher.folder.ZoneFolder;
 import net.statemesh.launcher.folder.ZoneRecord;
 import net.statemesh.launcher.network.NodeMounts;
 import net.statemesh.launcher.network.Underlay;
+import net.statemesh.launcher.power.VirtualMachine;
 import net.statemesh.launcher.process.ProcessIdentity;
 import net.statemesh.launcher.process.ProcessTable;
 import net.statemesh.launcher.process.Termination;
@@ -60,6 +62,10 @@ public final class Down {
     }
 
     private void stopInOrder(ZoneRecord zone) throws IOException {
+        if (Engine.of(folder) == Engine.KUBERNETES) {
+            VirtualMachine.shutDownAll(folder, zone, longestGrace);
+            return;
+        }
         Site site = new Site(folder, zone);
         // first of all, because the chain would count the slots that stopped towers miss
         for (Component validator : new ValidatorProgram().components(site)) {

@@ -24,6 +24,15 @@ public record ClusterAuthority(String pem) {
         }
     }
 
+    /** The first certificate, which is the only one in a zone that {@code zone create} built. */
+    public X509Certificate certificate() {
+        try {
+            return certificates().getFirst();
+        } catch (CertificateException e) {
+            throw new IllegalStateException("these certificates were parsed before", e);
+        }
+    }
+
     /** As a kubeconfig has it. */
     public String base64() {
         return Base64.getEncoder().encodeToString(bytes());

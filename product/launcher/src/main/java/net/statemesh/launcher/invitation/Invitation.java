@@ -28,7 +28,8 @@ public record Invitation(
         String registry,
         Map<String, String> labels,
         List<String> clusterDns,
-        boolean signedKubelets) {
+        boolean signedKubelets)
+        implements ZoneInvitation {
     /** What makes a machine a node of this kind of cluster. */
     public enum Agent {
         KUBELET,

@@ -23,13 +23,22 @@ public final class InvitationFile {
     }
 
     /** {@code word} is a file, {@code -} for {@code input}, or the name of a zone whose invitation lies in one of {@code folders}. */
+    public static ZoneInvitation readAny(String word, InputStream input, List<Path> folders) {
+        return InvitationJson.readAny(content(word, input, folders));
+    }
+
+    /** Like {@link #readAny}, for format 1 only. */
     public static Invitation read(String word, InputStream input, List<Path> folders) {
+        return InvitationJson.read(content(word, input, folders));
+    }
+
+    private static byte[] content(String word, InputStream input, List<Path> folders) {
         try (InputStream source = word.equals("-") ? input : Files.newInputStream(find(word, folders))) {
             byte[] content = source.readNBytes(MAX_BYTES + 1);
             if (content.length > MAX_BYTES) {
                 throw InvitationJson.malformed("it is larger than " + (MAX_BYTES >> 10) + " KiB");
             }
-            return InvitationJson.read(content);
+            return content;
         } catch (IOException e) {
             throw notFound("the invitation '" + word + "' cannot be read.", List.of(e.toString()));
         }

@@ -63,6 +63,16 @@ public final class InvitationJson {
         return json.toPrettyString();
     }
 
+    static ZoneInvitation readAny(byte[] content) {
+        Field root = new Field("", tree(content));
+        Field format = root.child("format");
+        double version = format.value().doubleValue();
+        format.require(
+                version == FORMAT || version == NodeInvitation.FORMAT,
+                "1 or 2, and a later format needs a later StateMesh");
+        return version == FORMAT ? read(content) : NodeInvitation.of(root);
+    }
+
     static Invitation read(byte[] content) {
         Field root = new Field("", tree(content));
         requireKnown(root);
@@ -123,10 +133,14 @@ public final class InvitationJson {
         format.require(
                 format.value().isNumber() && format.value().doubleValue() == FORMAT,
                 FORMAT + ", and a later format needs a later StateMesh");
+        requireOnly(root, FIELDS);
+    }
+
+    static void requireOnly(Field root, Set<String> known) {
         for (Map.Entry<String, JsonNode> field : root.value().properties()) {
-            if (!FIELDS.contains(field.getKey())) {
+            if (!known.contains(field.getKey())) {
                 throw malformed("there is no field '" + field.getKey() + "'; accepted are "
-                        + FIELDS.stream().sorted().collect(Collectors.joining(", ")));
+                        + known.stream().sorted().collect(Collectors.joining(", ")));
             }
         }
     }
@@ -150,7 +164,7 @@ public final class InvitationJson {
                 .findFirst();
     }
 
-    private static Optional<Instant> instant(String text) {
+    static Optional<Instant> instant(String text) {
         try {
             return Optional.of(Instant.parse(text.replace(' ', 'T'))); // RFC 3339, 5.6 allows both
         } catch (DateTimeParseException e) {

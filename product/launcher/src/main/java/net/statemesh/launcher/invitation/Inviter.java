@@ -13,6 +13,10 @@ import java.util.stream.Stream;
 import net.statemesh.api.SystemNames;
 import net.statemesh.api.ZoneSettings;
 import net.statemesh.api.error.StateMeshException;
+import net.statemesh.join.protocol.InvitationToken;
+import net.statemesh.join.protocol.NodeNames;
+import net.statemesh.join.protocol.ZoneProfile;
+import net.statemesh.launcher.control.ControlMembers;
 import net.statemesh.launcher.invitation.Invitation.Agent;
 import net.statemesh.launcher.outside.OutsideFolder;
 import org.jspecify.annotations.Nullable;
@@ -63,6 +67,15 @@ public final class Inviter {
                 labels().own(),
                 wishes.clusterDns().isEmpty() ? clusterDns() : wishes.clusterDns(),
                 wishes.signedKubelets());
+    }
+
+    /** Drafts an invitation of format 2. It works once the zone has stored its terms. */
+    public NodeInvitation draft(String node, Instant expires) {
+        List<URI> servers = ControlMembers.read(administrator).stream()
+                .map(member -> new ZoneProfile.Control(member.address(), member.meshAddress()).enrollmentUrl())
+                .toList();
+        return new NodeInvitation(
+                zone.name(), NodeNames.require(node), servers, authority(), InvitationToken.random(), expires);
     }
 
     /** Lets in whoever has it, until it expires. */

@@ -17,7 +17,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import net.statemesh.api.error.StateMeshException;
+import net.statemesh.join.client.NodeFolder;
 import net.statemesh.launcher.invitation.Invitation;
+import net.statemesh.launcher.role.KubeconfigAccess;
 
 /** The zone's Kubernetes as an operator's machine may use it: by the invitation's token, later by the node's certificate. */
 final class ClusterAccess implements AutoCloseable {
@@ -27,13 +29,22 @@ final class ClusterAccess implements AutoCloseable {
     private final String credential;
 
     private ClusterAccess(ClusterRecord cluster, ConfigBuilder access, String credential) {
+        this(
+                access.withMasterUrl(cluster.apiServer().toString())
+                        .withCaCertData(cluster.authority().base64()),
+                credential);
+    }
+
+    private ClusterAccess(ConfigBuilder access, String credential) {
         this.client = new KubernetesClientBuilder()
-                .withConfig(access.withMasterUrl(cluster.apiServer().toString())
-                        .withCaCertData(cluster.authority().base64())
-                        .withRequestRetryBackoffLimit(RETRIES)
-                        .build())
+                .withConfig(access.withRequestRetryBackoffLimit(RETRIES).build())
                 .build();
         this.credential = credential;
+    }
+
+    static ClusterAccess enrolled(NodeFolder folder) {
+        return new ClusterAccess(
+                new ConfigBuilder(KubeconfigAccess.read(folder.kubeconfig())), "this node's certificate");
     }
 
     static ClusterAccess invited(ClusterRecord cluster, Invitation invitation) {

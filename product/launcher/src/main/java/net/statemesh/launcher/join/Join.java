@@ -53,7 +53,7 @@ public final class Join {
                     Optional.ofNullable(wishes.operatorKey()).map(KeyFile::read);
             ClusterRecord cluster = cluster();
             KubernetesSeat kubernetes = new KubernetesSeat(cluster, name, steps);
-            TowerSeat tower = new TowerSeat(zone, name, rpc, steps);
+            TowerSeat tower = new TowerSeat(zone, name, rpc, steps, Unit.TOWER);
 
             kubernetes.check(invitation, TowerKeys.nodeAddress());
             tower.check(brought);

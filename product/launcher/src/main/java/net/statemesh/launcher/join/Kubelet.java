@@ -65,8 +65,8 @@ final class Kubelet implements NodeAgent {
                 KubeletFiles.containerd(applicant.invitation().registry(), isUnprivileged()), PrivateFile::write);
         providePauseImage();
         int minor = AgentVersion.minor(MachineFitness.version("kubelet")).orElseThrow();
-        Path resolver = Files.exists(UPSTREAM_RESOLVER) ? UPSTREAM_RESOLVER : Path.of("/etc/resolv.conf");
-        Map<Path, String> files = KubeletFiles.kubelet(applicant, minor, resolver);
+
+        Map<Path, String> files = KubeletFiles.kubelet(applicant, minor, resolver());
         if (validCredentials().isPresent()) {
             // a newer token is not worth a restart, after which pods are unready until they have been probed
             files.remove(KubeletFiles.BOOTSTRAP);
@@ -83,6 +83,15 @@ final class Kubelet implements NodeAgent {
     @Override
     public void stop() {
         Unit.KUBELET.stop();
+        removePods();
+    }
+
+    /** The resolv.conf for pods. */
+    static Path resolver() {
+        return Files.exists(UPSTREAM_RESOLVER) ? UPSTREAM_RESOLVER : Path.of("/etc/resolv.conf");
+    }
+
+    static void removePods() {
         if (Listening.at(KubeletFiles.SOCKET.toString())) {
             try (CriChannel channel = CriChannel.open(KubeletFiles.SOCKET)) {
                 CriRuntime containerd = new CriRuntime(channel);

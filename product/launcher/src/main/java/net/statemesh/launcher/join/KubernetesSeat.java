@@ -84,14 +84,18 @@ final class KubernetesSeat {
             return; // it was never let in
         }
         try (ClusterAccess access = asNode()) {
-            access.node(name).ifPresent(node -> access.patch(name, NodeObject.draining(node)));
-            steps.await(
-                    "drain",
-                    () -> access.node(name).flatMap(NodeObject::whyNotDrained),
-                    "replicas move only if other nodes have capacity",
-                    "to stay: statemesh node join ZONE");
-            steps.done("drain", "no replica is left on " + name);
+            drain(access, name, steps, "to stay: statemesh node join ZONE");
         }
+    }
+
+    static void drain(ClusterAccess access, String name, Steps steps, String howToStay) throws InterruptedException {
+        access.node(name).ifPresent(node -> access.patch(name, NodeObject.draining(node)));
+        steps.await(
+                "drain",
+                () -> access.node(name).flatMap(NodeObject::whyNotDrained),
+                "replicas move only if other nodes have capacity",
+                howToStay);
+        steps.done("drain", "no replica is left on " + name);
     }
 
     /** Takes the Node out of the cluster as far as a node may. */

@@ -3,10 +3,8 @@ package net.statemesh.launcher.join;
 
 import java.io.IOException;
 import java.nio.file.Files;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import net.statemesh.api.error.StateMeshException;
 import net.statemesh.launcher.process.Command;
 
 /** Takes this machine out of its zone: its replicas first, while it is still elected. It can be run again at any point. */
@@ -24,16 +22,20 @@ public final class Leave {
 
     public void run() throws IOException, InterruptedException {
         try (MachineLock _ = MachineLock.take()) {
+            if (Files.exists(Places.NODE)) {
+                new EnrolledLeave(membership, steps, force).run();
+                return;
+            }
             Optional<KubernetesSeat> kubernetes =
                     ClusterRecord.read().map(cluster -> new KubernetesSeat(cluster, membership.node(), steps));
-            TowerSeat tower = new TowerSeat(membership.zone(), membership.node(), membership.rpc(), steps);
+            TowerSeat tower = new TowerSeat(membership.zone(), membership.node(), membership.rpc(), steps, Unit.TOWER);
             if (kubernetes.isPresent()) {
-                attempt("drain", kubernetes.get()::drain);
+                steps.attempt("drain", force, kubernetes.get()::drain);
             }
-            attempt("tower", tower::giveUp);
+            steps.attempt("tower", force, tower::giveUp);
             tower.forget();
             if (kubernetes.isPresent()) {
-                attempt("kubernetes", kubernetes.get()::giveUp);
+                steps.attempt("kubernetes", force, kubernetes.get()::giveUp);
             }
             Command.run(List.of(Places.STOP_NODE.toString(), "--forget"));
             Files.deleteIfExists(Places.MEMBERSHIP);
@@ -41,23 +43,6 @@ public final class Leave {
                     "machine",
                     "has left " + membership.zone() + "; the key of " + membership.operator() + " stays in "
                             + Places.TOWER);
-        }
-    }
-
-    private interface Step {
-        void run() throws InterruptedException;
-    }
-
-    private void attempt(String name, Step step) throws InterruptedException {
-        try {
-            step.run();
-        } catch (StateMeshException e) {
-            if (!force) {
-                List<String> next = new ArrayList<>(e.next());
-                next.add("to leave without this step: statemesh node leave --force");
-                throw new StateMeshException(e.code(), e.sentence(), e.evidence(), next, e);
-            }
-            steps.warn(name, "not done: " + e.sentence());
         }
     }
 }

@@ -43,13 +43,7 @@ final class MachineFitness {
                     "running",
                     "use a machine that starts with systemd, such as Debian 12 or Ubuntu 22.04"));
         }
-        if (!Files.exists(Places.STOP_NODE)) {
-            checks.add(missing(
-                    "package statemesh",
-                    "not installed",
-                    "installed",
-                    "./build deb, then apt install the file that it prints"));
-        }
+        ownPackage().ifPresent(checks::add);
         checks.addAll(agent.checks(serverVersion));
         if (!Files.exists(Places.KUBERNETES)) {
             otherKubelet().ifPresent(checks::add);
@@ -96,7 +90,17 @@ final class MachineFitness {
                 : missing("packages", "not installed", absent, "apt install " + absent);
     }
 
-    private static Optional<Check> otherKubelet() {
+    static Optional<Check> ownPackage() {
+        return Files.exists(Places.STOP_NODE)
+                ? Optional.empty()
+                : Optional.of(missing(
+                        "package statemesh",
+                        "not installed",
+                        "installed",
+                        "./build deb, then apt install the file that it prints"));
+    }
+
+    static Optional<Check> otherKubelet() {
         Optional<String> sign = OTHER_CLUSTERS.stream()
                 .filter(file -> Files.exists(Path.of(file)))
                 .findFirst();
@@ -113,7 +117,7 @@ final class MachineFitness {
                         "if the kubelet's own package has started it: systemctl disable --now kubelet"));
     }
 
-    private static Check missing(String name, String found, String wanted, String next) {
+    static Check missing(String name, String found, String wanted, String next) {
         return new Check(name, found, wanted, Verdict.MISSING, next);
     }
 }

@@ -16,5 +16,15 @@ public final class Places {
     static final Path TOWER = DATA.resolve("tower");
     static final Path STOP_NODE = Path.of("/usr/lib/statemesh/bin/stop-node");
 
+    // The remaining folders are those of an enrolled machine.
+    static final Path NODE = SETTINGS.resolve("node");
+    static final Path MESH = DATA.resolve("mesh");
+    static final Path MEMBER = DATA.resolve("member");
+    static final Path NETWORK = DATA.resolve("network");
+    static final Path CNI = DATA.resolve("cni");
+    static final Path CONTAINERD = DATA.resolve("containerd");
+    static final Path CONTAINERD_STATE = Path.of("/run/statemesh/containerd");
+    static final Path KUBELET = Path.of("/var/lib/kubelet");
+
     private Places() {}
 }

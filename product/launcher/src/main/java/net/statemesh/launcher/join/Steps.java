@@ -2,6 +2,7 @@
 package net.statemesh.launcher.join;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -26,6 +27,15 @@ public final class Steps {
         console.done(line(step, text));
     }
 
+    void doing(String step, String text) {
+        console.progress("  … " + line(step, text));
+    }
+
+    /** The timeout of a step that is not worth more than {@code limit}. */
+    Duration atMost(Duration limit) {
+        return patience.compareTo(limit) < 0 ? patience : limit;
+    }
+
     void warn(String step, String text) {
         console.progress("  ! " + line(step, text));
     }
@@ -44,9 +54,27 @@ public final class Steps {
             }
             if (!found.get().equals(said)) {
                 said = found.get();
-                console.progress("  … " + line(step, said));
+                doing(step, said);
             }
             Thread.sleep(PAUSE);
+        }
+    }
+
+    interface Step {
+        void run() throws InterruptedException;
+    }
+
+    /** Runs a step of leaving. With {@code force}, a failure is only a warning. */
+    void attempt(String name, boolean force, Step step) throws InterruptedException {
+        try {
+            step.run();
+        } catch (StateMeshException e) {
+            if (!force) {
+                List<String> next = new ArrayList<>(e.next());
+                next.add("to leave without this step: statemesh node leave --force");
+                throw new StateMeshException(e.code(), e.sentence(), e.evidence(), next, e);
+            }
+            warn(name, "not done: " + e.sentence());
         }
     }
 

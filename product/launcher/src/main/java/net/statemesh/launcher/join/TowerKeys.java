@@ -8,12 +8,14 @@ import java.util.Optional;
 import net.statemesh.client.KeyFile;
 import net.statemesh.evm.crypto.SigningKey;
 import net.statemesh.launcher.folder.PrivateFile;
+import net.statemesh.launcher.host.Host;
 import net.statemesh.launcher.process.Command;
 import net.statemesh.tower.Operator;
 
 /** The keys in the tower's folder. One that may hold money is never overwritten. */
 final class TowerKeys {
-    private static final String USER = "statemesh-tower";
+    static final Path NODE = Places.TOWER.resolve(Operator.NODE_KEY);
+    static final String USER = "statemesh-tower";
     private static final Path OPERATOR = Places.TOWER.resolve(Operator.OPERATOR_KEY);
 
     private TowerKeys() {}
@@ -23,14 +25,19 @@ final class TowerKeys {
     }
 
     static Optional<String> nodeAddress() {
-        return read(Places.TOWER.resolve(Operator.NODE_KEY))
-                .map(key -> key.address().toString());
+        return read(NODE).map(key -> key.address().toString());
     }
 
     /** What root writes into it belongs to the service's user. */
     static void makeFolder() {
+        String owner = Host.hasSystemd() ? USER : "root";
         Command.run(List.of(
-                "install", "--directory", "--mode=700", "--owner=" + USER, "--group=" + USER, Places.TOWER.toString()));
+                "install",
+                "--directory",
+                "--mode=700",
+                "--owner=" + owner,
+                "--group=" + owner,
+                Places.TOWER.toString()));
     }
 
     /** Makes it the operator's key; gives the file that has the one before it now. */

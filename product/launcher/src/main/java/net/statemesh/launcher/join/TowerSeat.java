@@ -37,8 +37,10 @@ final class TowerSeat {
     private final TowerConfig config;
     private final TowerRegistry registry;
     private final Steps steps;
+    private final TowerUnit unit;
 
-    TowerSeat(String zone, String node, List<String> rpc, Steps steps) {
+    TowerSeat(String zone, String node, List<String> rpc, Steps steps, TowerUnit unit) {
+        this.unit = unit;
         this.config = new TowerConfig(Places.TOWER, rpc, zone, node, null);
         this.registry = new TowerRegistry(rpc);
         this.steps = steps;
@@ -69,7 +71,7 @@ final class TowerSeat {
     Operator keys(Optional<SigningKey> brought) {
         TowerKeys.makeFolder();
         brought.filter(TowerSeat::isNew).ifPresent(key -> {
-            Unit.TOWER.stop();
+            unit.stop();
             TowerKeys.adopt(key).ifPresent(file -> steps.warn("keys", "the key that was here is kept as " + file));
         });
         Operator operator = new Operator(config);
@@ -82,17 +84,16 @@ final class TowerSeat {
     void take(Operator operator) throws IOException, InterruptedException {
         steps.await("money", () -> lackingMoney(operator), "or use an account that has the funds: --operator-key FILE");
         operator.register(registry.now());
-        Unit.TOWER.runWith(Map.of(Places.TOWER_CONFIG, serviceConfig().toJson() + "\n"), PrivateFile::publish);
+        unit.runWith(Map.of(Places.TOWER_CONFIG, serviceConfig().toJson() + "\n"), PrivateFile::publish);
         if (registry.now().towers().rules().slotSeconds() <= SHORT_SLOT_SECONDS) {
-            steps.await(STEP, () -> lackingProof(operator), Unit.TOWER.logCommand());
+            steps.await(STEP, () -> lackingProof(operator), unit.logCommand());
         }
         steps.done(
-                STEP,
-                "registered as " + config.node() + " in " + config.zone() + "; " + Unit.TOWER.service() + " builds it");
+                STEP, "registered as " + config.node() + " in " + config.zone() + "; " + unit.service() + " builds it");
     }
 
     ZoneElection.Chance firstElection(Operator operator) {
-        Unit.TOWER.requireAlive();
+        unit.requireAlive();
         ChainState chain = registry.now();
         ZoneElection.Chance election = ZoneElection.of(chain.towers(), config.zone())
                 .nextChance(operator.tower(chain).orElseThrow(), chain);
@@ -107,7 +108,7 @@ final class TowerSeat {
     /** While the chain is away, the service runs on. */
     void giveUp() {
         ChainState chain = registry.now();
-        Unit.TOWER.stop();
+        unit.stop();
         new Operator(config).leave(chain);
         steps.done(STEP, "deregistered on the chain");
     }
@@ -115,7 +116,7 @@ final class TowerSeat {
     /** Removes all but the keys. */
     void forget() throws IOException {
         Files.deleteIfExists(Places.TOWER_CONFIG);
-        Unit.TOWER.stop();
+        unit.stop();
         TowerKeys.makeFolder();
         try (Stream<Path> files = Files.list(Places.TOWER)) {
             for (Path file : files.filter(Files::isRegularFile)
@@ -145,7 +146,7 @@ final class TowerSeat {
     }
 
     private Optional<String> lackingProof(Operator operator) {
-        Unit.TOWER.requireAlive();
+        unit.requireAlive();
         return operator.tower(registry.now())
                 .filter(tower -> tower.height() == 0)
                 .map(_ -> "it has no proof yet");

@@ -12,7 +12,7 @@ import net.statemesh.api.error.StateMeshException;
 import net.statemesh.launcher.process.Command;
 
 /** The services of the package that make a node. */
-enum Unit {
+enum Unit implements TowerUnit {
     TOWER,
     CONTAINERD,
     KUBELET,
@@ -21,7 +21,8 @@ enum Unit {
     private static final int MAX_RESTARTS = 2;
     private static final int LOG_LINES = 12;
 
-    String service() {
+    @Override
+    public String service() {
         return "statemesh-" + name().toLowerCase(Locale.ROOT) + ".service";
     }
 
@@ -30,7 +31,8 @@ enum Unit {
      *
      * @param write how a file is written, and so who may read it
      */
-    void runWith(Map<Path, String> files, BiConsumer<Path, String> write) throws IOException {
+    @Override
+    public void runWith(Map<Path, String> files, BiConsumer<Path, String> write) throws IOException {
         // a start by hand also lets systemd count restarts anew
         if (!areWritten(files) || restarts() > 0) {
             // first, so that an interruption never leaves it running with files that look as if it had read them
@@ -44,18 +46,21 @@ enum Unit {
         }
     }
 
-    void stop() {
+    @Override
+    public void stop() {
         Command.run(List.of("systemctl", "stop", service()));
     }
 
     /** Fails with its last words when it keeps ending: waiting for it would be of no use. */
-    void requireAlive() {
+    @Override
+    public void requireAlive() {
         if (restarts() >= MAX_RESTARTS) {
             throw failure("keeps exiting.");
         }
     }
 
-    String logCommand() {
+    @Override
+    public String logCommand() {
         return "journalctl -u " + service();
     }
 

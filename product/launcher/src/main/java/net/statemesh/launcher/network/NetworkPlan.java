@@ -4,6 +4,8 @@ package net.statemesh.launcher.network;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import net.statemesh.launcher.folder.Engine;
 import net.statemesh.launcher.folder.ZoneRecord.NodeRecord;
 
 /**
@@ -57,6 +59,16 @@ public record NetworkPlan(int octet, int nodeCount) {
         return IntStream.rangeClosed(1, nodeCount).mapToObj(this::node).toList();
     }
 
+    /** The control machine and the nodes of {@code up --engine kubernetes}. They have no pod range here, because only the mesh routes pods. */
+    public List<NodeRecord> machines() {
+        NodeRecord control = new NodeRecord(
+                Engine.CONTROL_MACHINE, namespacePrefix(octet) + Engine.CONTROL_MACHINE, "10." + octet + ".0.2", "");
+        return Stream.concat(
+                        Stream.of(control),
+                        nodes().stream().map(node -> new NodeRecord(node.name(), node.namespace(), node.address(), "")))
+                .toList();
+    }
+
     private NodeRecord node(int number) {
         return new NodeRecord(
                 "node-" + number,
@@ -72,9 +84,10 @@ public record NetworkPlan(int octet, int nodeCount) {
 
     /** Lines for {@code ip -batch} in the root namespace that bring a node's link to its state, whatever that was. */
     List<String> outsideCommands(NodeRecord node) {
-        return List.of(
-                "link set " + outerLink(node) + " master " + bridge() + " up",
-                "route replace " + node.podRange() + " via " + node.address() + " dev " + bridge());
+        String up = "link set " + outerLink(node) + " master " + bridge() + " up";
+        return node.podRange().isEmpty()
+                ? List.of(up)
+                : List.of(up, "route replace " + node.podRange() + " via " + node.address() + " dev " + bridge());
     }
 
     /** Line for {@code ip -batch} in the root namespace after which nothing reaches the node. */
@@ -111,18 +124,20 @@ public record NetworkPlan(int octet, int nodeCount) {
                 "link set eth0 up",
                 "route replace default via " + rootAddress()));
         for (NodeRecord other : nodes()) {
-            if (!other.equals(node)) {
+            if (!other.equals(node) && !node.podRange().isEmpty()) {
                 lines.add("route replace " + other.podRange() + " via " + other.address());
             }
         }
         return lines;
     }
 
-    private String outerLink(NodeRecord node) {
+    String outerLink(NodeRecord node) {
         return bridge() + "-" + number(node);
     }
 
     private static int number(NodeRecord node) {
-        return Integer.parseInt(node.name().substring("node-".length()));
+        return node.name().equals(Engine.CONTROL_MACHINE)
+                ? 0
+                : Integer.parseInt(node.name().substring("node-".length()));
     }
 }

@@ -93,6 +93,11 @@ public final class Underlay {
 
     /** Brings the root namespace and every node to what {@code plan} says; what is there already stays. */
     public static void ensure(ZoneFolder folder, NetworkPlan plan) throws IOException {
+        ensure(folder, plan, plan.nodes());
+    }
+
+    /** The same for these machines of the plan. */
+    public static void ensure(ZoneFolder folder, NetworkPlan plan, List<NodeRecord> machines) throws IOException {
         if (!Files.exists(LINKS.resolve(plan.bridge())) && !addBridge(folder, plan.octet())) {
             throw new StateMeshException(
                     LauncherErrors.NO_FREE_NETWORK,
@@ -100,10 +105,32 @@ public final class Underlay {
                     List.of(),
                     List.of("ip link show " + plan.bridge()));
         }
+        plug(plan, machines);
+        Firewall.open(plan);
+        Internet.open(plan.octet());
+    }
+
+    /** Replaces a machine's network namespace with an empty one, as a reboot does. Its interface keeps its MAC address and stays down. */
+    public static void reset(int octet, NodeRecord machine) {
+        NetworkPlan plan = planOf(octet);
+        String mac = Command.run(List.of("ip", "-n", machine.namespace(), "-brief", "link", "show", "eth0"))
+                .split("\\s+", -1)[2];
+        Command.run(List.of("ip", "link", "delete", plan.outerLink(machine)));
+        Command.run(List.of("ip", "netns", "delete", machine.namespace()));
+        Command.run(List.of("ip", "netns", "add", machine.namespace()));
+        Command.run(List.of("ip", "-batch", "-"), lines(List.of(plan.linkCommand(machine) + " address " + mac)));
+    }
+
+    /** Configures the interface of one machine, and brings it up. */
+    public static void plug(int octet, NodeRecord machine) {
+        plug(planOf(octet), List.of(machine));
+    }
+
+    private static void plug(NetworkPlan plan, List<NodeRecord> machines) {
         List<String> root = new ArrayList<>(List.of(
                 "link set " + plan.bridge() + " up",
                 "address replace " + plan.rootAddress() + "/24 dev " + plan.bridge()));
-        for (NodeRecord node : plan.nodes()) {
+        for (NodeRecord node : machines) {
             if (!Files.exists(NAMESPACES.resolve(node.namespace()))) {
                 Command.run(List.of("ip", "netns", "add", node.namespace()));
             }
@@ -113,7 +140,7 @@ public final class Underlay {
             root.addAll(plan.outsideCommands(node));
         }
         Command.run(List.of("ip", "-batch", "-"), lines(root));
-        for (NodeRecord node : plan.nodes()) {
+        for (NodeRecord node : machines) {
             Command.run(List.of("ip", "-n", node.namespace(), "-batch", "-"), lines(plan.insideCommands(node)));
             Command.run(List.of(
                     "nsenter",
@@ -122,8 +149,6 @@ public final class Underlay {
                     "-c",
                     "echo 1 > /proc/sys/net/ipv4/ip_forward"));
         }
-        Firewall.open(plan);
-        Internet.open(plan.octet());
     }
 
     /** Whether the node's end of its link is there: not while the zone is stopped. */

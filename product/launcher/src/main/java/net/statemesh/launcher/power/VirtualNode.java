@@ -13,9 +13,11 @@ import net.statemesh.api.error.StateMeshException;
 import net.statemesh.launcher.LauncherErrors;
 import net.statemesh.launcher.cgroup.ZoneCgroups;
 import net.statemesh.launcher.component.Site;
+import net.statemesh.launcher.folder.Engine;
 import net.statemesh.launcher.folder.ZoneFolder;
 import net.statemesh.launcher.folder.ZoneRecord;
 import net.statemesh.launcher.folder.ZoneRecord.NodeRecord;
+import net.statemesh.launcher.network.NetworkPlan;
 import net.statemesh.launcher.network.NodeMounts;
 import net.statemesh.launcher.network.Underlay;
 import net.statemesh.launcher.process.ProcessIdentity;
@@ -47,7 +49,14 @@ public final class VirtualNode {
     /** The node of this name, in a zone that runs. */
     public static VirtualNode of(ZoneFolder folder, String name, Clock clock) throws IOException {
         ZoneRecord zone = ZoneRecord.in(folder);
-        NodeRecord found = zone.nodes().stream()
+        return new VirtualNode(folder, zone, find(folder, zone, name), clock);
+    }
+
+    static NodeRecord find(ZoneFolder folder, ZoneRecord zone, String name) {
+        List<NodeRecord> all = Engine.of(folder) == Engine.KUBERNETES
+                ? new NetworkPlan(zone.network(), zone.nodes().size()).machines()
+                : zone.nodes();
+        NodeRecord found = all.stream()
                 .filter(node -> node.name().equals(name))
                 .findFirst()
                 .orElseThrow(() -> new StateMeshException(
@@ -62,7 +71,7 @@ public final class VirtualNode {
                     List.of(),
                     List.of("statemesh up"));
         }
-        return new VirtualNode(folder, zone, found, clock);
+        return found;
     }
 
     /**
@@ -77,11 +86,15 @@ public final class VirtualNode {
         Underlay.setLink(zone.network(), node, false);
         endAll();
         NodeMounts.forget(folder, node.name());
+        if (Engine.of(folder) == Engine.KUBERNETES) {
+            Underlay.reset(zone.network(), node);
+        }
         return new NodeState(node.name(), false, NodeState.Link.DOWN, since.toString());
     }
 
     /** Ends its Tower Service until {@link #start}; all else on it goes on. */
     public NodeState stopTower() throws IOException {
+        Engine.EMBEDDED.require(folder, "dev node stop-tower");
         if (!new Site(folder, zone).chain().elections()) {
             throw new StateMeshException(
                     LauncherErrors.BAD_OPTION,
@@ -102,6 +115,9 @@ public final class VirtualNode {
 
     /** Gives back power, link and Tower Service, whatever of them was taken. */
     public NodeState start() throws IOException {
+        if (Engine.of(folder) == Engine.KUBERNETES) {
+            new VirtualMachine(folder, zone, node).boot();
+        }
         NodeMounts.ensure(folder, List.of(node.name()));
         Underlay.setLink(zone.network(), node, true);
         restore(folder, zone, node);
@@ -116,7 +132,10 @@ public final class VirtualNode {
         switch (link) {
             case UP -> Underlay.setLink(zone.network(), node, true);
             case DOWN -> Underlay.setLink(zone.network(), node, false);
-            case CUT_FROM_MASTER -> Underlay.cutFromMaster(zone.network(), node);
+            case CUT_FROM_MASTER -> {
+                Engine.EMBEDDED.require(folder, "isolation from the master");
+                Underlay.cutFromMaster(zone.network(), node);
+            }
         }
         return new NodeState(node.name(), true, link, since.toString());
     }

@@ -16,13 +16,18 @@ import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.client.Kubeconfig;
 import net.statemesh.cli.volumes.ProjectVolumes;
+import net.statemesh.cluster.service.InstalledServices;
+import net.statemesh.cluster.service.Service;
 import net.statemesh.identity.PemFiles;
 import net.statemesh.launcher.LauncherErrors;
 import net.statemesh.launcher.component.Component;
 import net.statemesh.launcher.component.Site;
 import net.statemesh.launcher.down.Leftovers;
+import net.statemesh.launcher.folder.Engine;
 import net.statemesh.launcher.folder.ZoneFolder;
 import net.statemesh.launcher.folder.ZoneRecord;
+import net.statemesh.launcher.network.Underlay;
+import net.statemesh.launcher.power.VirtualMachine;
 import net.statemesh.launcher.process.ProcessIdentity;
 import net.statemesh.launcher.process.ProcessTable;
 import net.statemesh.launcher.program.AgentProgram;
@@ -53,6 +58,9 @@ public final class StatusReport {
     public ZoneStatus look() throws IOException {
         ZoneRecord zone = ZoneRecord.in(folder);
         List<String> problems = new ArrayList<>();
+        if (Engine.of(folder) == Engine.KUBERNETES) {
+            return lookAtMachines(zone, problems);
+        }
         List<ComponentStatus> components = components(zone, problems);
         boolean runs = components.stream().anyMatch(one -> one.pid() > 0);
         if (runs) {
@@ -79,6 +87,55 @@ public final class StatusReport {
                 problems,
                 volumes,
                 isolation);
+    }
+
+    /** Only root can read the machines' disks, so other users see the nodes and the volumes without the components. */
+    private ZoneStatus lookAtMachines(ZoneRecord zone, List<String> problems) throws IOException {
+        List<VirtualMachine> machines = VirtualMachine.all(folder, zone);
+        List<ComponentStatus> components = new ArrayList<>();
+        boolean runs = Underlay.existing(folder).isPresent() && Files.exists(folder.kubeconfig());
+        if (!runs) {
+            problems.add("the zone is stopped or incomplete: statemesh up");
+        } else if (Files.isReadable(folder.nodes())) {
+            for (VirtualMachine machine : machines) {
+                components.addAll(services(machine, problems));
+            }
+        }
+        List<NodeStatus> nodes = runs ? nodes(zone, problems) : List.of();
+        List<VolumeSummary> volumes = nodes.isEmpty() ? List.of() : volumes(problems);
+        return new ZoneStatus(
+                zone.name(),
+                problems.isEmpty(),
+                folder.root().toString(),
+                "https://" + machines.getFirst().node().address() + ":" + zone.apiPort(),
+                zone.httpsPort(),
+                zone.httpPort(),
+                memoryOfAll(),
+                "",
+                components,
+                nodes,
+                problems,
+                volumes);
+    }
+
+    private static List<ComponentStatus> services(VirtualMachine machine, List<String> problems) throws IOException {
+        boolean off = !machine.hasPower();
+        if (off) {
+            problems.add(machine.name() + " was powered off: statemesh dev node start " + machine.name());
+        }
+        List<ComponentStatus> all = new ArrayList<>();
+        for (Service service : new InstalledServices(machine.services().root()).all()) {
+            String name = machine.name() + "/" + service.name();
+            ComponentStatus status = ComponentRecord.read(machine.services(), service.name())
+                    .map(record -> describe(name, record, off))
+                    .orElseGet(() -> stopped(name));
+            if (status.pid() == 0 && !off) {
+                problems.add(name + " does not run: statemesh dev node exec " + machine.name()
+                        + " -- statemesh host logs " + service.name());
+            }
+            all.add(status);
+        }
+        return all;
     }
 
     private List<String> isolation(ZoneRecord zone, List<String> problems) {
@@ -120,15 +177,26 @@ public final class StatusReport {
         Optional<ComponentRecord> known = ComponentRecord.read(folder, name);
         if (known.isEmpty()) {
             problems.add(name + " does not run: statemesh up");
-            return new ComponentStatus(name, "stopped", 0, "", 0, 0, 0, null);
+            return stopped(name);
         }
-        ComponentRecord record = known.get();
-        boolean alive = record.isAlive();
         boolean off = Files.exists(folder.powerOff(name));
-        String lastExit = record.exit().map(ComponentRecord.Exit::reason).orElse(null);
-        if (!alive) {
-            problems.add(off ? name + " was powered off: statemesh dev node start NODE" : notRunning(name, lastExit));
+        ComponentStatus status = describe(name, known.get(), off);
+        if (status.pid() == 0) {
+            problems.add(
+                    off
+                            ? name + " was powered off: statemesh dev node start NODE"
+                            : notRunning(name, status.lastExit()));
         }
+        return status;
+    }
+
+    private static ComponentStatus stopped(String name) {
+        return new ComponentStatus(name, "stopped", 0, "", 0, 0, 0, null);
+    }
+
+    private static ComponentStatus describe(String name, ComponentRecord record, boolean off) {
+        boolean alive = record.isAlive();
+        String lastExit = record.exit().map(ComponentRecord.Exit::reason).orElse(null);
         return new ComponentStatus(
                 name,
                 alive ? "running" : off ? "off" : "waiting",

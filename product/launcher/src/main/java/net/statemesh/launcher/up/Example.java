@@ -9,6 +9,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
+import java.net.InetAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -19,15 +20,20 @@ import java.util.Optional;
 import net.statemesh.api.EdgeSettings;
 import net.statemesh.api.SystemNames;
 import net.statemesh.api.error.StateMeshException;
+import net.statemesh.api.route.AddressRange;
 import net.statemesh.cli.Commands;
 import net.statemesh.cli.Environment;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.client.ApiPaths;
+import net.statemesh.cli.client.Kubeconfig;
 import net.statemesh.cli.url.PublicAnswer;
 import net.statemesh.cli.url.PublicRequest;
 import net.statemesh.launcher.LauncherErrors;
+import net.statemesh.launcher.component.Product;
 import net.statemesh.launcher.folder.ZoneFolder;
 import net.statemesh.launcher.pki.MutualTls;
+import net.statemesh.launcher.program.IngressProgram;
+import net.statemesh.launcher.program.MasterProgram;
 import net.statemesh.launcher.program.Unanswered;
 
 /** The application that a new zone starts with, deployed as a user would: by {@code apps deploy}. */
@@ -43,6 +49,30 @@ final class Example {
     Example(ZoneFolder folder, ApiClient api) {
         this.folder = folder;
         this.api = api;
+    }
+
+    /** Deploys it and waits until its URL responds. */
+    static UpResult.Example serve(ZoneFolder folder, EdgeSettings edge, Readiness readiness, Progress progress)
+            throws IOException {
+        try (ApiClient api = new ApiClient(Kubeconfig.read(folder.kubeconfig()))) {
+            return new Example(folder, api).serve(edge, readiness, progress);
+        }
+    }
+
+    private UpResult.Example serve(EdgeSettings edge, Readiness readiness, Progress progress) throws IOException {
+        ensure(Product.running().root().resolve("examples/hello"));
+        readiness.await(MasterProgram.NAME, this::missing);
+        boolean wantsProxyHeader =
+                AddressRange.anyHas(AddressRange.of(edge.proxyFrom()), InetAddress.getLoopbackAddress());
+        if (isServing() && !wantsProxyHeader) {
+            readiness.await(IngressProgram.NAME, () -> unanswered(edge));
+        }
+        List<String> nodes = nodes();
+        progress.done(
+                "example",
+                NAME + " · " + nodes.size() + " replica" + (nodes.size() == 1 ? "" : "s") + " on "
+                        + String.join(", ", nodes));
+        return new UpResult.Example(NAME, url());
     }
 
     /** Deploys it unless it is there already: then it is the user's, and stays as it is. */

@@ -2,22 +2,17 @@
 package net.statemesh.launcher.up;
 
 import java.io.IOException;
-import java.net.InetAddress;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
-import net.statemesh.api.EdgeSettings;
-import net.statemesh.api.route.AddressRange;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.client.Kubeconfig;
 import net.statemesh.launcher.component.Component;
 import net.statemesh.launcher.component.Launch;
-import net.statemesh.launcher.component.Product;
 import net.statemesh.launcher.component.Site;
 import net.statemesh.launcher.folder.ZoneFolder;
 import net.statemesh.launcher.folder.ZoneRecord;
-import net.statemesh.launcher.program.IngressProgram;
 import net.statemesh.launcher.program.MasterProgram;
 import net.statemesh.launcher.program.Program;
 import net.statemesh.launcher.program.Programs;
@@ -70,7 +65,7 @@ final class Start {
             }
         }
         List<String> warnings = isolationWarnings(isolationChanged);
-        return result(bare ? null : example(), warnings);
+        return result(bare ? null : Example.serve(folder, site.edge(), readiness, progress), warnings);
     }
 
     private List<String> isolationWarnings(boolean awaitSetting) throws IOException {
@@ -80,30 +75,6 @@ final class Start {
             }
             return IsolationReport.warnings(api, zone.nodeNames());
         }
-    }
-
-    /** What is looked at again and again may be late once; here each answer counts, so they get the usual time. */
-    private UpResult.Example example() throws IOException {
-        try (ApiClient api = new ApiClient(Kubeconfig.read(folder.kubeconfig()))) {
-            return example(new Example(folder, api));
-        }
-    }
-
-    private UpResult.Example example(Example example) throws IOException {
-        example.ensure(Product.running().root().resolve("examples/hello"));
-        readiness.await(MasterProgram.NAME, example::missing);
-        EdgeSettings edge = site.edge();
-        boolean wantsProxyHeader =
-                AddressRange.anyHas(AddressRange.of(edge.proxyFrom()), InetAddress.getLoopbackAddress());
-        if (example.isServing() && !wantsProxyHeader) {
-            readiness.await(IngressProgram.NAME, () -> example.unanswered(edge));
-        }
-        List<String> nodes = example.nodes();
-        progress.done(
-                "example",
-                Example.NAME + " · " + nodes.size() + " replica" + (nodes.size() == 1 ? "" : "s") + " on "
-                        + String.join(", ", nodes));
-        return new UpResult.Example(Example.NAME, example.url());
     }
 
     private UpResult result(UpResult.@Nullable Example example, List<String> isolationWarnings) {

@@ -3,6 +3,7 @@ package net.statemesh.launcher.up;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
@@ -14,13 +15,16 @@ import net.statemesh.launcher.cgroup.ZoneCgroups;
 import net.statemesh.launcher.component.Launch;
 import net.statemesh.launcher.component.Product;
 import net.statemesh.launcher.component.Site;
+import net.statemesh.launcher.control.ControlMachine;
 import net.statemesh.launcher.down.Down;
 import net.statemesh.launcher.down.Purge;
 import net.statemesh.launcher.folder.ChainRecord;
 import net.statemesh.launcher.folder.EdgeFile;
+import net.statemesh.launcher.folder.Engine;
 import net.statemesh.launcher.folder.JsonFile;
 import net.statemesh.launcher.folder.ZoneFolder;
 import net.statemesh.launcher.folder.ZoneRecord;
+import net.statemesh.launcher.host.Host;
 import net.statemesh.launcher.network.Firewall;
 import net.statemesh.launcher.network.NetworkPlan;
 import net.statemesh.launcher.network.NodeMounts;
@@ -62,6 +66,55 @@ public final class Up {
 
     /** Does it, as root. */
     public UpResult run() throws IOException {
+        Engine.EMBEDDED.require(folder, "--engine embedded");
+        return locked(this::runAlone);
+    }
+
+    /** The same on upstream Kubernetes. A zone that does not become ready keeps running, so that the next call resumes. */
+    public UpResult runOnKubernetes(Optional<Path> binaries) throws IOException {
+        Engine.KUBERNETES.require(folder, "--engine kubernetes");
+        return locked(() -> runMachines(binaries));
+    }
+
+    private interface Work {
+        UpResult run() throws IOException;
+    }
+
+    private UpResult runMachines(Optional<Path> binaries) throws IOException {
+        Optional<ZoneRecord> existing = JsonFile.read(folder.zoneJson(), ZoneRecord.class);
+        if (existing.isPresent()) {
+            ZonePlan.refuseChanges(existing.get(), Optional.empty(), options);
+            Underlay.requireOwn(folder, existing.get().network());
+        }
+        Optional<Integer> claimed = Underlay.existing(folder);
+        EdgeSettings edge = ZonePlan.edge(new EdgeFile(folder), options, false);
+        title(existing, claimed.isPresent());
+        Preflight.requireKernel();
+        Preflight.requireDisk(folder.root());
+        packages();
+        Host.requirePackages(KubernetesStart.PACKAGES, options.install(), text -> progress.doing("packages", text));
+        requirePorts(existing, edge);
+        ZoneRecord zone = existing.isPresent()
+                ? existing.get()
+                : ZonePlan.fresh(
+                        options,
+                        claimed.isPresent() ? claimed.get() : Underlay.claim(folder),
+                        ControlMachine.API_PORT,
+                        ControlMachine.REGISTRY_PORT);
+        Engine.markKubernetes(folder);
+        JsonFile.write(folder.zoneJson(), zone);
+        new KubernetesStart(folder, zone, binaries, progress).run(options.elections());
+        Readiness readiness = new Readiness(folder, List.of(), clock, what -> progress.doing("waiting", what));
+        return new UpResult(
+                zone.name(),
+                folder.kubeconfig().toString(),
+                folder.caCertificate().toString(),
+                zone.httpsPort(),
+                zone.nodeNames(),
+                options.bare() ? null : Example.serve(folder, edge, readiness, progress));
+    }
+
+    private UpResult locked(Work work) throws IOException {
         check();
         ZonePlan.checkEmpty(folder);
         boolean fresh = !Files.exists(folder.root());
@@ -70,7 +123,7 @@ public final class Up {
             makeHis(person.get());
         }
         try (ZoneLock _ = ZoneLock.take(folder)) {
-            return runAlone();
+            return work.run();
         } finally {
             if (fresh && !Files.exists(folder.zoneJson())) {
                 Purge.run(folder);
@@ -170,7 +223,7 @@ public final class Up {
         if (edge.dnsPort() != 0) {
             Ports.require("--dns-port", edge.dnsPort(), own);
         }
-        if (existing.isPresent()) {
+        if (existing.isPresent() && Engine.of(folder) == Engine.EMBEDDED) {
             Ports.requireRegistry(existing.get().registry(), own);
         }
     }

@@ -10,8 +10,8 @@ import net.statemesh.machine.Ipv4Range;
  * @param id differs for each invitation, also under the same name
  * @param address the node's address in the mesh, which is its InternalIP
  */
-public record NodeGrant(String id, String name, String address, String podRange, Allocatable allocatable) {
-    public NodeGrant {
+public record NodeAssignment(String id, String name, String address, String podRange, Allocatable allocatable) {
+    public NodeAssignment {
         NodeNames.require(name);
         InetAddress _ = InetAddress.ofLiteral(address);
         Ipv4Range _ = Ipv4Range.of(podRange);

@@ -1,0 +1,200 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.launcher.join;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import net.statemesh.api.Quantities;
+import net.statemesh.api.error.StateMeshException;
+import net.statemesh.api.node.NodeUse;
+import net.statemesh.client.KeyFile;
+import net.statemesh.client.ZoneElection;
+import net.statemesh.cluster.upstream.UpstreamInstaller;
+import net.statemesh.evm.crypto.SigningKey;
+import net.statemesh.join.client.EnrollmentClient;
+import net.statemesh.join.client.NodeFolder;
+import net.statemesh.join.protocol.Allocatable;
+import net.statemesh.join.protocol.Messages;
+import net.statemesh.join.protocol.ZoneProfile;
+import net.statemesh.launcher.host.Host;
+import net.statemesh.launcher.invitation.NodeInvitation;
+import net.statemesh.mesh.state.MeshFolder;
+import net.statemesh.mesh.status.MeshControl;
+import net.statemesh.node.preflight.Capabilities;
+import net.statemesh.node.preflight.Check.Verdict;
+import net.statemesh.node.preflight.Preflight;
+import net.statemesh.node.registration.NodeDescription;
+import net.statemesh.tower.Operator;
+
+/** Joins this machine with an invitation of format 2. Every step can be repeated, so the same command resumes or repairs a join. */
+public final class EnrolledJoin {
+    private static final Duration MESH_TIMEOUT = Duration.ofSeconds(90);
+
+    /**
+     * The options of {@code node join}.
+     *
+     * @param binaries a folder with upstream executables, instead of a download
+     * @param limit the most that the operator offers
+     */
+    public record Options(
+            Optional<Path> operatorKey,
+            Optional<Path> binaries,
+            boolean installPackages,
+            Allocatable limit,
+            NodeSettings settings) {}
+
+    private final NodeInvitation invitation;
+    private final Options options;
+    private final Steps steps;
+    private final NodeFolder folder = new NodeFolder(Places.NODE);
+    private final NodeServices services = new NodeServices();
+
+    public EnrolledJoin(NodeInvitation invitation, Options options, Steps steps) {
+        this.invitation = invitation;
+        this.options = options;
+        this.steps = steps;
+    }
+
+    /** Returns empty for a dry run, which ends after the checks. */
+    public Optional<Join.Joined> run(boolean dryRun) throws IOException, InterruptedException {
+        try (MachineLock _ = MachineLock.take()) {
+            Optional<SigningKey> operatorKey = options.operatorKey().map(KeyFile::read);
+            Capabilities hardware = Preflight.detect(Places.DATA, null, null);
+            Allocatable machine = new Allocatable(hardware.cores() * 1000L, hardware.memoryBytes());
+            Allocatable offer = KubeletConfiguration.available(machine).limitedTo(options.limit());
+            EnrollmentClient client = new EnrollmentClient(
+                    invitation.servers(), invitation.authority().certificate(), Clock.systemUTC());
+            ZoneProfile zone = check(client);
+            if (dryRun) {
+                return Optional.empty();
+            }
+            Path kubelet = install();
+            NodeFolder.State state = enroll(client, zone, offer, hardware);
+            NodeComponents components =
+                    new NodeComponents(folder, state, options.settings().store());
+            services.start(components.mesh(), components.node(), components.containerd());
+            steps.doing("mesh", "connecting to the control machines");
+            new MeshControl(new MeshFolder(Places.MESH)).awaitConnected(steps.atMost(MESH_TIMEOUT));
+            steps.done("mesh", "connected as " + state.grant().address());
+            services.start(components.network(), components.kubelet(kubelet, machine));
+            awaitReady();
+            return Optional.of(registerTower(zone, operatorKey));
+        }
+    }
+
+    private ZoneProfile check(EnrollmentClient client) throws IOException {
+        EnrollmentChecks.requireSameZone(invitation, folder);
+        ZoneProfile zone = client.check(new Messages.Check(
+                invitation.node(), invitation.token(), TowerKeys.nodeAddress().orElse("")));
+        if (folder.state().isEmpty() && !Files.exists(Places.MEMBER)) {
+            EnrollmentChecks.requireUnused(zone);
+        }
+        Preflight.run(Places.DATA).stream()
+                .filter(check -> check.verdict() == Verdict.BELOW_MINIMUM)
+                .forEach(check -> steps.warn("machine", MachineFitness.spoken(check)));
+        steps.done("machine", "it can join " + zone.name() + " as " + invitation.node());
+        return zone;
+    }
+
+    /** Precedes the enrollment, so that a failed download leaves the invitation unused. */
+    private Path install() throws IOException {
+        Host.requirePackages(NodeComponents.PACKAGES, options.installPackages(), text -> steps.doing("packages", text));
+        return new UpstreamInstaller(UpstreamInstaller.FOLDER, text -> steps.doing("kubelet", text))
+                .install(List.of("kubelet"), options.binaries())
+                .resolve("kubelet");
+    }
+
+    /** The keys are on disk before the request is sent, because only the same node key can repeat it. */
+    private NodeFolder.State enroll(EnrollmentClient client, ZoneProfile zone, Allocatable offer, Capabilities hardware)
+            throws IOException {
+        TowerKeys.makeFolder();
+        SigningKey nodeKey = KeyFile.readOrMake(TowerKeys.NODE);
+        folder.trust(invitation.authority().certificate());
+        recordMembership(
+                zone, TowerKeys.operator().map(key -> key.address().toString()).orElse(""));
+        Messages.Enroll request = new Messages.Enroll(
+                invitation.node(),
+                invitation.token(),
+                folder.certificateRequest(),
+                new MeshFolder(Places.MESH).ensureKey().base64(),
+                offer,
+                NodeDescription.hardwareLabels(hardware));
+        NodeFolder.State state = folder.store(client.enroll(request, nodeKey), Instant.now());
+        Allocatable granted = state.grant().allocatable();
+        steps.done(
+                "enrolled",
+                "pod range " + state.grant().podRange() + " · " + Quantities.ofCpuMillis(granted.cpuMillis())
+                        + " CPU · " + (granted.memoryBytes() >> 20) + " MiB");
+        if (!granted.equals(offer)) {
+            steps.warn("enrolled", "the grant differs from this machine's offer; a change needs a new invitation");
+        }
+        return state;
+    }
+
+    private void awaitReady() throws InterruptedException {
+        try (ClusterAccess access = ClusterAccess.enrolled(folder)) {
+            steps.await(
+                    "kubernetes",
+                    () -> {
+                        services.requireAlive();
+                        return whyNotReady(access);
+                    },
+                    NodeServices.logCommand(NodeServices.KUBELET),
+                    NodeServices.logCommand(NodeServices.NETWORK));
+            steps.done("kubernetes", invitation.node() + " is ready");
+            if (access.node(invitation.node())
+                    .filter(node -> !NodeUse.of(node).isOpen())
+                    .isPresent()) {
+                steps.warn(
+                        "kubernetes",
+                        "it is cordoned until the zone's administrator runs: statemesh node uncordon "
+                                + invitation.node());
+            }
+        }
+    }
+
+    private Optional<String> whyNotReady(ClusterAccess access) {
+        try {
+            return access.node(invitation.node())
+                    .map(NodeObject::whyNotReady)
+                    .orElse(Optional.of("its Node was deleted"));
+        } catch (StateMeshException e) {
+            if (!e.code().equals(JoinErrors.NO_CLUSTER)) {
+                throw e;
+            }
+            return Optional.of("no API server responds through the mesh");
+        }
+    }
+
+    /** Comes last, because the zone's own chain is reached through the mesh. */
+    private Join.Joined registerTower(ZoneProfile zone, Optional<SigningKey> operatorKey)
+            throws IOException, InterruptedException {
+        String nodeKey = TowerKeys.nodeAddress().orElseThrow();
+        if (zone.rpc().isEmpty()) {
+            steps.done("tower", "none is needed, because the zone has no elections");
+            return new Join.Joined(zone.name(), invitation.node(), "", nodeKey, 0, "");
+        }
+        TowerSeat tower = new TowerSeat(zone.name(), invitation.node(), zone.rpc(), steps, new HostTower(services));
+        tower.check(operatorKey);
+        Operator operator = tower.keys(operatorKey);
+        recordMembership(zone, operator.address().toString());
+        tower.take(operator);
+        ZoneElection.Chance election = tower.firstElection(operator);
+        return new Join.Joined(
+                zone.name(),
+                invitation.node(),
+                operator.address().toString(),
+                nodeKey,
+                election.epoch(),
+                election.time().toString());
+    }
+
+    private void recordMembership(ZoneProfile zone, String operator) {
+        NodeRecords.write(Places.MEMBERSHIP, new Membership(zone.name(), invitation.node(), zone.rpc(), operator));
+    }
+}

@@ -1,0 +1,63 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.launcher.join;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.List;
+import net.statemesh.identity.PemFiles;
+import net.statemesh.join.EnrollmentErrors;
+import net.statemesh.join.client.LocalRoutes;
+import net.statemesh.join.client.NodeFolder;
+import net.statemesh.join.protocol.ZoneProfile;
+import net.statemesh.launcher.control.ControlMachine;
+import net.statemesh.launcher.folder.ZoneFolder;
+import net.statemesh.launcher.host.Host;
+import net.statemesh.launcher.invitation.NodeInvitation;
+import net.statemesh.launcher.preflight.Ports;
+import net.statemesh.launcher.process.Command;
+import net.statemesh.node.preflight.Check;
+
+/** The checks of this machine that precede an enrollment. They change nothing. */
+final class EnrollmentChecks {
+    private EnrollmentChecks() {}
+
+    /** Fails if the machine belongs to another zone, or has another name in this one. */
+    static void requireSameZone(NodeInvitation invitation, NodeFolder folder) throws IOException {
+        Membership.nodeName(Membership.read(), invitation.zone(), invitation.node(), "");
+        boolean otherAuthority = Files.exists(folder.authority())
+                && !PemFiles.readCertificates(folder.authority())
+                        .contains(invitation.authority().certificate());
+        if (otherAuthority || Files.exists(Places.CLUSTER)) {
+            throw EnrollmentErrors.error(
+                    JoinErrors.JOINED_OTHERWISE,
+                    "this machine has joined another cluster than that of the invitation.",
+                    "leave it first: statemesh node leave");
+        }
+        if (ControlMachine.isIn(new ZoneFolder(ControlMachine.FOLDER))) {
+            throw EnrollmentErrors.error(
+                    JoinErrors.JOINED_OTHERWISE,
+                    "this is a control machine, and control machines run no pods.",
+                    "run the command on another machine");
+        }
+    }
+
+    /** Applies only before the first enrollment; afterwards the node's own services hold the ports and the routes. */
+    static void requireUnused(ZoneProfile zone) {
+        List<Check> checks =
+                new ArrayList<>(MachineFitness.otherKubelet().stream().toList());
+        if (Host.hasSystemd()) {
+            MachineFitness.ownPackage().ifPresent(checks::add);
+        }
+        if (!Ports.isFree(NodeFolder.API_PORT)) {
+            checks.add(MachineFitness.missing(
+                    "port " + NodeFolder.API_PORT,
+                    "taken",
+                    "free",
+                    "stop the process that listens on it; ss -ltnp shows it"));
+        }
+        MachineFitness.require(checks);
+        LocalRoutes.requireNoOverlap(
+                zone.addresses().range(), Command.run(List.of("ip", "-4", "route", "show", "table", "all")));
+    }
+}

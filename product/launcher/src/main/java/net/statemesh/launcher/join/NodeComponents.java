@@ -1,0 +1,156 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.launcher.join;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import net.statemesh.cluster.service.Service;
+import net.statemesh.images.PauseImage;
+import net.statemesh.join.client.NodeFolder;
+import net.statemesh.join.protocol.Allocatable;
+import net.statemesh.join.protocol.NodeAssignment;
+import net.statemesh.join.protocol.ZoneProfile;
+import net.statemesh.launcher.folder.PrivateFile;
+import net.statemesh.launcher.host.Host;
+import net.statemesh.launcher.mesh.MeshService;
+import net.statemesh.launcher.preflight.RequiredPackage;
+import net.statemesh.machine.Ipv4Range;
+import net.statemesh.mesh.Mesh;
+import net.statemesh.mesh.membership.Endpoint;
+import net.statemesh.mesh.membership.ZoneKey;
+import net.statemesh.mesh.state.MeshConfig;
+import net.statemesh.mesh.state.MeshFolder;
+import net.statemesh.node.ContainerdConfig;
+import net.statemesh.node.Privileges;
+import net.statemesh.node.RegistryHosts;
+
+/** Writes the configuration of an enrolled machine's components, and describes them as host services. */
+record NodeComponents(NodeFolder folder, NodeFolder.State state, NodeSettings settings) {
+    static final List<RequiredPackage> PACKAGES = Stream.concat(
+                    RequiredPackage.ALL.stream()
+                            .filter(each -> !Set.of("busybox-static", "apache2-bin", "docker-registry", "catatonit")
+                                    .contains(each.name())),
+                    MeshService.packages().stream())
+            .toList();
+
+    Service mesh() throws IOException {
+        ZoneProfile zone = state.zone();
+        MeshConfig config = new MeshConfig(
+                state.grant().name(),
+                Ipv4Range.of(state.grant().address()),
+                zone.addresses().machines(),
+                zone.addresses().range(),
+                new ZoneKey(zone.meshKey()),
+                zone.controlMachines().stream()
+                        .map(control -> new Endpoint(control.address(), Mesh.DEFAULT_PORT))
+                        .toList(),
+                Mesh.DEFAULT_PORT);
+        MeshFolder mesh = new MeshFolder(Places.MESH);
+        mesh.configure(config);
+        return forGrant(MeshService.of(mesh));
+    }
+
+    Service node() throws IOException {
+        return product(
+                        NodeServices.NODE,
+                        "node service",
+                        "--data",
+                        folder.path(),
+                        "--node-key",
+                        TowerKeys.NODE,
+                        "--state",
+                        Files.createDirectories(Places.MEMBER))
+                .confinedTo(folder.path(), Places.MEMBER)
+                .withUnitSettings("OOMScoreAdjust=-999");
+    }
+
+    Service network() throws IOException {
+        NodeAssignment grant = state.grant();
+        List<Object> options = new ArrayList<>(List.of(
+                "--node",
+                grant.name(),
+                "--zone",
+                state.zone().name(),
+                "--range",
+                state.zone().range(),
+                "--address",
+                grant.address(),
+                "--pod-range",
+                grant.podRange(),
+                "--kubeconfig",
+                folder.kubeconfig(),
+                "--state",
+                Places.NETWORK,
+                "--cni",
+                Places.CNI));
+        settings.network().forEach((option, value) -> options.addAll(List.of(option, value)));
+        return product(NodeServices.NETWORK, "pod network", options.toArray());
+    }
+
+    /** The sandbox image comes from the zone's registry, so that containerd can pull it again after a garbage collection. */
+    Service containerd() throws IOException {
+        Path registries = folder.path().resolve("registries");
+        RegistryHosts hosts = new RegistryHosts(
+                state.zone().registry(), folder.authority(), folder.clientCertificate(), folder.key());
+        PrivateFile.write(hosts.directory(registries).resolve("hosts.toml"), hosts.render());
+        Files.createDirectories(Places.CNI);
+        ContainerdConfig containerd = new ContainerdConfig(
+                Places.CONTAINERD,
+                Places.CONTAINERD_STATE,
+                KubeletFiles.SOCKET,
+                Places.CONTAINERD.resolve("opt"),
+                Places.CNI.resolve("bin"),
+                Places.CNI,
+                state.zone().registry() + "/" + PauseImage.REFERENCE,
+                registries,
+                Privileges.maySetResources(),
+                Privileges.hasAppArmor());
+        Path config = folder.path().resolve("containerd.toml");
+        PrivateFile.write(
+                config, containerd.render().replace("SystemdCgroup = false", "SystemdCgroup = " + Host.hasSystemd()));
+        return Service.of(
+                        NodeServices.CONTAINERD,
+                        "container runtime",
+                        List.of("containerd", "--config", config.toString()))
+                .reading(config)
+                .withUnitSettings(
+                        "ExecStartPre=-modprobe --quiet overlay",
+                        "KillMode=process",
+                        "Delegate=yes",
+                        "TasksMax=infinity",
+                        "OOMScoreAdjust=-999");
+    }
+
+    Service kubelet(Path executable, Allocatable machine) throws IOException {
+        Path config = folder.path().resolve("kubelet.json");
+        PrivateFile.write(
+                config,
+                new KubeletConfiguration(
+                                folder, state, machine, Host.hasSystemd(), settings.cgroupRoot(), Kubelet.resolver())
+                        .render());
+        RegistryCredentials credentials = new RegistryCredentials(
+                folder.path().resolve("credentials"), state.zone().registry());
+        List<String> command = new ArrayList<>(List.of(
+                executable.toString(),
+                "--config=" + config,
+                "--kubeconfig=" + folder.kubeconfig(),
+                "--hostname-override=" + state.grant().name(),
+                "--node-ip=" + state.grant().address()));
+        command.addAll(credentials.install());
+        return forGrant(Service.of(NodeServices.KUBELET, "kubelet", command).reading(config, credentials.config()));
+    }
+
+    private Service product(String role, String description, Object... options) throws IOException {
+        return forGrant(Host.product(
+                role, description, role, Stream.of(options).map(String::valueOf).toArray(String[]::new)));
+    }
+
+    /** A new grant changes the definition, which restarts the service. */
+    private Service forGrant(Service service) {
+        return service.withEnvironment("STATEMESH_GRANT", state.grant().id());
+    }
+}

@@ -1,0 +1,53 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.launcher.power;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import net.statemesh.cluster.service.InstalledServices;
+import net.statemesh.cluster.service.Service;
+import net.statemesh.launcher.folder.ZoneFolder;
+import net.statemesh.launcher.process.Termination;
+import net.statemesh.launcher.supervisor.ComponentRecord;
+import net.statemesh.launcher.supervisor.SupervisorProcess;
+import net.statemesh.node.pod.PodShutdown;
+
+/** Stops the processes of a virtual machine in order, and leaves its services installed for the next boot. */
+final class MachineShutdown {
+    private static final long GRACE_MILLIS = 5_000;
+
+    private MachineShutdown() {}
+
+    /** Stops the kubelet and then the containers, while the storage and the network of all machines still work. */
+    static void stopPods(ZoneFolder services, Duration grace) throws IOException {
+        stop(services, SupervisorProcess.NAME);
+        stop(services, "validator"); // The chain would count the slots that stopped towers miss.
+        stop(services, "kubelet");
+        Optional<ComponentRecord> containerd = running(services, "containerd");
+        if (containerd.isPresent()) {
+            try {
+                PodShutdown.run(
+                        Path.of("/proc/" + containerd.get().pid() + "/root/run/statemesh/containerd/containerd.sock"),
+                        services.run(),
+                        grace);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+
+    static void stopServices(ZoneFolder services) throws IOException {
+        for (Service service : new InstalledServices(services.root()).all().reversed()) {
+            stop(services, service.name());
+        }
+    }
+
+    private static void stop(ZoneFolder services, String name) throws IOException {
+        running(services, name).ifPresent(record -> Termination.end(record.process(), GRACE_MILLIS));
+    }
+
+    private static Optional<ComponentRecord> running(ZoneFolder services, String name) throws IOException {
+        return ComponentRecord.read(services, name).filter(ComponentRecord::isAlive);
+    }
+}

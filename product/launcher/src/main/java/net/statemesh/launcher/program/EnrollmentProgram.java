@@ -1,0 +1,155 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.launcher.program;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import net.statemesh.api.SystemNames;
+import net.statemesh.api.ZoneSettings;
+import net.statemesh.cluster.service.Service;
+import net.statemesh.daemon.Daemon;
+import net.statemesh.identity.CertificateAuthority;
+import net.statemesh.identity.Subject;
+import net.statemesh.identity.Usage;
+import net.statemesh.join.grant.GrantRoles;
+import net.statemesh.join.grant.NodeAdministration;
+import net.statemesh.join.protocol.ZoneProfile;
+import net.statemesh.join.server.Enrollment;
+import net.statemesh.join.server.EnrollmentServer;
+import net.statemesh.launcher.control.ControlComponent;
+import net.statemesh.launcher.control.ControlMachine;
+import net.statemesh.launcher.control.ControlMembers;
+import net.statemesh.launcher.control.Port;
+import net.statemesh.launcher.folder.ZoneFolder;
+import net.statemesh.launcher.host.Host;
+import net.statemesh.launcher.mesh.ControlMesh;
+import net.statemesh.launcher.pki.MutualTls;
+import net.statemesh.launcher.pki.ZoneIdentity;
+import net.statemesh.launcher.pki.ZonePki;
+import net.statemesh.launcher.role.KubeconfigAccess;
+import net.statemesh.launcher.role.Role;
+import net.statemesh.launcher.role.RoleLife;
+import net.statemesh.launcher.role.RoleOptions;
+import net.statemesh.mesh.membership.ZoneKey;
+
+/** The enrollment service of a control machine, which admits operators' machines and renews their certificates. */
+final class EnrollmentProgram implements Program {
+    private static final String NAME = "enrollment";
+    private static final Duration PRUNE_INTERVAL = Duration.ofHours(6);
+
+    @Override
+    public String name() {
+        return NAME;
+    }
+
+    @Override
+    public List<ControlComponent> onControlMachine(ControlMachine machine) {
+        return List.of(new OnControlMachine(machine));
+    }
+
+    @Override
+    public Optional<Role> role() {
+        return Optional.of(new Role(
+                Set.of("--data", "--kubeconfig"), Set.of(), "--data DIR --kubeconfig FILE", EnrollmentProgram::run));
+    }
+
+    private static void run(RoleOptions options) throws IOException, InterruptedException {
+        ZoneFolder folder = new ZoneFolder(options.file("--data"));
+        ControlMachine machine = ControlMachine.read(folder);
+        Clock clock = Clock.systemUTC();
+        CertificateAuthority authority = CertificateAuthority.load(
+                folder.certificate(ZonePki.ZONE_CA), folder.key(ZonePki.ZONE_CA), clock, new SecureRandom());
+        ZoneKey meshKey = ControlMesh.readSigningKey(machine.sharedSecrets().resolve("mesh.key"))
+                .zoneKey();
+        Config access = KubeconfigAccess.of(options);
+        access.setRequestRetryBackoffLimit(1); // The caller can try another control machine.
+        try (RoleLife life = new RoleLife();
+                KubernetesClient client =
+                        new KubernetesClientBuilder().withConfig(access).build();
+                Daemon _ = Daemon.start("prune-grants", Set.of(KubernetesClientException.class), () -> {
+                    new NodeAdministration(client, clock).prune();
+                    return PRUNE_INTERVAL;
+                });
+                EnrollmentServer _ = new EnrollmentServer(
+                        new InetSocketAddress(ZoneProfile.ENROLLMENT_PORT),
+                        MutualTls.of(folder, NAME),
+                        new Enrollment(client, authority, () -> profile(client, machine, meshKey), clock))) {
+            life.untilSignalled();
+        }
+    }
+
+    private static ZoneProfile profile(KubernetesClient client, ControlMachine machine, ZoneKey meshKey) {
+        ZoneSettings zone = ZoneSettings.from(client.configMaps()
+                .inNamespace(SystemNames.NAMESPACE)
+                .withName(SystemNames.ZONE_CONFIG_MAP)
+                .require());
+        List<ZoneProfile.Control> controls = ControlMembers.read(client).stream()
+                .map(member -> new ZoneProfile.Control(member.address(), member.meshAddress()))
+                .toList();
+        return new ZoneProfile(
+                zone.name(),
+                machine.record().range(),
+                meshKey.base64(),
+                controls,
+                zone.registry(),
+                zone.chain().isEmpty() ? List.of() : zone.chainUrls());
+    }
+
+    private record OnControlMachine(ControlMachine machine) implements ControlComponent {
+        @Override
+        public String name() {
+            return NAME;
+        }
+
+        @Override
+        public Service configure() throws IOException {
+            Path kubeconfig = machine.kubeconfig(NAME);
+            return Host.product(
+                            NAME,
+                            "enrollment service",
+                            NAME,
+                            "--data",
+                            machine.folder().root().toString(),
+                            "--kubeconfig",
+                            kubeconfig.toString())
+                    .reading(kubeconfig)
+                    .confinedTo();
+        }
+
+        @Override
+        public Optional<String> missing() {
+            return ControlComponent.unlessListening("127.0.0.1", ZoneProfile.ENROLLMENT_PORT);
+        }
+
+        @Override
+        public List<ZoneIdentity> identities() {
+            return List.of(new ZoneIdentity(
+                    NAME,
+                    new Subject(GrantRoles.ENROLLMENT_GROUP, GrantRoles.ENROLLMENT_GROUP),
+                    Usage.CLIENT_AND_SERVER,
+                    List.of(),
+                    List.of(machine.address())));
+        }
+
+        @Override
+        public List<Port> ports() {
+            return List.of(Port.tcp(ZoneProfile.ENROLLMENT_PORT));
+        }
+
+        @Override
+        public List<HasMetadata> manifests() {
+            return GrantRoles.all();
+        }
+    }
+}

@@ -1,0 +1,108 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.launcher.program;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import net.statemesh.api.error.StateMeshException;
+import net.statemesh.client.KeyFile;
+import net.statemesh.daemon.Daemon;
+import net.statemesh.evm.crypto.SigningKey;
+import net.statemesh.join.client.ApiBalancer;
+import net.statemesh.join.client.NodeFolder;
+import net.statemesh.join.protocol.Messages;
+import net.statemesh.join.protocol.NodeAssignment;
+import net.statemesh.join.protocol.ZoneProfile;
+import net.statemesh.launcher.role.Role;
+import net.statemesh.launcher.role.RoleLife;
+import net.statemesh.launcher.role.RoleOptions;
+import net.statemesh.node.health.MemberLoop;
+import net.statemesh.node.kube.KubernetesApi;
+
+/** The node service of an enrolled machine: it renews the certificates, balances the API servers, and is the node's health member. */
+final class NodeProgram implements Program {
+    /** Also how soon a node learns of a new control machine. */
+    private static final Duration RENEWAL_INTERVAL = Duration.ofMinutes(5);
+
+    private static final Duration RELOAD_INTERVAL = Duration.ofSeconds(5);
+    /** The kubelet's port number, over UDP. */
+    private static final int HEALTH_PORT = 10_250;
+
+    @Override
+    public String name() {
+        return "node-service";
+    }
+
+    @Override
+    public Optional<Role> role() {
+        return Optional.of(new Role(
+                Set.of("--data", "--node-key", "--state"),
+                Set.of(),
+                "--data DIR --node-key FILE --state DIR",
+                NodeProgram::run));
+    }
+
+    private static void run(RoleOptions options) throws IOException, InterruptedException {
+        NodeFolder folder = new NodeFolder(options.file("--data"));
+        NodeFolder.State state = state(folder);
+        SigningKey nodeKey = KeyFile.read(options.file("--node-key"));
+        try (RoleLife life = new RoleLife();
+                ApiBalancer balancer = new ApiBalancer(NodeFolder.API_PORT, apiServers(state.zone()));
+                Daemon _ = Daemon.start(
+                        "renewal",
+                        Set.of(StateMeshException.class, IOException.class),
+                        () -> renew(folder, nodeKey, balancer));
+                Daemon _ = Daemon.start(
+                        "health-member",
+                        Set.of(IOException.class),
+                        () -> runMember(folder, state.grant(), options.file("--state")))) {
+            life.untilSignalled();
+        }
+    }
+
+    private static Duration renew(NodeFolder folder, SigningKey nodeKey, ApiBalancer balancer) throws IOException {
+        NodeFolder.State state = state(folder);
+        Messages.Renew request =
+                new Messages.Renew(state.grant().name(), state.grant().id(), folder.certificateRequest());
+        Messages.Enrolled renewed = folder.client(state.zone()).renew(request, nodeKey);
+        balancer.use(apiServers(folder.store(renewed, Instant.now()).zone()));
+        return RENEWAL_INTERVAL;
+    }
+
+    /** Fails until the mesh address exists. Heartbeats continue while the API client is replaced for a new certificate. */
+    private static Duration runMember(NodeFolder folder, NodeAssignment grant, Path state)
+            throws IOException, InterruptedException {
+        try (MemberLoop member = new MemberLoop(
+                grant.name(),
+                new InetSocketAddress(grant.address(), HEALTH_PORT),
+                state,
+                Clock.systemUTC().millis())) {
+            while (true) {
+                String certificate = Files.readString(folder.clientCertificate());
+                try (KubernetesApi api = KubernetesApi.open(grant.name(), folder.kubeconfig())) {
+                    api.followHealth(member::follow);
+                    while (certificate.equals(Files.readString(folder.clientCertificate()))) {
+                        Thread.sleep(RELOAD_INTERVAL);
+                    }
+                }
+            }
+        }
+    }
+
+    private static NodeFolder.State state(NodeFolder folder) throws IOException {
+        return folder.state().orElseThrow(() -> new IOException(folder.path() + " holds no enrollment"));
+    }
+
+    private static List<InetSocketAddress> apiServers(ZoneProfile zone) {
+        return zone.controlMachines().stream()
+                .map(control -> new InetSocketAddress(control.meshAddress(), NodeFolder.API_PORT))
+                .toList();
+    }
+}

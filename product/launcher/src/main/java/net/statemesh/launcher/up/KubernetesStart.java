@@ -1,0 +1,223 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.launcher.up;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.stream.Stream;
+import net.statemesh.api.error.StateMeshException;
+import net.statemesh.client.KeyFile;
+import net.statemesh.launcher.cgroup.ZoneCgroups;
+import net.statemesh.launcher.control.ControlMachine;
+import net.statemesh.launcher.folder.ChainRecord;
+import net.statemesh.launcher.folder.JsonFile;
+import net.statemesh.launcher.folder.PrivateFile;
+import net.statemesh.launcher.folder.ZoneFolder;
+import net.statemesh.launcher.folder.ZoneRecord;
+import net.statemesh.launcher.mesh.MeshService;
+import net.statemesh.launcher.network.NetworkPlan;
+import net.statemesh.launcher.network.Underlay;
+import net.statemesh.launcher.power.VirtualMachine;
+import net.statemesh.launcher.power.VirtualNode;
+import net.statemesh.launcher.preflight.Ports;
+import net.statemesh.launcher.preflight.RequiredPackage;
+import net.statemesh.launcher.process.DetachedProcess;
+import net.statemesh.launcher.program.NodeShare;
+
+/** Builds a zone in virtual machines with the commands that an administrator and operators would run. */
+final class KubernetesStart {
+    /** Installed on the host, because the machines share its executables and cannot change its package database. */
+    static final List<RequiredPackage> PACKAGES = Stream.concat(
+                    MeshService.packages().stream(),
+                    Stream.of(new RequiredPackage("socat", List.of("socat"), List.of())))
+            .toList();
+
+    private static final Path INVITATION = Path.of("/etc/statemesh/node.invitation");
+    private static final Path OPERATOR_KEY = Path.of("/etc/statemesh/operator.key");
+    private static final String OPERATOR_FUNDS = "1000";
+
+    private final ZoneFolder folder;
+    private final ZoneRecord zone;
+    private final List<String> installOptions;
+    private final Progress progress;
+    private final List<VirtualMachine> machines;
+    private final VirtualMachine control;
+
+    KubernetesStart(ZoneFolder folder, ZoneRecord zone, Optional<Path> binaries, Progress progress) {
+        this.folder = folder;
+        this.zone = zone;
+        this.installOptions = Stream.concat(
+                        Stream.of("--no-install"), binaries.map(path -> "--binaries=" + path.toAbsolutePath()).stream())
+                .toList();
+        this.progress = progress;
+        this.machines = VirtualMachine.all(folder, zone);
+        this.control = machines.getFirst();
+    }
+
+    /** @param elections whether a new zone gets a chain; an existing zone keeps what it has */
+    void run(Optional<Boolean> elections) throws IOException {
+        ZoneFolder created = new ZoneFolder(control.onHost(ControlMachine.FOLDER));
+        boolean hasChain = elections.orElse(!ControlMachine.isIn(created)
+                || ControlMachine.read(created).record().ownChain());
+        prepareHost();
+        control.boot();
+        create(hasChain);
+        export(created, hasChain);
+        for (int port : List.of(zone.httpsPort(), zone.httpPort())) {
+            forward(port, "TCP4:" + control.node().address() + ":" + port + ",nodelay");
+        }
+        progress.done(
+                control.name(), "runs the control plane at " + control.node().address());
+        List<VirtualMachine> nodes = machines.subList(1, machines.size());
+        for (VirtualMachine node : nodes) {
+            node.boot();
+            invite(node, hasChain);
+        }
+        joinAll(nodes, hasChain);
+        progress.done("nodes", String.join(", ", zone.nodeNames()) + " joined through the mesh");
+    }
+
+    private void prepareHost() throws IOException {
+        NetworkPlan plan = new NetworkPlan(zone.network(), zone.nodes().size());
+        Underlay.ensure(folder, plan, plan.machines());
+        VirtualNode.restoreAll(folder, zone);
+        ZoneCgroups cgroups = new ZoneCgroups(zone.network());
+        long machineBytes = NodeShare.memoryBytes(1);
+        cgroups.ensure(machines.stream().map(VirtualMachine::name).toList(), machineBytes, machineBytes);
+        for (String node : zone.nodeNames()) {
+            cgroups.delegatePods(node);
+        }
+    }
+
+    private void create(boolean hasChain) throws IOException {
+        List<String> command = new ArrayList<>(List.of(
+                "zone",
+                "create",
+                "--name=" + zone.name(),
+                "--domain=" + zone.domain(),
+                "--machine=" + control.name(),
+                "--address=" + control.node().address(),
+                "--https-port=" + zone.httpsPort(),
+                "--http-port=" + zone.httpPort()));
+        if (!hasChain) {
+            command.add("--no-chain");
+        }
+        install(control, command);
+    }
+
+    /** Copies what the CLI needs from the control machine to the user's zone folder. */
+    private void export(ZoneFolder created, boolean hasChain) throws IOException {
+        PrivateFile.write(folder.kubeconfig(), Files.readString(created.kubeconfig()));
+        PrivateFile.publish(folder.caCertificate(), Files.readString(created.caCertificate()));
+        if (hasChain) {
+            PrivateFile.write(folder.accountKey(), Files.readString(created.accountKey()));
+            ChainRecord chain = ChainPlan.of(
+                    ChainRecord.in(folder),
+                    OptionalInt.of(1),
+                    zone.network(),
+                    new ZoneCgroups(zone.network()).members());
+            JsonFile.write(folder.chainJson(), chain.withElections(true));
+            // The chain does not listen on the control machine's public address.
+            forward(
+                    chain.validators().getFirst().rpcPort(),
+                    "EXEC:'nsenter --net=/run/netns/" + control.node().namespace() + " socat - TCP4:127.0.0.1:"
+                            + ControlMachine.CHAIN_PORT + "'");
+        }
+    }
+
+    /** Forwards a port of the host's loopback interface, to which names below localhost resolve, to a socat address. */
+    private void forward(int port, String target) throws IOException {
+        if (Ports.isFree(port)) {
+            DetachedProcess.start(
+                    List.of(
+                            "socat",
+                            "-t",
+                            "60",
+                            "TCP4-LISTEN:" + port
+                                    + ",bind=127.0.0.1,reuseaddr,fork,nodelay,backlog=256,max-children=1024",
+                            target),
+                    Map.of("PATH", System.getenv().getOrDefault("PATH", "")),
+                    ZoneCgroups.membershipFiles(new ZoneCgroups(zone.network()).controlPath()).stream()
+                            .map(Path::toString)
+                            .toList(),
+                    folder.log("forwarder"));
+        }
+    }
+
+    /** A machine keeps its invitation, because joining again with it resumes or repairs the node. */
+    private void invite(VirtualMachine node, boolean hasChain) throws IOException {
+        if (Files.exists(node.onHost(INVITATION))) {
+            return;
+        }
+        String data = "--data=" + ControlMachine.FOLDER;
+        if (hasChain) {
+            String operator =
+                    KeyFile.readOrMake(node.onHost(OPERATOR_KEY)).address().toString();
+            control.statemesh(List.of("chain", "send", operator, OPERATOR_FUNDS, data), _ -> {});
+        }
+        String operator = zone.operatorOf(zone.nodes().get(zone.nodeNames().indexOf(node.name())));
+        control.statemesh(
+                List.of(
+                        "zone",
+                        "invite",
+                        INVITATION.toString(),
+                        "--name=" + node.name(),
+                        "--operator=" + operator,
+                        "--valid=30d",
+                        data),
+                _ -> {});
+        Files.move(control.onHost(INVITATION), node.onHost(INVITATION));
+    }
+
+    private void joinAll(List<VirtualMachine> nodes, boolean hasChain) throws IOException {
+        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            List<Callable<VirtualMachine>> joins = nodes.stream()
+                    .<Callable<VirtualMachine>>map(node -> () -> join(node, hasChain))
+                    .toList();
+            for (Future<VirtualMachine> joined : threads.invokeAll(joins)) {
+                joined.get();
+            }
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof StateMeshException failure) {
+                throw failure;
+            }
+            throw new IOException(e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IOException(e);
+        }
+    }
+
+    private VirtualMachine join(VirtualMachine node, boolean hasChain) throws IOException {
+        List<String> command = new ArrayList<>(List.of(
+                "node",
+                "join",
+                INVITATION.toString(),
+                "--cgroup-root=" + new ZoneCgroups(zone.network()).podsPath(node.name()),
+                "--memory=" + NodeShare.podBytes(NodeShare.memoryBytes(machines.size()))));
+        if (hasChain) {
+            command.add("--operator-key=" + OPERATOR_KEY);
+        }
+        install(node, command);
+        return node;
+    }
+
+    private void install(VirtualMachine machine, List<String> command) throws IOException {
+        machine.statemesh(
+                Stream.concat(command.stream(), installOptions.stream()).toList(), line -> {
+                    if (line.matches("\\s+[✓…!].*")) {
+                        progress.title("    %-10s %s".formatted(machine.name(), line.strip()));
+                    }
+                });
+    }
+}
