@@ -21,6 +21,7 @@ import net.statemesh.launcher.command.DevNodeStopTower;
 import net.statemesh.launcher.command.DoctorCommand;
 import net.statemesh.launcher.command.DownCommand;
 import net.statemesh.launcher.command.HostCommands;
+import net.statemesh.launcher.command.MeshCommands;
 import net.statemesh.launcher.command.NodeJoinCommand;
 import net.statemesh.launcher.command.NodeLeaveCommand;
 import net.statemesh.launcher.command.NodePreflightCommand;
@@ -30,13 +31,16 @@ import net.statemesh.launcher.command.TrustCommand;
 import net.statemesh.launcher.command.UpCommand;
 import net.statemesh.launcher.command.ZoneBackupCommand;
 import net.statemesh.launcher.command.ZoneChartCommand;
+import net.statemesh.launcher.command.ZoneControlCommands;
 import net.statemesh.launcher.command.ZoneCreateCommand;
 import net.statemesh.launcher.command.ZoneFolderCommand;
 import net.statemesh.launcher.command.ZoneImageCommand;
 import net.statemesh.launcher.command.ZoneInstallCommand;
 import net.statemesh.launcher.command.ZoneInviteCommand;
+import net.statemesh.launcher.command.ZoneJoinCommand;
 import net.statemesh.launcher.command.ZoneRestoreCommand;
 import net.statemesh.launcher.command.ZoneUninstallCommand;
+import net.statemesh.launcher.command.ZoneUpgradeCommand;
 import net.statemesh.launcher.person.Surroundings;
 import net.statemesh.launcher.person.Typed;
 import net.statemesh.launcher.program.Programs;
@@ -129,6 +133,7 @@ public final class Main {
                                 CommandEntry.leaf(
                                         "start", "Power on and reconnect a virtual node.", DevNodeStart::new))),
                 HostCommands.entry(),
+                MeshCommands.entry(),
                 CommandEntry.group(
                         "zone",
                         "Install and administer a zone.",
@@ -136,6 +141,10 @@ public final class Main {
                                 "create",
                                 "Create a zone with this machine as its first control machine.",
                                 ZoneCreateCommand::new),
+                        CommandEntry.leaf(
+                                "join", "Add this machine to the control machines of a zone.", ZoneJoinCommand::new),
+                        CommandEntry.leaf("upgrade", "Upgrade this control machine.", ZoneUpgradeCommand::new),
+                        ZoneControlCommands.entry(),
                         CommandEntry.leaf(
                                 "backup",
                                 "Write the state of a zone on this machine to an encrypted file.",

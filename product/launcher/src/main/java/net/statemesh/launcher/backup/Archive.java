@@ -21,6 +21,7 @@ import java.security.GeneralSecurityException;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.zip.Deflater;
 import java.util.zip.GZIPInputStream;
 import net.statemesh.api.error.StateMeshException;
@@ -116,9 +117,12 @@ final class Archive {
                 InputStream unpacked = new GZIPInputStream(decrypted, BUFFER_BYTES);
                 TarArchiveInputStream tar = new TarArchiveInputStream(unpacked, "UTF-8")) {
             BackupManifest manifest = manifest(file, tar);
-            Set<String> missing = new TreeSet<>(BackupContents.REQUIRED);
+            Set<String> missing =
+                    new TreeSet<>(manifest.ofControlMachine() ? ControlContents.REQUIRED : BackupContents.REQUIRED);
+            Predicate<String> allowed =
+                    manifest.ofControlMachine() ? ControlContents::isAllowed : BackupContents::isAllowed;
             for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
-                if (entry.getLinkFlag() != TarConstants.LF_NORMAL || !BackupContents.isAllowed(entry.getName())) {
+                if (entry.getLinkFlag() != TarConstants.LF_NORMAL || !allowed.test(entry.getName())) {
                     throw new IOException("'" + entry.getName() + "' is not a file of a zone backup");
                 }
                 missing.remove(entry.getName());
@@ -160,10 +164,11 @@ final class Archive {
             throw new IOException("it does not begin with " + MANIFEST);
         }
         JsonNode json = JSON.readTree(tar.readAllBytes());
-        if (json.path("format").asInt() != BackupManifest.FORMAT) {
+        if (!List.of(BackupManifest.FORMAT, BackupManifest.CONTROL_FORMAT)
+                .contains(json.path("format").asInt())) {
             throw unreadable(
-                    file + " has format " + json.path("format") + ", and this StateMesh reads format "
-                            + BackupManifest.FORMAT + ".",
+                    file + " has format " + json.path("format") + ", and this StateMesh reads formats up to "
+                            + BackupManifest.CONTROL_FORMAT + ".",
                     "it was written by another version of StateMesh",
                     "restore it with that version or a later one");
         }

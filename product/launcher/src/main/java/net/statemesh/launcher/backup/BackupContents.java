@@ -10,6 +10,7 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import net.statemesh.kube.embedded.store.StoreFile;
@@ -45,19 +46,23 @@ final class BackupContents {
 
     private final ZoneFolder folder;
     private final Archive.Entries entries;
+    private final Predicate<String> allowed;
 
-    BackupContents(ZoneFolder folder, Archive.Entries entries) {
+    BackupContents(ZoneFolder folder, Archive.Entries entries, Predicate<String> allowed) {
         this.folder = folder;
         this.entries = entries;
+        this.allowed = allowed;
     }
 
     static boolean isAllowed(String name) {
-        return ALLOWED.matcher(name).matches()
-                && !name.startsWith(STORE + "-")
-                && Stream.of(name.split("/", -1))
-                        .allMatch(part -> !part.isEmpty()
-                                && !part.startsWith(".")
-                                && part.chars().allMatch(c -> c > ' ' && c < 0x7f));
+        return ALLOWED.matcher(name).matches() && !name.startsWith(STORE + "-") && isPlain(name);
+    }
+
+    /** Returns whether a name stays inside the folder, and has no hidden part. */
+    static boolean isPlain(String name) {
+        return Stream.of(name.split("/", -1))
+                .allMatch(part ->
+                        !part.isEmpty() && !part.startsWith(".") && part.chars().allMatch(c -> c > ' ' && c < 0x7f));
     }
 
     /** A time as part of a file name. */
@@ -80,6 +85,10 @@ final class BackupContents {
                 addTree(file);
             }
         }
+        addChainKeys(now);
+    }
+
+    void addChainKeys(Instant now) throws IOException {
         String inactive = RECOVERED + "/" + stamp(now) + "/";
         add(inactive + "account.key", folder.accountKey());
         add(inactive + "network.json", folder.network());
@@ -104,7 +113,7 @@ final class BackupContents {
         addTree(content.resolve("blobs"));
     }
 
-    private void addTree(Path path) throws IOException {
+    void addTree(Path path) throws IOException {
         if (!path.endsWith("_uploads")) {
             add(folder.root().relativize(path).toString(), path);
             for (Path child : children(path)) {
@@ -116,7 +125,7 @@ final class BackupContents {
     /** Skips folders, links, drafts of atomic writes, and files that the registry's garbage collection removes meanwhile. */
     private void add(String name, Path file) throws IOException {
         try {
-            if (isAllowed(name)
+            if (allowed.test(name)
                     && Files.readAttributes(file, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS)
                             .isRegularFile()) {
                 entries.add(name, file);

@@ -14,13 +14,20 @@ import java.util.Objects;
  */
 public record BackupManifest(
         int format, String zone, String createdAt, String authority, List<String> volumeKeys, boolean images) {
-    /** The format that this version writes, and the latest one that it reads. */
+    /** The format for local zones. */
     static final int FORMAT = 1;
+
+    /** The format for control machines, which have an etcd snapshot instead of the embedded API store. */
+    static final int CONTROL_FORMAT = 2;
 
     public BackupManifest {
         Objects.requireNonNull(zone, "zone");
         Objects.requireNonNull(createdAt, "createdAt");
         Objects.requireNonNull(authority, "authority");
         volumeKeys = List.copyOf(volumeKeys);
+    }
+
+    public boolean ofControlMachine() {
+        return format == CONTROL_FORMAT;
     }
 }

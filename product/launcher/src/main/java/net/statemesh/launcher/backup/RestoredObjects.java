@@ -3,6 +3,10 @@ package net.statemesh.launcher.backup;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -10,6 +14,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import net.statemesh.api.ApiGroup;
 import net.statemesh.api.SystemNames;
+import net.statemesh.api.volume.Volume;
 import net.statemesh.api.volume.VolumeNames;
 import net.statemesh.kube.embedded.store.ObjectKey;
 import net.statemesh.kube.embedded.store.StoreFile;
@@ -49,6 +54,19 @@ final class RestoredObjects {
                 // the master would keep the old chain's election, whose epoch is higher than any of the new one
                 store.delete(new ObjectKey("configmaps", SystemNames.NAMESPACE, SystemNames.NODE_SET_CONFIG_MAP));
             }
+        }
+    }
+
+    /** Protects the volumes through an API server. No controller may be running. */
+    static void protectVolumes(KubernetesClient administrator, Instant now) {
+        KubernetesSerialization json = administrator.getKubernetesSerialization();
+        for (Volume volume :
+                administrator.resources(Volume.class).inAnyNamespace().list().getItems()) {
+            ObjectNode next = protect(json.convertValue(volume, ObjectNode.class), now);
+            next.withObject("/metadata").retain("annotations");
+            PatchContext merge = PatchContext.of(PatchType.JSON_MERGE);
+            administrator.resource(volume).patch(merge, next.toString());
+            administrator.resource(volume).subresource("status").patch(merge, next.toString());
         }
     }
 

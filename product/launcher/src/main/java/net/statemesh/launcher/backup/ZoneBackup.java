@@ -40,6 +40,10 @@ public final class ZoneBackup {
     /** Throws unless {@code file} can become a backup of the zone in {@code folder}. */
     public static void check(ZoneFolder folder, Path file) throws IOException {
         var _ = ZoneRecord.in(folder);
+        checkDestination(folder, file);
+    }
+
+    static void checkDestination(ZoneFolder folder, Path file) {
         Path real = RealPath.of(file);
         if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
             throw badDestination(
@@ -66,8 +70,7 @@ public final class ZoneBackup {
         try (ZoneLock _ = ZoneLock.take(folder)) {
             try {
                 Folders.deleteTree(work);
-                pack(folder, Files.createDirectory(work), file, withImages);
-                return verify(file);
+                return pack(folder, Files.createDirectory(work), file, withImages);
             } catch (IOException e) {
                 throw new StateMeshException(
                         ZoneBackupErrors.NOT_WRITTEN,
@@ -83,7 +86,7 @@ public final class ZoneBackup {
         }
     }
 
-    private void pack(ZoneFolder folder, Path work, Path file, boolean withImages) throws IOException {
+    private BackupManifest pack(ZoneFolder folder, Path work, Path file, boolean withImages) throws IOException {
         progress.accept("copying the API store");
         Instant now = clock.instant().truncatedTo(ChronoUnit.SECONDS);
         Path store = StoreFile.copy(folder.master(), work);
@@ -94,23 +97,32 @@ public final class ZoneBackup {
                 Files.readString(folder.root().resolve(BackupContents.AUTHORITY)),
                 RestoredObjects.volumeKeys(store),
                 withImages);
+        return publish(file, manifest, entries -> {
+            entries.add(BackupContents.STORE, store);
+            BackupContents contents = new BackupContents(folder, entries, BackupContents::isAllowed);
+            contents.addSettingsAndKeys(now);
+            if (withImages) {
+                contents.addImages();
+            }
+        });
+    }
+
+    /** Writes the file atomically, and deletes it again unless it can be read back. */
+    BackupManifest publish(Path file, BackupManifest manifest, Archive.Content content) throws IOException {
         progress.accept("writing " + file);
         ByteProgress written = new ByteProgress("written", progress);
         AtomicFile.replace(
                 file,
-                out -> archive.write(out, manifest, entries -> {
-                    entries.add(BackupContents.STORE, store);
-                    BackupContents contents = new BackupContents(folder, (name, path) -> {
-                        entries.add(name, path);
-                        written.add(path.toFile().length());
-                    });
-                    contents.addSettingsAndKeys(now);
-                    if (withImages) {
-                        contents.addImages();
-                    }
-                }));
+                out -> archive.write(
+                        out,
+                        manifest,
+                        entries -> content.addTo((name, path) -> {
+                            entries.add(name, path);
+                            written.add(path.toFile().length());
+                        })));
         Files.getFileAttributeView(file, PosixFileAttributeView.class, LinkOption.NOFOLLOW_LINKS)
                 .setPermissions(AtomicFile.OWNER_ONLY);
+        return verify(file);
     }
 
     private BackupManifest verify(Path file) throws IOException {

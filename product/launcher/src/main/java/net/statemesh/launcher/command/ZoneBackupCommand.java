@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.launcher.command;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -10,7 +11,10 @@ import net.statemesh.cli.Session;
 import net.statemesh.cli.output.Console;
 import net.statemesh.cli.output.OutputOption;
 import net.statemesh.launcher.backup.BackupManifest;
+import net.statemesh.launcher.backup.ControlBackup;
 import net.statemesh.launcher.backup.ZoneBackup;
+import net.statemesh.launcher.control.ControlLock;
+import net.statemesh.launcher.control.ControlMachine;
 import net.statemesh.launcher.folder.ZoneFolder;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -22,7 +26,7 @@ import picocli.CommandLine.Spec;
 /** {@code statemesh zone backup FILE}. */
 @Command(
         description = {
-            "Write the state of a zone on this machine to an encrypted file. The zone may be running.",
+            "Write the state of a zone on this machine to an encrypted file. A local zone may be running or stopped; on a control machine, etcd must be running.",
             "The backup holds all API objects, including Secrets and volume keys, the zone's CAs and settings, its images, and the keys of its chain.",
             "It does not hold the data in volumes (use 'statemesh volumes backup'), the chain's blocks and balances, or logs."
         },
@@ -78,18 +82,30 @@ public final class ZoneBackupCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         RootOnly.require(session, command, "only root can read the keys and the API store of a zone.");
-        ZoneFolder folder = ZoneChoice.existing(session);
-        ZoneBackup.check(folder, file);
+        ZoneFolder folder = ZoneChoice.ofAnyKind(session);
         Console console = session.console();
-        BackupManifest backup = new ZoneBackup(
-                        passphrase.chosen(session.environment()),
-                        Clock.systemUTC(),
-                        line -> console.progress("  … " + line))
-                .write(folder, file, !withoutImages);
+        BackupManifest backup = ControlMachine.isIn(folder) ? ofControlMachine(folder) : ofLocalZone(folder);
         Summary summary = Summary.of(file, backup);
         console.result(output.format().isDocument() ? Documents.render(output.format(), summary) : summary.text());
         console.progress(
                 "Keep the file and its passphrase on another machine. Back up again after you create a volume.");
         return 0;
+    }
+
+    private BackupManifest ofLocalZone(ZoneFolder folder) throws IOException {
+        ZoneBackup.check(folder, file);
+        return new ZoneBackup(
+                        passphrase.chosen(session.environment()),
+                        Clock.systemUTC(),
+                        line -> session.console().progress("  … " + line))
+                .write(folder, file, !withoutImages);
+    }
+
+    private BackupManifest ofControlMachine(ZoneFolder folder) throws IOException {
+        ControlBackup backup =
+                new ControlBackup(passphrase.chosen(session.environment()), ControlOptions.plane(session));
+        try (Closeable _ = ControlLock.take(folder)) {
+            return backup.write(ControlMachine.read(folder), file, !withoutImages);
+        }
     }
 }

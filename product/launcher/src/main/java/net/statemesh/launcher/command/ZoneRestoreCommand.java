@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.launcher.command;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,8 +16,12 @@ import net.statemesh.cli.Session;
 import net.statemesh.cli.output.Console;
 import net.statemesh.cli.output.OutputOption;
 import net.statemesh.launcher.backup.BackupManifest;
+import net.statemesh.launcher.backup.ControlBackup;
+import net.statemesh.launcher.backup.ControlRestore;
 import net.statemesh.launcher.backup.RestoreResult;
 import net.statemesh.launcher.backup.ZoneRestore;
+import net.statemesh.launcher.control.ControlLock;
+import net.statemesh.launcher.control.ControlMachine;
 import net.statemesh.launcher.folder.ChainRecord;
 import net.statemesh.launcher.folder.ZoneFolder;
 import net.statemesh.launcher.person.Person;
@@ -33,7 +38,8 @@ import picocli.CommandLine.Spec;
         description = {
             "Restore a backup into an empty folder (--data DIR), or into the stopped zone that it was taken from.",
             "The whole file is verified before anything is changed, and no existing file is overwritten. Start the zone afterwards with 'statemesh up'.",
-            "An existing chain is left as it is. Without one, the zone starts a new chain with new keys."
+            "An existing chain is left as it is. Without one, the zone starts a new chain with new keys.",
+            "The backup of a control machine is restored on a machine with the same address, and the zone starts at once. Only then do --binaries, --no-install and --timeout apply."
         },
         footer = {
             "",
@@ -65,6 +71,9 @@ public final class ZoneRestoreCommand implements Callable<Integer> {
     private final PassphraseOption passphrase = new PassphraseOption();
 
     @Mixin
+    private final ControlOptions control = new ControlOptions();
+
+    @Mixin
     private final Confirmation confirmation = new Confirmation();
 
     @Mixin
@@ -80,12 +89,16 @@ public final class ZoneRestoreCommand implements Callable<Integer> {
             RootOnly.require(session, command, "only root can write the keys and the API store of a zone.");
         }
         Console console = session.console();
-        ZoneRestore restore = new ZoneRestore(
-                passphrase.known(session.environment()), Clock.systemUTC(), line -> console.progress("  … " + line));
+        String secret = passphrase.known(session.environment());
+        ZoneRestore restore = new ZoneRestore(secret, Clock.systemUTC(), line -> console.progress("  … " + line));
         BackupManifest backup = restore.verify(file);
         if (onlyVerifies) {
             ZoneBackupCommand.Summary summary = ZoneBackupCommand.Summary.of(file, backup);
             console.result(output.format().isDocument() ? Documents.render(output.format(), summary) : summary.text());
+            return 0;
+        }
+        if (backup.ofControlMachine()) {
+            restoreControlMachine(secret, backup);
             return 0;
         }
         ZoneFolder folder = ZoneChoice.existing(session);
@@ -110,6 +123,30 @@ public final class ZoneRestoreCommand implements Callable<Integer> {
                         ? Documents.render(output.format(), result)
                         : String.join("\n", lines(result, folder)));
         return 0;
+    }
+
+    private void restoreControlMachine(String secret, BackupManifest backup) throws IOException {
+        ZoneFolder folder = ControlOptions.folder(session, command);
+        String loss = "Volumes that were created after " + backup.createdAt()
+                + " have no key in the backup, and are deleted after " + VolumeNames.KEPT.toDays() + " days.";
+        if (replacesStore && !confirmation.given(session, loss + " Replace the zone's data?")) {
+            return;
+        }
+        ControlRestore restore = new ControlRestore(control.setup(session), replacesStore);
+        try (Closeable _ = ControlLock.take(folder)) {
+            ControlMachine machine = new ControlBackup(secret, restore.setup().plane())
+                    .unpack(file, folder, unpacked -> restore.run(folder, unpacked));
+            List<String> notes = new ArrayList<>(
+                    List.of(loss, "Revoke again every node, user and token that you revoked after that time."));
+            if (machine.settings().chain().isEmpty()) {
+                notes.add("The zone has no chain, so it holds no elections and uses all nodes.");
+            }
+            if (!backup.images()) {
+                notes.add("The backup has no images. The zone expects its registry at "
+                        + machine.settings().registry() + ".");
+            }
+            ControlOptions.conclude(session, output, machine, notes);
+        }
     }
 
     private List<String> lines(RestoreResult result, ZoneFolder folder) throws IOException {

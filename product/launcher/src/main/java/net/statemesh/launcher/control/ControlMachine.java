@@ -16,6 +16,7 @@ import net.statemesh.api.node.ZoneAddresses;
 import net.statemesh.cluster.ClusterErrors;
 import net.statemesh.cluster.etcd.EtcdServer;
 import net.statemesh.cluster.kubernetes.KubernetesServers;
+import net.statemesh.cluster.upstream.ControlVersions;
 import net.statemesh.identity.Identity;
 import net.statemesh.identity.Kubeconfig;
 import net.statemesh.identity.PemFiles;
@@ -131,9 +132,12 @@ public record ControlMachine(ZoneFolder folder, ControlRecord record) {
         }
     }
 
-    /** Image names contain the registry's address, so the registry runs on the machine that has this address. */
+    public ControlVersions versions() {
+        return ControlVersions.in(Path.of(record.binaries()));
+    }
+
     public boolean hasRegistry() {
-        return settings().registry().equals(address() + ":" + REGISTRY_PORT);
+        return record.self().hasRegistry(settings());
     }
 
     /** Returns a component's private folder, and creates it if necessary. */

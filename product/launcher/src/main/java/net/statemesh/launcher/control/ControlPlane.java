@@ -112,6 +112,14 @@ public record ControlPlane(
         }
     }
 
+    /** Terminates and uninstalls all services in the reverse order of their start. */
+    public void removeServices() throws IOException {
+        for (Service service : services.installed().reversed()) {
+            progress.doing(service.name(), "stopping");
+            services.remove(service.name());
+        }
+    }
+
     /** A process reads its certificates at startup, so they are part of its revision. */
     static Service service(ControlMachine machine, ControlComponent component) throws IOException {
         return component

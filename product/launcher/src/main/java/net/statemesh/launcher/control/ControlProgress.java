@@ -31,7 +31,7 @@ public record ControlProgress(Consumer<String> waiting, Consumer<String> finishe
 
     /** A step that can be repeated. */
     @FunctionalInterface
-    interface Attempt {
+    public interface Attempt {
         void run() throws IOException;
     }
 
@@ -70,7 +70,7 @@ public record ControlProgress(Consumer<String> waiting, Consumer<String> finishe
     }
 
     /** Repeats a step while etcd or the API server fails temporarily, as they do during a start or a change of membership. */
-    void retry(String service, Attempt attempt) throws IOException {
+    public void retry(String service, Attempt attempt) throws IOException {
         await(service, () -> {
             try {
                 attempt.run();

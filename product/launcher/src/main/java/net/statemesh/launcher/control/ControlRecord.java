@@ -2,8 +2,10 @@
 package net.statemesh.launcher.control;
 
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import net.statemesh.api.ZoneSettings;
 
 /**
@@ -14,7 +16,7 @@ import net.statemesh.api.ZoneSettings;
  * @param range the zone's address range in CIDR notation
  * @param ownChain whether this machine runs the validator of the zone's own chain
  * @param binaries the folder with the installed upstream executables
- * @param peers the other control machines when this one joined or was backed up
+ * @param peers the other control machines when this one last read their list
  */
 public record ControlRecord(
         int format,
@@ -52,6 +54,13 @@ public record ControlRecord(
         Objects.requireNonNull(self, "self");
         Objects.requireNonNull(settings, "settings");
         peers = List.copyOf(peers);
+    }
+
+    /** Returns this machine and its peers. */
+    public List<ControlMember> members() {
+        return Stream.concat(Stream.of(self), peers.stream())
+                .sorted(Comparator.comparingInt(ControlMember::number))
+                .toList();
     }
 
     public ControlRecord withPhase(Phase next) {

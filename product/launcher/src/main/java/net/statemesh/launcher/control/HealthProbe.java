@@ -12,7 +12,7 @@ import net.statemesh.launcher.pki.MutualTls;
 
 /** Requests the health endpoints of control machines, as the administrator where they use TLS. */
 public final class HealthProbe {
-    private static final int TIMEOUT_MILLIS = 5_000;
+    static final int TIMEOUT_MILLIS = 5_000;
 
     private HealthProbe() {}
 

@@ -33,6 +33,11 @@ public final class SettingChanges {
         }
     }
 
+    /** Turns elections off if they depend on the chain of a machine that no longer runs it. */
+    public static ZoneSettings withoutChainOf(ZoneSettings settings, ControlMember member) {
+        return settings.chain().equals(member.chainUrl()) ? apply(settings, Map.of("chain", "")) : settings;
+    }
+
     /** Makes the routers' published addresses follow the control machines, unless the administrator has set others, such as a load balancer's. */
     public static ZoneSettings following(ZoneSettings settings, List<ControlMember> before, List<ControlMember> after) {
         boolean follows = before.stream()

@@ -7,6 +7,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
+import net.statemesh.api.FieldManagers;
 import net.statemesh.api.SystemNames;
 import net.statemesh.api.ZoneSettings;
 import net.statemesh.api.ingress.IngressClasses;
@@ -22,19 +23,32 @@ import net.statemesh.zone.install.ZoneInstaller;
 final class ZoneObjects {
     private ZoneObjects() {}
 
+    /** Prefers the API server's settings, because another control machine may have changed them. */
+    static ZoneSettings settings(KubernetesClient administrator, ControlMachine machine) {
+        ConfigMap present = administrator
+                .configMaps()
+                .inNamespace(SystemNames.NAMESPACE)
+                .withName(SystemNames.ZONE_CONFIG_MAP)
+                .get();
+        return present == null ? machine.settings() : SettingChanges.validated(() -> ZoneSettings.from(present));
+    }
+
+    static ZoneSettings changeSettings(
+            KubernetesClient administrator, ControlMachine machine, UnaryOperator<ZoneSettings> change) {
+        ZoneSettings changed = change.apply(settings(administrator, machine));
+        administrator
+                .resource(changed.toConfigMap())
+                .patch(ServerSideApply.as(FieldManagers.INSTALL), changed.toConfigMap());
+        return changed;
+    }
+
     /** Returns the machine's record with the settings and peers that the zone has now. */
     static ControlRecord install(
             KubernetesClient administrator,
             ControlMachine machine,
             List<ControlComponent> components,
             UnaryOperator<ZoneSettings> change) {
-        // Another control machine may have changed the settings since this one stored them.
-        ConfigMap present = administrator
-                .configMaps()
-                .inNamespace(SystemNames.NAMESPACE)
-                .withName(SystemNames.ZONE_CONFIG_MAP)
-                .get();
-        ZoneSettings settings = change.apply(present == null ? machine.settings() : ZoneSettings.from(present));
+        ZoneSettings settings = change.apply(settings(administrator, machine));
         List<HasMetadata> manifests = components.stream()
                 .flatMap(component -> component.manifests().stream())
                 .distinct()

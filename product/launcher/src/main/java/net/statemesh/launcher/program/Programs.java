@@ -54,6 +54,7 @@ public final class Programs {
             new MemberProgram(),
             new StoragePodProgram(),
             new VolumesPodProgram(),
+            new MeshProgram(),
             new NetworkProgram(),
             new ClusterDnsProgram(),
             new HostSupervisorProgram(),
@@ -81,7 +82,7 @@ public final class Programs {
         List<ControlComponent> mesh = new ArrayList<>();
         List<ControlComponent> others = new ArrayList<>(ControlChain.on(machine));
         all().forEach(program ->
-                (program.name().equals("mesh") ? mesh : others).addAll(program.onControlMachine(machine)));
+                (program instanceof MeshProgram ? mesh : others).addAll(program.onControlMachine(machine)));
         return List.of(mesh, others);
     }
 

@@ -293,8 +293,8 @@ class ZoneBackupTest {
 
     @Test
     void laterFormatsAndForeignEntriesAreRefused() throws IOException {
-        archive.write(Files.newOutputStream(file), new BackupManifest(2, "z", "", "", List.of(), false), _ -> {});
-        assertRefused(ZoneBackupErrors.UNREADABLE, "has format 2", () -> restoreInto(empty, false));
+        archive.write(Files.newOutputStream(file), new BackupManifest(3, "z", "", "", List.of(), false), _ -> {});
+        assertRefused(ZoneBackupErrors.UNREADABLE, "has format 3", () -> restoreInto(empty, false));
 
         BackupManifest manifest = new BackupManifest(1, "z", "", "", List.of(), false);
         archive.write(Files.newOutputStream(file), manifest, _ -> {});

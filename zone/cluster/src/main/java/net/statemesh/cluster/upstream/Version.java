@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
-import java.util.regex.Matcher;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cluster.ClusterErrors;
@@ -19,17 +19,25 @@ public record Version(int major, int minor, int patch) implements Comparable<Ver
             .thenComparingInt(Version::minor)
             .thenComparingInt(Version::patch);
 
+    /** Returns the first version in a text such as {@code Kubernetes v1.34.3}. */
+    public static Optional<Version> in(String text) {
+        return NUMBER.matcher(text)
+                .results()
+                .findFirst()
+                .map(number -> new Version(
+                        Integer.parseInt(number.group(1)),
+                        Integer.parseInt(number.group(2)),
+                        Integer.parseInt(number.group(3))));
+    }
+
     /** Runs the program with {@code --version}. */
     static Version of(Path program) {
         String output;
         try {
             SystemProgram.Result result = Executable.system(List.of(program.toString(), "--version"));
-            Matcher number = NUMBER.matcher(result.output());
-            if (result.succeeded() && number.find()) {
-                return new Version(
-                        Integer.parseInt(number.group(1)),
-                        Integer.parseInt(number.group(2)),
-                        Integer.parseInt(number.group(3)));
+            Optional<Version> version = in(result.output());
+            if (result.succeeded() && version.isPresent()) {
+                return version.get();
             }
             output = result.output() + result.errors();
         } catch (IOException e) {
