@@ -1,0 +1,91 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.launcher.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import net.statemesh.launcher.control.ControlMachine;
+import net.statemesh.launcher.control.ControlPki;
+import net.statemesh.launcher.control.ControlRecord;
+import net.statemesh.launcher.control.MachineSetup;
+import net.statemesh.launcher.control.TestMachines;
+import net.statemesh.launcher.control.UnpackedBackup;
+import net.statemesh.launcher.folder.JsonFile;
+import net.statemesh.launcher.folder.PrivateFile;
+import net.statemesh.launcher.folder.ZoneFolder;
+import net.statemesh.machine.AtomicFile;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ControlBackupTest {
+    private static final Instant NOW = Instant.parse("2027-01-01T00:00:00Z");
+
+    @TempDir
+    Path root;
+
+    private ControlMachine source;
+    private ControlBackup backups;
+    private Path file;
+
+    @BeforeEach
+    void backUp() throws IOException {
+        source = TestMachines.established(root.resolve("source"), NOW);
+        PrivateFile.write(source.sharedSecrets().resolve("mesh.key"), "mesh");
+        PrivateFile.write(source.folder().chain().resolve("validator-1/validator.key"), "validator");
+        Path work = root.resolve("work");
+        JsonFile.write(work.resolve(ControlRecord.FILE), source.record());
+        PrivateFile.write(work.resolve(UnpackedBackup.SNAPSHOT), "snapshot");
+        PrivateFile.write(work.resolve(UnpackedBackup.VERSIONS), "{}");
+        backups = new ControlBackup(new Archive("twelve-characters", 2), TestMachines.plane(root, NOW));
+        file = root.resolve("zone.age");
+        backups.pack(source, new BackupManifest(2, "z", NOW.toString(), "", List.of(), true), work, file);
+    }
+
+    @Test
+    void sharedKeysReturnAndTheValidatorKeyStaysInactive() throws IOException {
+        ControlMachine target = new ControlMachine(new ZoneFolder(root.resolve("target")), source.record());
+        backups.unpack(file, target.folder(), backup -> {
+            assertThat(backup.snapshot()).hasContent("snapshot");
+            backup.moveInto(target, _ -> true);
+            return target;
+        });
+
+        for (String name : ControlPki.SHARED_FILES) {
+            assertThat(target.folder().pki().resolve(name))
+                    .hasSameBinaryContentAs(source.folder().pki().resolve(name));
+        }
+        assertThat(Files.getPosixFilePermissions(target.sharedSecrets().resolve("mesh.key")))
+                .isEqualTo(AtomicFile.OWNER_ONLY);
+        assertThat(target.folder().chain().toFile().list()).containsExactly("recovered");
+        assertThat(target.folder().root().toFile().list()).containsExactlyInAnyOrder("pki", "chain");
+    }
+
+    @Test
+    void restoreRefusesExistingDataAnotherZoneAndAnEarlierClock() throws IOException {
+        ControlMachine other = TestMachines.established(root.resolve("other"), NOW);
+
+        assertThatThrownBy(() -> restore(source, false, NOW)).hasMessageContaining("already has the data");
+        assertThatThrownBy(() -> restore(other, true, NOW)).hasMessageContaining("the backup's CA");
+        assertThatThrownBy(() -> restore(source, true, NOW.minusSeconds(90))).hasMessageContaining("clock");
+        assertThat(ControlMachine.read(source.folder())).isEqualTo(source);
+    }
+
+    @Test
+    void entriesCannotLeaveTheFolderOrActivateAChain() {
+        assertThat(List.of("../x", "/etc/x", "pki/../../x", "etcd/data/member", "chain/network.json", "kubeconfig"))
+                .noneMatch(ControlContents::isAllowed);
+    }
+
+    private void restore(ControlMachine target, boolean replaces, Instant now) throws IOException {
+        ControlRestore restore =
+                new ControlRestore(new MachineSetup(TestMachines.plane(root, now), Optional.of(root), false), replaces);
+        backups.unpack(file, target.folder(), backup -> restore.run(target.folder(), backup));
+    }
+}
