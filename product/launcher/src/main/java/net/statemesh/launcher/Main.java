@@ -14,6 +14,7 @@ import net.statemesh.cli.Environment;
 import net.statemesh.cli.output.ErrorPage;
 import net.statemesh.launcher.command.ChainRollbackCommand;
 import net.statemesh.launcher.command.ComponentLogsCommand;
+import net.statemesh.launcher.command.DevNodeExec;
 import net.statemesh.launcher.command.DevNodeIsolate;
 import net.statemesh.launcher.command.DevNodeKill;
 import net.statemesh.launcher.command.DevNodeStart;
@@ -25,6 +26,7 @@ import net.statemesh.launcher.command.MeshCommands;
 import net.statemesh.launcher.command.NodeJoinCommand;
 import net.statemesh.launcher.command.NodeLeaveCommand;
 import net.statemesh.launcher.command.NodePreflightCommand;
+import net.statemesh.launcher.command.NodeRevokeCommand;
 import net.statemesh.launcher.command.NodeShieldCommand;
 import net.statemesh.launcher.command.StatusCommand;
 import net.statemesh.launcher.command.TrustCommand;
@@ -125,6 +127,8 @@ public final class Main {
                                 "Power off, disconnect and restore virtual nodes.",
                                 CommandEntry.leaf("kill", "Power off a virtual node.", DevNodeKill::new),
                                 CommandEntry.leaf(
+                                        "exec", "Run a command in a virtual machine of the zone.", DevNodeExec::new),
+                                CommandEntry.leaf(
                                         "isolate", "Disconnect a virtual node from the network.", DevNodeIsolate::new),
                                 CommandEntry.leaf(
                                         "stop-tower",
@@ -176,6 +180,10 @@ public final class Main {
                         CommandEntry.leaf("join", "Join this machine to a zone.", NodeJoinCommand::new),
                         CommandEntry.leaf(
                                 "leave", "Drain this machine and remove it from its zone.", NodeLeaveCommand::new),
+                        CommandEntry.leaf(
+                                "revoke",
+                                "Remove a node from the zone, or withdraw its invitation.",
+                                NodeRevokeCommand::new),
                         CommandEntry.leaf(
                                 "shield",
                                 "Filter packet floods on the external interface of a router's machine.",

@@ -15,6 +15,7 @@ import net.statemesh.launcher.backup.ControlBackup;
 import net.statemesh.launcher.backup.ZoneBackup;
 import net.statemesh.launcher.control.ControlLock;
 import net.statemesh.launcher.control.ControlMachine;
+import net.statemesh.launcher.folder.Engine;
 import net.statemesh.launcher.folder.ZoneFolder;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -93,6 +94,7 @@ public final class ZoneBackupCommand implements Callable<Integer> {
     }
 
     private BackupManifest ofLocalZone(ZoneFolder folder) throws IOException {
+        Engine.EMBEDDED.require(folder, "zone backup");
         ZoneBackup.check(folder, file);
         return new ZoneBackup(
                         passphrase.chosen(session.environment()),

@@ -55,6 +55,8 @@ public final class Programs {
             new StoragePodProgram(),
             new VolumesPodProgram(),
             new MeshProgram(),
+            new EnrollmentProgram(),
+            new NodeProgram(),
             new NetworkProgram(),
             new ClusterDnsProgram(),
             new HostSupervisorProgram(),
