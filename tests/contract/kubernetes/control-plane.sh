@@ -51,7 +51,7 @@ start_control_plane() {
   local each run=(--cluster-signing-cert-file="$pki/ca.crt" --cluster-signing-key-file="$pki/ca.key") # for kubelets that join
   # without nodes nobody needs the ConfigMap that it puts into every namespace, and tests count what they made themselves; nodes are
   # played by tests, which say themselves how these are
-  [ -f "$folder/network" ] || run=('--controllers=*,-root-ca-cert-publisher,-nodelifecycle')
+  [ -f "$folder/network" ] || run=("--controllers=*,-root-ca-cert-publisher,-nodelifecycle${STATEMESH_CONTROLLERS:+,$STATEMESH_CONTROLLERS}")
   free_port >"$folder/api-port"
   free_port >"$folder/etcd-port"
   for each in admin controllers scheduler proxy; do kubeconfig $each; done
@@ -89,8 +89,9 @@ YAML
 start_api_server() {
   local reachable=(--advertise-address=192.0.2.1 --endpoint-reconciler-type=none) # nobody asks for it without nodes
   [ ! -f "$folder/network" ] || reachable=(--advertise-address="$(api_address)" --enable-bootstrap-token-auth)
-  local gates=()
-  is_oldest || gates=(--feature-gates=WatchList=false) # it needs a later etcd than Debian's, and fails watches without it
+  local gates
+  read -ra gates <<<"${STATEMESH_API_SERVER_FLAGS:-}"
+  is_oldest || gates+=(--feature-gates=WatchList=false) # it needs a later etcd than Debian's, and fails watches without it
   start_process api-server '' "$programs/kube-apiserver" --etcd-servers="http://127.0.0.1:$(cat "$folder/etcd-port")" \
     --bind-address="$(api_address)" --secure-port="$(cat "$folder/api-port")" "${reachable[@]}" "${gates[@]}" \
     --tls-cert-file="$pki/api-server.crt" --tls-private-key-file="$pki/api-server.key" --client-ca-file="$pki/ca.crt" \

@@ -71,7 +71,7 @@ class RealInstallTest extends InstallContract {
         Map<String, String> settings = Map.of("name", "z", "domain", "example.net", "image", "registry.invalid/zone:1");
         OtherInstallers others = new OtherInstallers(zone.kubeconfig(), folder, settings);
         Dump before = Dump.of(admin).withoutTraces();
-        install("--image", "registry.invalid/zone:1", "--timeout", "0");
+        install("--image", "registry.invalid/zone:1", "--timeout", "0", "--no-admission-policies");
         Map<String, JsonNode> wanted = written(before);
         wanted.remove("/api/v1/configmaps statemesh-system/installed");
         assertThat(zone.run("uninstall", "--yes").exitCode()).isZero();

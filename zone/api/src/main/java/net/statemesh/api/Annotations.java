@@ -33,7 +33,7 @@ public final class Annotations {
     /** On applications: the user behind the last change of the spec, as the CLI knew him. */
     public static final String CHANGED_BY = PREFIX + "changed-by";
 
-    /** On applications: the authenticated user who last changed the spec. The embedded API server sets it and ignores a client's value. */
+    /** On applications: the authenticated user who last changed the spec. The API server sets it, except on an existing cluster. */
     public static final String AUTHOR = PREFIX + "author";
 
     /** On CustomResourceDefinitions: paths, separated by commas, below which the embedded API server rejects unknown fields. */
@@ -50,7 +50,7 @@ public final class Annotations {
 
     /** On pods of workloads in a project: the {@link net.statemesh.api.application.Priority} up to which their own counts. */
     public static final String HIGHEST_PRIORITY = PREFIX + "highest-priority";
-    /** On the zone's namespace: {@code own} where no Kubernetes has controllers and a scheduler of its own, so that the master stands in for them. */
+    /** On the zone's namespace: {@code own} on the embedded API server, {@code dedicated} on the Kubernetes of {@code zone create}. */
     public static final String ENGINE = PREFIX + "engine";
 
     private Annotations() {}

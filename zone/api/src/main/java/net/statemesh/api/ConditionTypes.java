@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.api;
 
+import java.util.List;
+
 /** Types of {@link Condition}. */
 public final class ConditionTypes {
     /** Application: the spec passed validation. */
@@ -30,6 +32,9 @@ public final class ConditionTypes {
     public static final String READY = "Ready";
     /** Project: its walls are enforced on the network. */
     public static final String ISOLATED = "Isolated";
+
+    /** The conditions of a node that only the control plane writes. */
+    public static final List<String> SET_ON_NODES_BY_THE_ZONE = List.of(ALIVE, LOST, DRAINED, ELECTED, KEEPS_VOLUMES);
 
     private ConditionTypes() {}
 }

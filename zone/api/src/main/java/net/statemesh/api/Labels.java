@@ -42,6 +42,11 @@ public final class Labels {
     /** On nodes: the only project that may use this node ({@code MYNODE}). */
     public static final String NODE_PROJECT = PREFIX + "only-project";
 
+    /** On nodes: {@code true} for a machine that joined an existing cluster by invitation. */
+    public static final String INVITED = PREFIX + "invited";
+    /** On namespaces: the Pod Security level that the API server enforces. */
+    public static final String POD_SECURITY = "pod-security.kubernetes.io/enforce";
+
     public static final String REGION = "topology.kubernetes.io/region";
     public static final String ZONE = "topology.kubernetes.io/zone";
     public static final String HOSTNAME = "kubernetes.io/hostname";

@@ -171,4 +171,9 @@ public record ZoneSettings(
             throw new IllegalArgumentException(name + " must be from 1 to 65535: " + port);
         }
     }
+
+    /** Returns whether a text is a valid value of the setting {@code nodes}. */
+    public static boolean isNodeSelector(String text) {
+        return SELECTOR.matcher(text).matches();
+    }
 }

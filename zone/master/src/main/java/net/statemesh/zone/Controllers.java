@@ -39,6 +39,7 @@ import net.statemesh.zone.node.NodeController;
 import net.statemesh.zone.node.NodeStatusWriter;
 import net.statemesh.zone.node.OrphanedPods;
 import net.statemesh.zone.node.OtherNodes;
+import net.statemesh.zone.podgroup.PodGroupController;
 import net.statemesh.zone.project.ProjectController;
 import net.statemesh.zone.project.ProjectTriggers;
 import net.statemesh.zone.queue.WorkQueue;
@@ -80,10 +81,10 @@ final class Controllers implements AutoCloseable {
         CordonEvents.register(cache, events);
         WorkQueue<String> projects = new WorkQueue<>();
         NodeStatusWriter marks = new NodeStatusWriter(guarded, events, clock);
-        boolean ownEngine = cache.isOwnEngine();
-        ReplicaOwners owners = ownEngine ? ReplicaOwners.APPLICATIONS_AND_WORKLOADS : ReplicaOwners.APPLICATIONS;
+        boolean runsWorkloads = cache.runsWorkloads();
+        ReplicaOwners owners = runsWorkloads ? ReplicaOwners.APPLICATIONS_AND_WORKLOADS : ReplicaOwners.APPLICATIONS;
         WorkloadTriggers workloads = new WorkloadTriggers(cache, view.workloads());
-        Consumer<String> nodeChanged = ownEngine
+        Consumer<String> nodeChanged = runsWorkloads
                 ? node -> {
                     view.triggers().nodeChanged(node);
                     workloads.nodeChanged(node);
@@ -103,7 +104,7 @@ final class Controllers implements AutoCloseable {
         NodeController nodes = parts.keep(new NodeController(
                 cache,
                 marks,
-                new OrphanedPods(guarded, cache, events, ownEngine),
+                new OrphanedPods(guarded, cache, events, runsWorkloads),
                 others,
                 nodeChanged,
                 node -> health.filter(protocol -> protocol.covers(node)).isPresent(),
@@ -140,6 +141,9 @@ final class Controllers implements AutoCloseable {
                 config.identity(),
                 clock));
         parts.keep(new ServiceController(guarded, cache));
+        if (cache.isDedicatedCluster()) {
+            parts.keep(new PodGroupController(guarded, cache.pods()));
+        }
         IngressController ingresses =
                 parts.keep(new IngressController(guarded, cache, view.settings(), events, view.applications()::add));
         GatewayController gateways = parts.keep(new GatewayController(guarded, cache, view.settings(), clock));
@@ -157,9 +161,9 @@ final class Controllers implements AutoCloseable {
             return AUTHORITY_LOOKS;
         }));
         parts.keep(new SchedulingController(
-                        cache, new Bindings(guarded, events, clock), seats, config.onlyScheduler() || ownEngine))
+                        cache, new Bindings(guarded, events, clock), seats, config.onlyScheduler() || runsWorkloads))
                 .follow(view.settings());
-        if (ownEngine) {
+        if (runsWorkloads) {
             seats.listen(workloads::nodesChanged);
             parts.keep(new WorkloadController(guarded, view.workloads(), workloads, news, replacements, events, clock));
         }

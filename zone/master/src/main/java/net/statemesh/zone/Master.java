@@ -121,7 +121,7 @@ public final class Master implements AutoCloseable {
             KubernetesClient guarded = warm(parts.keep(leadership.guarded(client.getConfiguration())));
             if (!leadership.mayAct()) {
                 rehearse(guarded, zone);
-                if (view.cache().isOwnEngine()) {
+                if (view.cache().runsWorkloads()) {
                     var _ = view.workloads().start();
                 }
             }
@@ -195,7 +195,7 @@ public final class Master implements AutoCloseable {
     private synchronized void keepHistory(KubernetesClient guarded, MasterView view) {
         if (!closed) {
             parts.keep(new HistoryController(
-                    guarded, view.cache(), view.cache().isOwnEngine() ? view.workloads() : null, clock));
+                    guarded, view.cache(), view.cache().runsWorkloads() ? view.workloads() : null, clock));
         }
     }
 

@@ -54,6 +54,9 @@ public final class CreateProject implements Callable<Integer> {
     @Option(names = "--memory", paramLabel = "BYTES", description = "Quota: sum of memory requests.")
     private @Nullable String memory;
 
+    @Option(names = "--storage", paramLabel = "BYTES", description = "Quota: sum of volume sizes.")
+    private @Nullable String storage;
+
     @Option(names = "--pods", paramLabel = "N", description = "Quota: number of pods.")
     private @Nullable Integer pods;
 
@@ -135,6 +138,9 @@ public final class CreateProject implements Callable<Integer> {
         }
         if (memory != null) {
             quota.put("memory", memory);
+        }
+        if (storage != null) {
+            quota.put("storage", storage);
         }
         if (pods != null) {
             quota.put("pods", pods);

@@ -3,6 +3,7 @@ package net.statemesh.launcher.command;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.storage.StorageClass;
+import io.fabric8.kubernetes.client.KubernetesClient;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,6 +16,7 @@ import net.statemesh.launcher.component.Product;
 import net.statemesh.launcher.image.ImagePush;
 import net.statemesh.launcher.image.ProductImage;
 import net.statemesh.launcher.program.Programs;
+import net.statemesh.zone.install.ControlNodes;
 import net.statemesh.zone.install.StorageSettings;
 import net.statemesh.zone.install.VolumeManifests;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +28,13 @@ final class PodOptions {
     /** One of the two, or neither. */
     @ArgGroup
     private @Nullable Choice choice;
+
+    @Option(
+            names = "--control-nodes",
+            paramLabel = "SELECTOR",
+            description =
+                    "Label selector for the trusted nodes that may run masters, routers and the volume controller (default: all nodes that did not join by invitation).")
+    private String controlNodes = "";
 
     private static final class Choice {
         @Option(
@@ -53,13 +62,36 @@ final class PodOptions {
                     List.of(),
                     List.of("omit one of them"));
         }
+        if (!ZoneSettings.isNodeSelector(controlNodes)) {
+            throw new StateMeshException(
+                    LauncherErrors.BAD_OPTION,
+                    "--control-nodes is '" + controlNodes + "', which is not a label selector.",
+                    List.of(),
+                    List.of("use KEY, !KEY, KEY=VALUE or KEY!=VALUE, separated by commas"));
+        }
         if (isOutside()) {
             return List.of();
         }
         String image = image(settings);
         List<HasMetadata> all = new ArrayList<>(Programs.pods(settings, image));
         storage.ifPresent(wanted -> all.addAll(VolumeManifests.onCluster(settings, image, wanted, classes)));
-        return all;
+        return controlNodes.isEmpty() ? all : ControlNodes.restrict(all, controlNodes);
+    }
+
+    /** A mistyped selector would remove every router of a running zone. */
+    void requireControlNodes(KubernetesClient client) {
+        if (!controlNodes.isEmpty()
+                && client.nodes()
+                        .withLabelSelector(ControlNodes.selector(controlNodes))
+                        .list()
+                        .getItems()
+                        .isEmpty()) {
+            throw new StateMeshException(
+                    LauncherErrors.BAD_OPTION,
+                    "--control-nodes is '" + controlNodes + "', which matches no node; nothing was changed.",
+                    List.of("nodes that joined by invitation never match"),
+                    List.of("kubectl get nodes --show-labels"));
+        }
     }
 
     private String image(ZoneSettings settings) {

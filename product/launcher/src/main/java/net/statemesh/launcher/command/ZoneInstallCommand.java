@@ -18,6 +18,7 @@ import net.statemesh.cli.output.Format;
 import net.statemesh.cli.output.OutputOption;
 import net.statemesh.launcher.LauncherErrors;
 import net.statemesh.launcher.pods.ZoneProcesses;
+import net.statemesh.zone.admission.AdmissionPolicies;
 import net.statemesh.zone.install.ApiNeeds;
 import net.statemesh.zone.install.Change.Action;
 import net.statemesh.zone.install.PublicAuthority;
@@ -105,6 +106,13 @@ public final class ZoneInstallCommand implements Callable<Integer> {
     private List<String> chain = new ArrayList<>();
 
     @Option(
+            names = "--admission-policies",
+            negatable = true,
+            description =
+                    "Install the admission policies, which need Kubernetes 1.30 (default: if the cluster supports them; printed manifests have none).")
+    private @Nullable Boolean admissionPolicies;
+
+    @Option(
             names = "--dry-run",
             description =
                     "Print the plan and change nothing. With -o yaml or json, print the manifests without contacting a cluster.")
@@ -144,6 +152,7 @@ public final class ZoneInstallCommand implements Callable<Integer> {
         Path administrator = kubeconfig;
         new Cluster(administrator).administer(client -> {
             requireApis(client, settings, processes);
+            pods.requireControlNodes(client);
             install(
                     client,
                     settings,
@@ -166,7 +175,7 @@ public final class ZoneInstallCommand implements Callable<Integer> {
 
     private void install(
             KubernetesClient client, ZoneSettings settings, List<HasMetadata> processes, Path administrator) {
-        ZoneInstaller installer = new ZoneInstaller(client, processes);
+        ZoneInstaller installer = installer(client, processes);
         ZoneChanges changes = new ZoneChanges(
                 settings.name(),
                 client.getMasterUrl().toString(),
@@ -191,6 +200,27 @@ public final class ZoneInstallCommand implements Callable<Integer> {
             new ZoneProcesses(client, session.console()::progress).await(Duration.ofSeconds(timeoutSeconds));
         }
         conclude(changes);
+    }
+
+    private ZoneInstaller installer(KubernetesClient client, List<HasMetadata> processes) {
+        ZoneInstaller installer = new ZoneInstaller(client, processes);
+        if (Boolean.FALSE.equals(admissionPolicies)) {
+            return installer;
+        }
+        if (AdmissionPolicies.areSupported(client)) {
+            return installer.withAdmissionPolicies();
+        }
+        if (admissionPolicies != null) {
+            throw new StateMeshException(
+                    LauncherErrors.API_MISSING,
+                    "this server has no ValidatingAdmissionPolicies; nothing was changed.",
+                    List.of(),
+                    List.of("use Kubernetes 1.30 or later", "or omit --admission-policies"));
+        }
+        session.console()
+                .progress(
+                        "warning: this cluster has no ValidatingAdmissionPolicies (Kubernetes 1.30), so the master is not confined to projects");
+        return installer;
     }
 
     private static void requireOurs(ZoneChanges changes) {
@@ -243,7 +273,9 @@ public final class ZoneInstallCommand implements Callable<Integer> {
     }
 
     private String manifests(ZoneSettings settings, List<HasMetadata> processes) {
-        List<HasMetadata> all = ZoneManifests.portable(settings, processes);
+        List<HasMetadata> all = Boolean.TRUE.equals(admissionPolicies)
+                ? ZoneManifests.portableWithPolicies(settings, processes)
+                : ZoneManifests.portable(settings, processes);
         if (output.format() == Format.JSON) {
             KubernetesList list = new KubernetesList(); // its builder knows none but Kubernetes' own kinds
             list.setItems(all);

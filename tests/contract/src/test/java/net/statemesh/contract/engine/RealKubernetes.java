@@ -18,15 +18,18 @@ import java.security.PrivateKey;
 import java.security.Signature;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.Base64;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import net.statemesh.zone.install.UpstreamSettings;
 
 /** A real Kubernetes of {@code tests/contract/kubernetes}, without nodes; it goes when this process goes, however that ends. */
 public final class RealKubernetes implements AuditedEngine {
     private static final Path PROGRAM =
             Path.of(System.getProperty("statemesh.root", ".."), "tests", "contract", "kubernetes", "kubernetes");
     private static final int STOP_SECONDS = 60;
+    private static final String CURRENT = "1.34";
 
     private final Path folder;
     private final Process running;
@@ -45,8 +48,32 @@ public final class RealKubernetes implements AuditedEngine {
 
     /** @param folder does not exist yet */
     public static RealKubernetes start(Path folder) {
+        return start(folder, Map.of());
+    }
+
+    /** Starts a version that has admission policies, whichever version the other tests use. */
+    public static RealKubernetes startCurrent(Path folder) {
+        return start(folder, Map.of("STATEMESH_KUBERNETES", CURRENT));
+    }
+
+    /** Starts it with the settings that {@code zone create} uses. */
+    public static RealKubernetes startDedicated(Path folder) {
+        return start(
+                folder,
+                Map.of(
+                        "STATEMESH_KUBERNETES",
+                        CURRENT,
+                        "STATEMESH_API_SERVER_FLAGS",
+                        String.join(" ", UpstreamSettings.API_SERVER_FLAGS),
+                        "STATEMESH_CONTROLLERS",
+                        "-" + String.join(",-", UpstreamSettings.REPLACED_CONTROLLERS)));
+    }
+
+    private static RealKubernetes start(Path folder, Map<String, String> environment) {
         try {
-            Process process = program("run", folder).start();
+            ProcessBuilder command = program("run", folder);
+            command.environment().putAll(environment);
+            Process process = command.start();
             BufferedReader out = process.inputReader(StandardCharsets.UTF_8);
             if (out.readLine() == null) {
                 throw new IllegalStateException("the real Kubernetes did not start: see above");

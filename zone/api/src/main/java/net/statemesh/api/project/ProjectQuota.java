@@ -28,7 +28,20 @@ public record ProjectQuota(
         @JsonPropertyDescription(
                 "Bandwidth limit of each pod in bits per second, in each direction. A change applies to new pods.")
         @Nullable
-        Quantity bandwidth) {
+        Quantity bandwidth,
+
+        @JsonPropertyDescription("Maximum sum of the sizes of volume claims, in bytes.") @Nullable
+        Quantity storage) {
+
+    /** Creates a quota without a limit on storage. */
+    public ProjectQuota(
+            @Nullable Quantity cpu,
+            @Nullable Quantity memory,
+            @Nullable Integer pods,
+            @Nullable Integer applications,
+            @Nullable Quantity bandwidth) {
+        this(cpu, memory, pods, applications, bandwidth, null);
+    }
 
     /** Without a bound on bandwidth. */
     public ProjectQuota(

@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.api.model.Quantity;
 import java.util.List;
 import net.statemesh.api.Quantities;
 import net.statemesh.api.project.ProjectSpec;
+import net.statemesh.api.volume.VolumeNames;
 
 /** Rules over a project that its schema cannot express. */
 public final class ProjectValidation {
@@ -21,9 +22,17 @@ public final class ProjectValidation {
         if (spec.quota() != null) {
             new ResourceValidation(violations)
                     .quota("spec.quota.memory", spec.quota().memory());
+            Quantity storage = spec.quota().storage();
+            violations.require(
+                    storage == null
+                            || isWithin(storage, 0, 0)
+                            || isWithin(storage, VolumeNames.MIN_BYTES, Long.MAX_VALUE),
+                    "spec.quota.storage",
+                    storage,
+                    "0, or a size of at least 320Mi, such as 100Gi");
             Quantity bandwidth = spec.quota().bandwidth();
             violations.require(
-                    bandwidth == null || isBandwidth(bandwidth),
+                    bandwidth == null || isWithin(bandwidth, LEAST_BITS_PER_SECOND, MOST_BITS_PER_SECOND),
                     "spec.quota.bandwidth",
                     bandwidth,
                     "bits a second from 1k to 1P, as in 100M");
@@ -31,10 +40,10 @@ public final class ProjectValidation {
         return violations.list();
     }
 
-    private static boolean isBandwidth(Quantity bitsPerSecond) {
+    private static boolean isWithin(Quantity quantity, long least, long most) {
         try {
-            long rate = Quantities.count(bitsPerSecond);
-            return rate >= LEAST_BITS_PER_SECOND && rate <= MOST_BITS_PER_SECOND;
+            long amount = Quantities.count(quantity);
+            return amount >= least && amount <= most;
         } catch (IllegalArgumentException | ArithmeticException _) {
             return false;
         }

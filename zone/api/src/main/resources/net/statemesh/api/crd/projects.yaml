@@ -102,6 +102,13 @@ spec:
                     maximum: 100000.0
                     minimum: 0.0
                     type: "integer"
+                  storage:
+                    anyOf:
+                    - type: "integer"
+                    - type: "string"
+                    description: "Maximum sum of the sizes of volume claims, in bytes."
+                    pattern: "^\\+?([0-9]+(\\.[0-9]*)?|\\.[0-9]+)([KMGTPE]i|[numkMGTPE]|[eE][+-]?[0-9]+)?$"
+                    x-kubernetes-int-or-string: true
                 type: "object"
             type: "object"
           status:

@@ -28,6 +28,7 @@ import net.statemesh.api.project.ProjectSpec;
 import net.statemesh.api.run.Run;
 import net.statemesh.api.validation.ApplicationValidation;
 import net.statemesh.api.validation.KubeletValidation;
+import net.statemesh.api.validation.PodAnnotations;
 import net.statemesh.api.validation.Violation;
 import net.statemesh.daemon.Backoff;
 import net.statemesh.zone.cache.ChangeHandler;
@@ -246,7 +247,9 @@ public final class ApplicationController implements AutoCloseable {
         } else {
             List<Action> admitted = replacements.admit(application, seen.pods(), plan.actions()).stream()
                     .map(action -> action instanceof Action.Create(Pod pod, String reason)
-                            ? new Action.Create(ProjectBandwidth.held(pod, project(key.namespace())), reason)
+                            ? new Action.Create(
+                                    ProjectBandwidth.held(cache.withDefaultLimits(pod), project(key.namespace())),
+                                    reason)
                             : action)
                     .toList();
             mounts.prepare(seen, admitted);
@@ -306,6 +309,7 @@ public final class ApplicationController implements AutoCloseable {
                 IngressHosts.before(claims, application, cache, zone.get())));
         if (!cache.isOwnEngine()) {
             violations.addAll(KubeletValidation.check(application.getSpec()));
+            violations.addAll(PodAnnotations.check(application.getSpec()));
         }
         UdpPorts.missing(application, zone.get()).forEach(violations::add);
         claims.outsideQuota(project == null ? null : project.quota()).ifPresent(violations::add);

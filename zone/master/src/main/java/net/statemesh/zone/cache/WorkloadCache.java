@@ -48,10 +48,12 @@ public final class WorkloadCache implements Stock, AutoCloseable {
             PersistentVolumeClaim.class);
 
     private final Map<Class<?>, Followed<?>> followed = new HashMap<>();
+    private final ZoneCache zone;
     private @Nullable CompletableFuture<Void> started;
 
     /** Sees nothing of its own before it is started. */
     public WorkloadCache(KubernetesClient client, ZoneCache zone) {
+        this.zone = zone;
         KINDS.forEach(kind -> watch(client, kind));
         followed.put(Pod.class, new Followed<>(Pod.class, zone.pods()));
         followed.put(Node.class, new Followed<>(Node.class, zone.nodes()));
@@ -60,6 +62,10 @@ public final class WorkloadCache implements Stock, AutoCloseable {
         zone.namespaces()
                 .addEventHandler(ChangeHandler.of(
                         _ -> {}, gone -> followed.values().forEach(each -> each.doubt(Metadata.name(gone)))));
+    }
+
+    public ZoneCache zone() {
+        return zone;
     }
 
     /** Completes when all objects were seen once; a second call starts nothing. */

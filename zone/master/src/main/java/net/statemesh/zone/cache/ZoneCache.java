@@ -31,6 +31,7 @@ import net.statemesh.api.domain.CustomDomain;
 import net.statemesh.api.project.Project;
 import net.statemesh.api.run.Run;
 import net.statemesh.zone.install.ZoneManifests;
+import net.statemesh.zone.plan.project.DefaultLimits;
 import net.statemesh.zone.plan.project.ProjectObjects;
 import net.statemesh.zone.plan.workload.Metadata;
 import org.slf4j.Logger;
@@ -180,9 +181,27 @@ public final class ZoneCache implements AutoCloseable {
 
     /** Whether the zone was installed on its own engine, where no Kubernetes has controllers and a scheduler of its own. */
     public boolean isOwnEngine() {
+        return hasEngine(ZoneManifests.OWN_ENGINE);
+    }
+
+    /** Whether the zone runs on the upstream Kubernetes of {@code zone create}. */
+    public boolean isDedicatedCluster() {
+        return hasEngine(ZoneManifests.DEDICATED_ENGINE);
+    }
+
+    /** Whether the master reconciles Deployments and the other workload kinds, and schedules all pods. */
+    public boolean runsWorkloads() {
+        return isOwnEngine() || isDedicatedCluster();
+    }
+
+    /** Returns a new pod with the limits that this zone applies by default. Only a dedicated cluster has any. */
+    public Pod withDefaultLimits(Pod pod) {
+        return isDedicatedCluster() ? DefaultLimits.applyTo(pod) : pod;
+    }
+
+    private boolean hasEngine(String engine) {
         Namespace system = namespaces.getIndexer().getByKey(SystemNames.NAMESPACE);
-        return system != null
-                && ZoneManifests.OWN_ENGINE.equals(Metadata.annotations(system).get(Annotations.ENGINE));
+        return system != null && engine.equals(Metadata.annotations(system).get(Annotations.ENGINE));
     }
 
     /** The ConfigMap of the zone's settings alone. */

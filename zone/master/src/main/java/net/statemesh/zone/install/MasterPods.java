@@ -82,7 +82,7 @@ public final class MasterPods {
 
     /** Wished, not required: a cluster of one node has two masters as well. */
     private static Affinity apart() {
-        return new AffinityBuilder()
+        return new AffinityBuilder(ControlNodes.notInvited())
                 .withNewPodAntiAffinity()
                 .addNewPreferredDuringSchedulingIgnoredDuringExecution()
                 .withWeight(100)

@@ -1,19 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.zone.install;
 
-import io.fabric8.kubernetes.api.model.Affinity;
 import io.fabric8.kubernetes.api.model.AffinityBuilder;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
-import io.fabric8.kubernetes.api.model.NodeSelectorRequirement;
 import io.fabric8.kubernetes.api.model.PodSpecBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.apps.DaemonSet;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import net.statemesh.api.ZoneSettings;
 import net.statemesh.api.volume.StoragePlaces;
 import net.statemesh.api.volume.VolumeNames;
@@ -76,7 +72,12 @@ final class StoragePods {
                                 .withHostPID(true)
                                 .withDnsPolicy("Default")
                                 .withPriorityClassName("system-node-critical")
-                                .withAffinity(zone.nodes().isEmpty() ? null : within(zone.nodes()))
+                                .withAffinity(
+                                        zone.nodes().isEmpty()
+                                                ? null
+                                                : new AffinityBuilder()
+                                                        .withNodeAffinity(ControlNodes.matching(zone.nodes()))
+                                                        .build())
                                 .addNewToleration()
                                 .withOperator("Exists")
                                 .endToleration()
@@ -119,27 +120,5 @@ final class StoragePods {
                         .withMedium("Memory")
                         .endEmptyDir()
                         .endVolume());
-    }
-
-    private static Affinity within(String selector) {
-        return new AffinityBuilder()
-                .withNewNodeAffinity()
-                .withNewRequiredDuringSchedulingIgnoredDuringExecution()
-                .addNewNodeSelectorTerm()
-                .withMatchExpressions(Stream.of(selector.split(",", -1))
-                        .map(StoragePods::requirement)
-                        .toList())
-                .endNodeSelectorTerm()
-                .endRequiredDuringSchedulingIgnoredDuringExecution()
-                .endNodeAffinity()
-                .build();
-    }
-
-    private static NodeSelectorRequirement requirement(String term) {
-        boolean isNegated = term.contains("!");
-        String[] parts = term.replace("!", "").split("=", -1);
-        return parts.length == 1
-                ? new NodeSelectorRequirement(parts[0], isNegated ? "DoesNotExist" : "Exists", List.of())
-                : new NodeSelectorRequirement(parts[0], isNegated ? "NotIn" : "In", List.of(parts[1]));
     }
 }

@@ -2,12 +2,13 @@
 package net.statemesh.zone.install;
 
 import io.fabric8.kubernetes.api.model.rbac.PolicyRule;
+import java.util.ArrayList;
 import java.util.List;
 import net.statemesh.api.ApiGroup;
 import net.statemesh.api.access.ImageRepository;
 
 /**
- * What the roles have in addition on the own engine. On somebody's Kubernetes they have none of it: that cluster's controllers would make any pod that a
+ * The additional permissions where the master runs workloads. An existing cluster gets none: that cluster's controllers would make any pod that a
  * template asks for, also one that takes over its node.
  */
 final class WorkloadRights {
@@ -29,6 +30,26 @@ final class WorkloadRights {
             case Roles.PROJECT_OWNER -> ofOwner();
             default -> List.of();
         };
+    }
+
+    /** There the master also publishes the pod groups, which the embedded API server maintains itself. */
+    static List<PolicyRule> onDedicatedCluster(String role) {
+        List<PolicyRule> rules = new ArrayList<>(of(role));
+        if (role.equals(Roles.MASTER)) {
+            rules.add(Roles.rule("discovery.k8s.io", "endpointslices", "list", "watch", "create", "update", "delete"));
+            // OwnerReferencesPermissionEnforcement requires these for blockOwnerDeletion.
+            rules.add(Roles.rule(
+                    APPS,
+                    List.of(
+                            "deployments/finalizers",
+                            "replicasets/finalizers",
+                            "statefulsets/finalizers",
+                            "daemonsets/finalizers"),
+                    List.of("update")));
+            rules.add(Roles.rule(BATCH, List.of("jobs/finalizers", "cronjobs/finalizers"), List.of("update")));
+            rules.add(Roles.rule("", "replicationcontrollers/finalizers", "update"));
+        }
+        return rules;
     }
 
     private static List<PolicyRule> ofMaster() {

@@ -12,10 +12,10 @@ import java.util.List;
 import java.util.SequencedSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import net.statemesh.api.FieldManagers;
 import net.statemesh.api.ZoneSettings;
+import net.statemesh.zone.admission.Enforcement;
 import net.statemesh.zone.exact.ServerSideApply;
 import net.statemesh.zone.install.Change.Action;
 import org.jspecify.annotations.Nullable;
@@ -29,7 +29,7 @@ public final class ZoneInstaller {
     private final List<HasMetadata> pods;
     private final NamedObjects objects;
     private final Inventory inventory;
-    private final UnaryOperator<HasMetadata> forItsEngine;
+    private final InstallTarget target;
 
     /** For a zone whose masters and routers run elsewhere. */
     public ZoneInstaller(KubernetesClient administrator) {
@@ -38,12 +38,11 @@ public final class ZoneInstaller {
 
     /** @param pods what runs inside the cluster, made with {@link ZonePods} */
     public ZoneInstaller(KubernetesClient administrator, List<HasMetadata> pods) {
-        this(administrator, pods, UnaryOperator.identity());
+        this(administrator, pods, InstallTarget.EXISTING_CLUSTER);
     }
 
-    private ZoneInstaller(
-            KubernetesClient administrator, List<HasMetadata> pods, UnaryOperator<HasMetadata> forItsEngine) {
-        this.forItsEngine = forItsEngine;
+    private ZoneInstaller(KubernetesClient administrator, List<HasMetadata> pods, InstallTarget target) {
+        this.target = target;
         this.administrator = administrator;
         this.pods = List.copyOf(pods);
         this.objects = new NamedObjects(administrator);
@@ -52,7 +51,20 @@ public final class ZoneInstaller {
 
     /** The same for StateMesh's own engine, where masters also run Kubernetes' workloads and place all pods. */
     public ZoneInstaller onOwnEngine() {
-        return new ZoneInstaller(administrator, pods, ZoneManifests::onOwnEngine);
+        return new ZoneInstaller(administrator, pods, InstallTarget.EMBEDDED);
+    }
+
+    /** Returns the installer for an existing cluster that {@linkplain AdmissionPolicies#areSupported has admission policies}. */
+    public ZoneInstaller withAdmissionPolicies() {
+        return new ZoneInstaller(administrator, pods, InstallTarget.EXISTING_CLUSTER_WITH_POLICIES);
+    }
+
+    /**
+     * Returns the installer for the Kubernetes of {@code zone create}, which must run with the {@link UpstreamSettings}. The master runs
+     * workloads there, and project owners may create them once the API server enforces the admission policies.
+     */
+    public ZoneInstaller onControlMachines() {
+        return new ZoneInstaller(administrator, pods, InstallTarget.DEDICATED_CLUSTER);
     }
 
     /** What {@link #install} would do, object by object; changes nothing. */
@@ -60,7 +72,7 @@ public final class ZoneInstaller {
         SequencedSet<ObjectName> installed = inventory.read();
         InstallPlan plan = new InstallPlan(administrator, installed);
         List<Change> changes = new ArrayList<>();
-        kept(settings).forEach(object -> changes.add(plan.kept(forItsEngine.apply(object))));
+        kept(settings).forEach(object -> changes.add(plan.kept(target.adapt(object))));
         ZoneManifests.seeds().forEach(object -> changes.add(plan.seeded(object)));
         installed.stream()
                 .filter(Predicate.not(wanted(settings)::contains))
@@ -84,8 +96,13 @@ public final class ZoneInstaller {
                 .filter(name -> before.contains(name) || objects.find(name) == null)
                 .forEach(made::add);
         inventory.write(made, OWN);
+        List<HasMetadata> policies = target.policies(settings);
+        policies.forEach(this::apply);
         ZoneManifests.definitions().forEach(this::apply);
         ZoneManifests.definitions().forEach(this::awaitEstablished);
+        if (!policies.isEmpty()) {
+            Enforcement.await(administrator);
+        }
         ZoneManifests.objects(settings).forEach(this::apply);
         ZoneManifests.seeds().forEach(this::createUnlessThere);
         pods.forEach(this::apply);
@@ -96,7 +113,7 @@ public final class ZoneInstaller {
     }
 
     private List<HasMetadata> kept(ZoneSettings settings) {
-        return Stream.concat(ZoneManifests.kept(settings).stream(), pods.stream())
+        return Stream.concat(ZoneManifests.kept(settings, target.policies(settings)).stream(), pods.stream())
                 .toList();
     }
 
@@ -123,7 +140,7 @@ public final class ZoneInstaller {
     }
 
     private void apply(HasMetadata object) {
-        administrator.resource(object).patch(OWN, forItsEngine.apply(object));
+        administrator.resource(object).patch(OWN, target.adapt(object));
     }
 
     private void awaitEstablished(HasMetadata definition) {

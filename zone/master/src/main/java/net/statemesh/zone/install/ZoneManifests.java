@@ -6,10 +6,13 @@ import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.rbac.ClusterRole;
+import io.fabric8.kubernetes.api.model.rbac.PolicyRule;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import net.statemesh.api.Annotations;
+import net.statemesh.api.Labels;
 import net.statemesh.api.SystemNames;
 import net.statemesh.api.ZoneSettings;
 import net.statemesh.api.access.UserNames;
@@ -33,11 +36,11 @@ public final class ZoneManifests {
     /** Value of {@link Annotations#ENGINE}. */
     public static final String OWN_ENGINE = "own";
 
+    /** Value of {@link Annotations#ENGINE} on the upstream Kubernetes of {@code zone create}. */
+    public static final String DEDICATED_ENGINE = "dedicated";
+
     /** Network policies find namespaces by it; API servers before 1.21 do not set it themselves. */
     private static final String NAME_LABEL = "kubernetes.io/metadata.name";
-
-    /** Pod Security admits pods that take a port of their node, as routers do, at no other level. */
-    private static final String POD_SECURITY = "pod-security.kubernetes.io/enforce";
 
     private ZoneManifests() {}
 
@@ -55,10 +58,24 @@ public final class ZoneManifests {
         return Stream.of(kept(settings), pods, seeds()).flatMap(List::stream).toList();
     }
 
+    /** Returns the same objects with the admission policies, for Kubernetes 1.30 or later. */
+    public static List<HasMetadata> portableWithPolicies(ZoneSettings settings, List<HasMetadata> pods) {
+        InstallTarget target = InstallTarget.EXISTING_CLUSTER_WITH_POLICIES;
+        return Stream.of(kept(settings, target.policies(settings)), pods, seeds())
+                .flatMap(List::stream)
+                .map(target::adapt)
+                .toList();
+    }
+
     /** What the zone keeps as it is here, in an order in which each object finds what it refers to. */
     static List<HasMetadata> kept(ZoneSettings settings) {
+        return kept(settings, List.of());
+    }
+
+    static List<HasMetadata> kept(ZoneSettings settings, List<HasMetadata> policies) {
         List<HasMetadata> kept = new ArrayList<>();
         kept.add(namespace());
+        kept.addAll(policies);
         kept.addAll(definitions());
         kept.addAll(objects(settings));
         return List.copyOf(kept);
@@ -66,17 +83,26 @@ public final class ZoneManifests {
 
     /** One of {@link #kept} as the own engine has it: there the master runs workloads, and the owners of projects may have some. */
     static HasMetadata onOwnEngine(HasMetadata kept) {
+        return withWorkloads(kept, OWN_ENGINE, WorkloadRights::of);
+    }
+
+    static HasMetadata onDedicatedCluster(HasMetadata kept) {
+        return withWorkloads(kept, DEDICATED_ENGINE, WorkloadRights::onDedicatedCluster);
+    }
+
+    private static HasMetadata withWorkloads(
+            HasMetadata kept, String engine, Function<String, List<PolicyRule>> rights) {
         if (kept instanceof Namespace namespace && kept.equals(namespace())) {
             return namespace
                     .edit()
                     .editMetadata()
-                    .addToAnnotations(Annotations.ENGINE, OWN_ENGINE)
+                    .addToAnnotations(Annotations.ENGINE, engine)
                     .endMetadata()
                     .build();
         }
         return kept instanceof ClusterRole role
                 ? role.edit()
-                        .addAllToRules(WorkloadRights.of(role.getMetadata().getName()))
+                        .addAllToRules(rights.apply(role.getMetadata().getName()))
                         .build()
                 : kept;
     }
@@ -96,7 +122,8 @@ public final class ZoneManifests {
                 .withNewMetadata()
                 .withName(SystemNames.NAMESPACE)
                 .addToLabels(NAME_LABEL, SystemNames.NAMESPACE)
-                .addToLabels(POD_SECURITY, "privileged")
+                // Routers use host ports, which no other level admits.
+                .addToLabels(Labels.POD_SECURITY, "privileged")
                 .endMetadata()
                 .build();
     }

@@ -27,13 +27,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Takes away what {@link ZoneInstaller} brought, and nothing else. Its client is an administrator. */
 public final class ZoneUninstaller {
-    /** Which the zone alone writes. */
-    private static final List<String> NODE_CONDITIONS = List.of(
-            ConditionTypes.ALIVE,
-            ConditionTypes.LOST,
-            ConditionTypes.DRAINED,
-            ConditionTypes.ELECTED,
-            ConditionTypes.KEEPS_VOLUMES);
 
     private final KubernetesClient administrator;
     private final Duration patience;
@@ -128,11 +121,11 @@ public final class ZoneUninstaller {
 
     /** Condition by condition: kubelets write to the same status all the time. */
     private void takeBackWhatMastersSaidOfNodes() {
-        String removal = NODE_CONDITIONS.stream()
+        String removal = ConditionTypes.SET_ON_NODES_BY_THE_ZONE.stream()
                 .map("{\"type\": \"%s\", \"$patch\": \"delete\"}"::formatted)
                 .collect(Collectors.joining(", ", "{\"status\": {\"conditions\": [", "]}}"));
         administrator.nodes().list().getItems().stream()
-                .filter(node -> NODE_CONDITIONS.stream()
+                .filter(node -> ConditionTypes.SET_ON_NODES_BY_THE_ZONE.stream()
                         .anyMatch(type -> StatusConditions.of(node, type).isPresent()))
                 .forEach(node -> administrator
                         .nodes()

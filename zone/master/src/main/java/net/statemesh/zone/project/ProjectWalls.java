@@ -14,6 +14,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import net.statemesh.api.FieldManagers;
+import net.statemesh.api.Labels;
+import net.statemesh.api.SystemNames;
 import net.statemesh.zone.cache.ObjectKey;
 import net.statemesh.zone.cache.ZoneCache;
 import net.statemesh.zone.exact.ExactDeletion;
@@ -36,7 +38,7 @@ final class ProjectWalls {
     }
 
     void build(ProjectObjects objects) {
-        Namespace namespace = objects.namespace();
+        Namespace namespace = withPodSecurity(objects.namespace());
         String name = namespace.getMetadata().getName();
         keep(cache.namespaces(), Optional.of(namespace), name, object -> "");
         String key = new ObjectKey(name, ProjectObjects.NAME).toString();
@@ -53,6 +55,25 @@ final class ProjectWalls {
             return;
         }
         keep(cache.roleBindings(), objects.ownerBinding(), key, RoleBinding::getSubjects);
+    }
+
+    /**
+     * Sets the level {@code baseline} unless the administrator has chosen one. The namespace {@code default} of an existing cluster
+     * is shared, so it gets none. On the embedded API server, the node agents enforce the restrictions.
+     */
+    private Namespace withPodSecurity(Namespace wanted) {
+        String name = wanted.getMetadata().getName();
+        if (cache.isOwnEngine() || (name.equals(SystemNames.DEFAULT_PROJECT) && !cache.isDedicatedCluster())) {
+            return wanted;
+        }
+        String level = Optional.ofNullable(cache.namespaces().getIndexer().getByKey(name))
+                .map(present -> present.getMetadata().getLabels().get(Labels.POD_SECURITY))
+                .orElse("baseline");
+        return wanted.edit()
+                .editMetadata()
+                .addToLabels(Labels.POD_SECURITY, level)
+                .endMetadata()
+                .build();
     }
 
     /** Applies, updates or deletes one object, if it differs from what is wanted. */

@@ -147,7 +147,8 @@ public final class RunController implements AutoCloseable {
                     cache.projects().getIndexer().getByKey(run.getMetadata().getNamespace());
             return follow(
                     run,
-                    client.resource(ProjectBandwidth.held(pod, project == null ? null : project.getSpec()))
+                    client.resource(ProjectBandwidth.held(
+                                    cache.withDefaultLimits(pod), project == null ? null : project.getSpec()))
                             .create());
         } catch (KubernetesClientException e) {
             if (e.getStatus() == null

@@ -111,6 +111,8 @@ final class PlanWriter {
     /** Gives how to know that the cache has it. */
     private Optional<BooleanSupplier> send(Write write) {
         return switch (write) {
+            case Write.Create(Pod pod) ->
+                showing(client.resource(cache.zone().withDefaultLimits(pod)).create());
             case Write.Create(HasMetadata object) ->
                 showing(client.resource(object).create());
             case Write.Update(HasMetadata seen, HasMetadata wanted) ->

@@ -109,6 +109,9 @@ public final class ProjectObjects {
         if (quota != null && quota.memory() != null) {
             hard.put("requests.memory", quota.memory());
         }
+        if (quota != null && quota.storage() != null) {
+            hard.put("requests.storage", quota.storage());
+        }
         if (quota != null && quota.pods() != null) {
             hard.put("pods", new Quantity(quota.pods().toString()));
         }

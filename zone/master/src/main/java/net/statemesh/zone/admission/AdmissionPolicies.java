@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.zone.admission;
+
+import io.fabric8.kubernetes.api.model.APIResourceList;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.admissionregistration.v1.ValidatingAdmissionPolicy;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.util.List;
+import java.util.stream.Stream;
+import net.statemesh.api.ZoneSettings;
+
+/** The admission policies of a zone with their bindings, in the order in which they must be applied. */
+public final class AdmissionPolicies {
+    private AdmissionPolicies() {}
+
+    /** Returns whether the API server has ValidatingAdmissionPolicies, which are stable since Kubernetes 1.30. */
+    public static boolean areSupported(KubernetesClient client) {
+        APIResourceList offered = client.getApiResources(HasMetadata.getApiVersion(ValidatingAdmissionPolicy.class));
+        return offered != null
+                && offered.getResources().stream()
+                        .anyMatch(resource ->
+                                resource.getKind().equals(HasMetadata.getKind(ValidatingAdmissionPolicy.class)));
+    }
+
+    /** These match only requests of the master and writes to Applications, so they do not affect the cluster's other users. */
+    public static List<HasMetadata> forExistingCluster() {
+        return withCommon(MasterPolicies.pods(true), AuthorPolicies.checking()).toList();
+    }
+
+    /** Returns the policies for a cluster that only the zone uses, and whose nodes all have grants. */
+    public static List<HasMetadata> forDedicatedCluster(ZoneSettings zone) {
+        return Stream.concat(
+                        AuthorPolicies.recording().stream(),
+                        withCommon(
+                                MasterPolicies.pods(false),
+                                NodePolicies.creation(),
+                                NodePolicies.metadata(),
+                                NodePolicies.status(),
+                                NodePolicies.podStatus(),
+                                WorkloadPolicies.templates(),
+                                WorkloadPolicies.services(),
+                                WorkloadPolicies.images(zone.registry())))
+                .toList();
+    }
+
+    /** {@link Enforcement} probes the last policy. */
+    private static Stream<HasMetadata> withCommon(PolicyBuilder... specific) {
+        return Stream.concat(
+                        Stream.of(specific),
+                        Stream.of(
+                                MasterPolicies.namespaces(),
+                                MasterPolicies.objects(),
+                                MasterPolicies.credentials(),
+                                StrictEntrypoints.policy()))
+                .flatMap(policy -> policy.build().stream());
+    }
+}

@@ -1,0 +1,95 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.zone.admission;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.admissionregistration.v1.ValidatingAdmissionPolicyBindingBuilder;
+import io.fabric8.kubernetes.api.model.admissionregistration.v1.ValidatingAdmissionPolicyBuilder;
+import io.fabric8.kubernetes.api.model.admissionregistration.v1.ValidatingAdmissionPolicySpecBuilder;
+import java.util.List;
+import net.statemesh.api.Labels;
+
+/** Builds a ValidatingAdmissionPolicy and its binding. The policy denies a request if an expression is false or fails. */
+final class PolicyBuilder {
+    static final String CREATE = "CREATE";
+    static final String UPDATE = "UPDATE";
+    static final String DELETE = "DELETE";
+
+    private final String name;
+    private final ValidatingAdmissionPolicySpecBuilder spec =
+            new ValidatingAdmissionPolicySpecBuilder().withFailurePolicy("Fail");
+
+    PolicyBuilder(String name) {
+        this.name = name;
+    }
+
+    PolicyBuilder on(String group, List<String> resources, String... operations) {
+        spec.editOrNewMatchConstraints()
+                .addNewResourceRule()
+                .withApiGroups(group)
+                .withApiVersions("*")
+                .withResources(resources)
+                .withOperations(operations)
+                .endResourceRule()
+                .endMatchConstraints();
+        return this;
+    }
+
+    PolicyBuilder inProjects() {
+        spec.editOrNewMatchConstraints()
+                .withNewNamespaceSelector()
+                .addNewMatchExpression()
+                .withKey(Labels.PROJECT)
+                .withOperator("Exists")
+                .endMatchExpression()
+                .endNamespaceSelector()
+                .endMatchConstraints();
+        return this;
+    }
+
+    PolicyBuilder when(String condition, String expression) {
+        spec.addNewMatchCondition(expression.strip(), condition);
+        return this;
+    }
+
+    /** Defines {@code variables.NAME}, which is evaluated when it is first used. */
+    PolicyBuilder let(String variable, String expression) {
+        spec.addNewVariable(expression.strip(), variable);
+        return this;
+    }
+
+    /** @param message a text in which each {@code ${EXPRESSION}} stands for a CEL string */
+    PolicyBuilder require(String expression, String message) {
+        spec.addNewValidation()
+                .withExpression(expression.strip())
+                .withMessageExpression(Cel.interpolated(message))
+                .endValidation();
+        return this;
+    }
+
+    /** Requires that a list of strings is empty. In the message, {@code ${found}} stands for its elements. */
+    PolicyBuilder forbid(String variable, String list, String message) {
+        return let(variable, list)
+                .require(
+                        "size(variables." + variable + ") == 0",
+                        message.replace("${found}", "${variables." + variable + ".join(', ')}"));
+    }
+
+    List<HasMetadata> build() {
+        return List.of(
+                new ValidatingAdmissionPolicyBuilder()
+                        .withNewMetadata()
+                        .withName(name)
+                        .endMetadata()
+                        .withSpec(spec.build())
+                        .build(),
+                new ValidatingAdmissionPolicyBindingBuilder()
+                        .withNewMetadata()
+                        .withName(name)
+                        .endMetadata()
+                        .withNewSpec()
+                        .withPolicyName(name)
+                        .withValidationActions("Deny")
+                        .endSpec()
+                        .build());
+    }
+}
