@@ -9,6 +9,7 @@ import io.fabric8.kubernetes.api.model.PodBuilder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -32,6 +33,20 @@ class PodLifecycleTest extends AgentFixture {
         assertThat(node.cgroups(node.cgroupParent() + "/pod" + uid)).isEmpty();
         Path folder = node.config().stateDirectory().resolve("pods").resolve(uid);
         await().atMost(SOON).until(() -> !Files.exists(folder));
+    }
+
+    /** The error comes back through containerd, so no ready sandbox exists that a crash of the agent could leave unprotected. */
+    @Test
+    void podThatCannotBeProtectedFailsDuringCniAdd() {
+        Pod pod = Pods.running("unprotected", SLEEP);
+        pod.getMetadata().setAnnotations(Map.of("kubernetes.io/egress-bandwidth", "fast"));
+        String uid = create(pod);
+
+        await().atMost(SOON)
+                .untilAsserted(() -> assertThat(api.events())
+                        .anySatisfy(event -> assertThat(event.getMessage())
+                                .contains("failed to setup network for sandbox", "'fast'")));
+        assertThat(api.reasons(uid)).doesNotContain("Started");
     }
 
     @Test

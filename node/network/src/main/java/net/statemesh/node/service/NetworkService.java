@@ -31,6 +31,7 @@ import net.statemesh.node.dns.NodeDns;
 import net.statemesh.node.event.EventQueue;
 import net.statemesh.node.host.HostFirewall;
 import net.statemesh.node.host.HostNetworks;
+import net.statemesh.node.host.IptablesExceptions;
 import net.statemesh.node.host.NodeAddresses;
 import net.statemesh.node.kube.NodeApi;
 import net.statemesh.node.network.CniConfig;
@@ -127,6 +128,7 @@ public final class NetworkService implements AutoCloseable {
                 .forEach(sandbox -> links.remove(sandbox.link().name()));
         links.removeGateway();
         PinFolder.unmount(stateDirectory.resolve(PINS));
+        IptablesExceptions.remove(podRange);
         HostFirewall.remove();
     }
 
@@ -143,6 +145,7 @@ public final class NetworkService implements AutoCloseable {
         parts.keep(Daemon.start("host-guard", Set.of(StateMeshException.class, IOException.class), () -> {
             blockHostNetworks();
             firewall.repair();
+            IptablesExceptions.ensure(config.addresses().pods());
             return HOST_CHECK_INTERVAL;
         }));
     }

@@ -109,6 +109,22 @@ class NetworkServiceTest extends NodeFixture {
         assertThat(server.connects(visitor.address(), PORT)).isTrue();
     }
 
+    /** Docker and ufw set these policies (kubernetes/kubernetes#39823, weaveworks/weave#1578). */
+    @Test
+    void podsWorkBehindAnIptablesFirewallThatDropsByDefault() throws Exception {
+        TestPod pod = pod("firewalled");
+
+        Machines.run(
+                machines.node,
+                "iptables -A INPUT -i lo -j ACCEPT && iptables -P FORWARD DROP && iptables -P INPUT DROP");
+
+        soon().until(() -> pod.connects(Machines.REMOTE_POD, PORT));
+        assertThat(pod.connects(Machines.INTERNET, PORT)).isTrue();
+        assertThat(pod.connects(Machines.NODE, 53)).isTrue();
+        assertThat(Sockets.connects(machines.mesh, Machines.OTHER_NODE, Machines.NODE, PORT))
+                .isFalse();
+    }
+
     private void assertAddFails(String name, String uid, String message) throws Exception {
         NetworkNamespace network = machines.namespace(name);
         SystemProgram.Result added = add(network, uid);
