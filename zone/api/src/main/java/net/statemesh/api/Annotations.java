@@ -45,7 +45,7 @@ public final class Annotations {
     /** On Ingresses: {@link net.statemesh.api.route.RouteRules} for all of its paths, as JSON. */
     public static final String RULES = PREFIX + "rules";
 
-    /** On Ingresses: {@link net.statemesh.api.ingress.Branch}es of each of its hosts, as a list in JSON. */
+    /** On Ingresses: {@link net.statemesh.api.ingress.Branch}es of each of its hosts, as a list in JSON. On applications: closed paths. */
     public static final String BRANCHES = PREFIX + "branches";
 
     /** On pods of workloads in a project: the {@link net.statemesh.api.application.Priority} up to which their own counts. */

@@ -181,6 +181,31 @@ class MasterGatewayTest extends MasterFixture {
     }
 
     @Test
+    void applicationOnTheHostClosesTheRoutesPathsUntilItsIngressExists() {
+        HasMetadata quota = limitIngresses(0);
+        applyRestrictedRoute("");
+        api.awaitVerdict(ROUTE, "admin", "refused its Ingress");
+        zone.deploy(project, "elsewhere", web("web:1").build());
+        zone.deploy(
+                project,
+                "shop",
+                web("web:1").entrypoints(List.of(at(project + SUFFIX))).build());
+
+        await().untilAsserted(() -> assertThat(closedIn("shop")).containsExactly("/admin"));
+        assertThat(closedIn("elsewhere")).isEmpty();
+
+        zone.admin().resource(quota).delete();
+        awaitClosed("admin-httproute");
+        await().untilAsserted(() -> assertThat(closedIn("shop")).isEmpty());
+    }
+
+    private List<String> closedIn(String application) {
+        return IngressRules.branchesOrRefusal(zone.application(project, application)).stream()
+                .map(Branch::path)
+                .toList();
+    }
+
+    @Test
     void closedPathsEndWithTheirRoute() {
         createOpenIngress("site");
         limitIngresses(1);

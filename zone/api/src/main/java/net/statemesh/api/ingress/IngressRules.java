@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.api.ingress;
 
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.networking.v1.HTTPIngressPath;
 import io.fabric8.kubernetes.api.model.networking.v1.Ingress;
@@ -68,7 +69,20 @@ public record IngressRules(List<IngressPath> paths, List<String> leftOut) {
 
     /** Those of {@link Annotations#BRANCHES}; IllegalArgumentException says what is wrong with them. */
     public static List<Branch> branchesOf(Ingress ingress) {
-        return Optional.ofNullable(ingress.getMetadata().getAnnotations())
+        return readBranches(ingress);
+    }
+
+    /** The branches of an Ingress or an application. An invalid annotation may hide a guard, so it closes every path. */
+    public static List<Branch> branchesOrRefusal(HasMetadata object) {
+        try {
+            return readBranches(object);
+        } catch (IllegalArgumentException e) {
+            return List.of(Branch.refusedBelow("/", Annotations.BRANCHES + " is invalid: " + e.getMessage()));
+        }
+    }
+
+    private static List<Branch> readBranches(HasMetadata object) {
+        return Optional.ofNullable(object.getMetadata().getAnnotations())
                 .map(annotations -> annotations.get(Annotations.BRANCHES))
                 .map(Branch::read)
                 .orElse(List.of());
@@ -117,7 +131,7 @@ public record IngressRules(List<IngressPath> paths, List<String> leftOut) {
                 refuseAll(Annotations.RULES + " is invalid: " + e.getMessage());
             }
             if (ingress.getSpec() != null) {
-                branches().forEach(branch -> hosts().forEach(host -> read(host, branch)));
+                branchesOrRefusal(ingress).forEach(branch -> hosts().forEach(host -> read(host, branch)));
                 read(ingress.getSpec());
                 limit();
             }
@@ -126,14 +140,6 @@ public record IngressRules(List<IngressPath> paths, List<String> leftOut) {
         private void refuseAll(String reason) {
             refusal = new Refused(reason, Refused.Extent.PATH);
             leftOut.add("all paths of this Ingress return 500: " + reason);
-        }
-
-        private List<Branch> branches() {
-            try {
-                return branchesOf(ingress);
-            } catch (IllegalArgumentException e) {
-                return List.of(Branch.refusedBelow("/", Annotations.BRANCHES + " is invalid: " + e.getMessage()));
-            }
         }
 
         private Stream<String> hosts() {

@@ -207,6 +207,7 @@ public record ApplicationRoutes(
                 }
             }
         }
+        paths.addAll(ClosedClaims.of(application, paths));
         return new ApplicationRoutes(
                 application.getMetadata().getNamespace(),
                 application.getMetadata().getName(),

@@ -8,6 +8,7 @@ import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.PodCondition;
 import io.fabric8.kubernetes.api.model.PodConditionBuilder;
 import io.fabric8.kubernetes.api.model.PodSpecBuilder;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,6 +20,7 @@ import net.statemesh.api.application.ApplicationSpec;
 import net.statemesh.api.application.ApplicationStatus;
 import net.statemesh.api.application.ContainerSpec;
 import net.statemesh.api.application.Entrypoint;
+import net.statemesh.api.ingress.Branch;
 import org.junit.jupiter.api.Test;
 
 class ApplicationRoutesTest {
@@ -44,6 +46,30 @@ class ApplicationRoutesTest {
         assertThat(routes.alive()).extracting(Endpoint::replica).containsExactly("ready", "unready");
         assertThat(routes.createdMillis())
                 .isEqualTo(Instant.parse("2026-01-01T00:00:00Z").toEpochMilli());
+    }
+
+    @Test
+    void closedPathsAreRefusedAndOthersAreServed() {
+        String closed = Branch.write(List.of(Branch.refusedBelow("/admin/.*", "the quota is exhausted")));
+
+        assertThat(isRefused(closed, "/admin/users")).isTrue();
+        assertThat(isRefused(closed, "/shop")).isFalse();
+    }
+
+    @Test
+    void unreadableClosedPathsCloseTheHost() {
+        assertThat(isRefused("[{", "/shop")).isTrue();
+    }
+
+    private static boolean isRefused(String closedPaths, String path) {
+        Application application = application(List.of(GENERATED), Entrypoint.toPort(80));
+        application.getMetadata().setAnnotations(Map.of(Annotations.BRANCHES, closedPaths));
+        RouteLedger ledger = new RouteLedger();
+        ledger.put(routes(application, List.of(pod("a", "10.64.1.2", "Running", true, false))));
+        return ledger.table()
+                .find(GENERATED)
+                .find(path.getBytes(StandardCharsets.US_ASCII), 0, path.length())
+                .isRefused();
     }
 
     @Test

@@ -3,6 +3,7 @@ package net.statemesh.zone.ingress;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.networking.v1.Ingress;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -17,6 +18,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import net.statemesh.api.ZoneSettings;
+import net.statemesh.api.application.Application;
 import net.statemesh.api.ingress.IngressClasses;
 import net.statemesh.api.ingress.IngressNames;
 import net.statemesh.daemon.Daemon;
@@ -31,6 +33,7 @@ import net.statemesh.zone.plan.ingress.HostClaims;
 import net.statemesh.zone.plan.ingress.IngressVerdict;
 import net.statemesh.zone.queue.WorkQueue;
 import net.statemesh.zone.queue.Workers;
+import org.jspecify.annotations.Nullable;
 
 /** Keeps an Ingress for each route of the Gateway API that a Gateway of the zone takes, and the status of routes, Gateways and classes. */
 public final class GatewayController implements AutoCloseable {
@@ -64,6 +67,7 @@ public final class GatewayController implements AutoCloseable {
                 .addEventHandler(ChangeHandler.of(
                         changed -> addRoutesIn(changed.getMetadata().getName()), _ -> {}));
         cache.ingresses().addEventHandler(ChangeHandler.of(this::addRoutesBeside, this::addRoutesBeside));
+        cache.applications().addEventHandler(ChangeHandler.comparing(this::applicationChanged, _ -> {}));
         worker = Workers.start("gateway", 1, queue, this::reconcile);
         looks = Daemon.start("gateway-api", Set.of(KubernetesClientException.class), this::look);
     }
@@ -104,12 +108,33 @@ public final class GatewayController implements AutoCloseable {
         addRoutesIn(ingress.getMetadata().getNamespace());
     }
 
+    /** An application must carry closed paths as soon as it has a route's host, and again after a client has removed them. */
+    private void applicationChanged(@Nullable Application before, Application after) {
+        addRoutesClosedIn(after);
+        if (before == null
+                || !hosts(before).equals(hosts(after))
+                || !ClosedPaths.in(before).equals(ClosedPaths.in(after))) {
+            addRoutesIn(after.getMetadata().getNamespace());
+        }
+    }
+
+    private static List<String> hosts(Application application) {
+        return application.getStatus() == null
+                ? List.of()
+                : application.getStatus().hosts();
+    }
+
     private void addRouteOf(Ingress ingress) {
         String namespace = ingress.getMetadata().getNamespace();
         RoutePlan.routeOf(ingress)
                 .ifPresent(route ->
                         queue.add(new Key(route.getKind(), Cache.namespaceKeyFunc(namespace, route.getName()))));
-        ClosedPaths.in(ingress)
+        addRoutesClosedIn(ingress);
+    }
+
+    private void addRoutesClosedIn(HasMetadata carrier) {
+        String namespace = carrier.getMetadata().getNamespace();
+        ClosedPaths.in(carrier)
                 .forEach(paths -> queue.add(new Key(paths.kind(), Cache.namespaceKeyFunc(namespace, paths.route()))));
     }
 
@@ -118,6 +143,7 @@ public final class GatewayController implements AutoCloseable {
         queue.add(new Key(GatewayApi.CLASS, IngressClasses.NAME));
         objects.all().forEach(this::add);
         cache.ingresses().getStore().list().forEach(this::addRouteOf);
+        cache.applications().getStore().list().forEach(this::addRoutesClosedIn);
     }
 
     private void reconcile(Key key) {

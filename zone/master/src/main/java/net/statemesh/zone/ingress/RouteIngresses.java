@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.zone.ingress;
 
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.networking.v1.Ingress;
 import io.fabric8.kubernetes.api.model.networking.v1.IngressRule;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -10,8 +11,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import net.statemesh.api.ConsistentIndex;
 import net.statemesh.api.ZoneSettings;
+import net.statemesh.api.application.Application;
+import net.statemesh.api.domain.CustomDomain;
 import net.statemesh.api.ingress.IngressClasses;
 import net.statemesh.api.ingress.IngressNames;
 import net.statemesh.zone.cache.ZoneCache;
@@ -21,7 +25,7 @@ import net.statemesh.zone.plan.gateway.RoutePlan;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The Ingresses of a namespace during one reconciliation of one of its routes. */
+/** The Ingresses of a namespace, and the applications that share their hosts, during one reconciliation of one of its routes. */
 final class RouteIngresses {
     private static final int FIRST_ERROR_STATUS = 400;
     private static final Set<Integer> STALE_CACHE = Set.of(404, 409);
@@ -31,11 +35,15 @@ final class RouteIngresses {
     private final String kind;
     private final String route;
     private final List<Ingress> all;
+    private final List<Application> applications;
+    private final List<CustomDomain> domains;
 
     RouteIngresses(KubernetesClient client, ZoneCache cache, String namespace, String kind, String route) {
         this.client = client;
         this.kind = kind;
         this.route = route;
+        applications = ConsistentIndex.read(cache.applications().getIndexer(), Cache.NAMESPACE_INDEX, namespace);
+        domains = ConsistentIndex.read(cache.domains().getIndexer(), Cache.NAMESPACE_INDEX, namespace);
         all = ConsistentIndex.read(cache.ingresses().getIndexer(), Cache.NAMESPACE_INDEX, namespace).stream()
                 .sorted(Comparator.comparing(ingress -> ingress.getMetadata().getName()))
                 .toList();
@@ -74,30 +82,53 @@ final class RouteIngresses {
                 .create();
     }
 
-    /** Closes the restricted paths of a refused Ingress in its previous version and in every other Ingress on its hosts. */
+    /** Closes the restricted paths of a refused Ingress in its previous version and in every Ingress and application on its hosts. */
     void closePaths(Ingress refused, ZoneSettings zone) {
         ClosedPaths paths = new ClosedPaths(kind, route);
-        List<String> hosts =
-                refused.getSpec().getRules().stream().map(IngressRule::getHost).toList();
-        updateAll(each -> isGenerated(each)
-                        || (IngressClasses.mayBeOurs(each)
-                                && IngressNames.wanted(each, zone).stream().anyMatch(hosts::contains))
-                ? paths.addTo(each, refused)
-                : paths.removeFrom(each));
+        List<String> hosts = refused.getSpec().getRules().stream()
+                .map(IngressRule::getHost)
+                .flatMap(this::withMirroredHost)
+                .toList();
+        updateAll(
+                all,
+                each -> isGenerated(each)
+                                || (IngressClasses.mayBeOurs(each)
+                                        && IngressNames.wanted(each, zone).stream()
+                                                .anyMatch(hosts::contains))
+                        ? paths.addTo(each, refused)
+                        : paths.removeFrom(each));
+        updateAll(
+                applications,
+                each -> each.getStatus() != null
+                                && each.getStatus().hosts().stream().anyMatch(hosts::contains)
+                        ? paths.addTo(each, refused)
+                        : paths.removeFrom(each));
     }
 
-    /** Returns false if the API server refused to update an Ingress. */
+    /** A custom domain also serves the routes of its application's generated host. */
+    private Stream<String> withMirroredHost(String host) {
+        return Stream.concat(
+                Stream.of(host),
+                domains.stream()
+                        .filter(domain -> domain.verified()
+                                && domain.getMetadata().getName().equals(host))
+                        .flatMap(domain -> Stream.ofNullable(domain.getStatus().provenFor())));
+    }
+
+    /** Returns false if the API server refused an update. */
     boolean reopenPaths() {
-        return updateAll(new ClosedPaths(kind, route)::removeFrom);
+        ClosedPaths paths = new ClosedPaths(kind, route);
+        return updateAll(
+                Stream.<HasMetadata>concat(all.stream(), applications.stream()).toList(), paths::removeFrom);
     }
 
     /** Returns false if an update was refused. That does not keep the others from being written. */
-    private boolean updateAll(UnaryOperator<Ingress> change) {
+    private <T extends HasMetadata> boolean updateAll(List<T> carriers, UnaryOperator<T> change) {
         boolean isComplete = true;
-        for (Ingress before : all) {
-            Ingress after = change.apply(before);
+        for (T before : carriers) {
+            T after = change.apply(before);
             try {
-                if (!after.equals(before)) {
+                if (!after.getMetadata().equals(before.getMetadata())) {
                     client.resource(after).update();
                 }
             } catch (KubernetesClientException e) {
@@ -106,9 +137,10 @@ final class RouteIngresses {
                 }
                 isComplete = false;
                 LOG.warn(
-                        "cannot update the closed paths of {} {} in Ingress {}: {}",
+                        "cannot update the closed paths of {} {} in {} {}: {}",
                         kind,
                         route,
+                        before.getKind(),
                         Cache.metaNamespaceKeyFunc(before),
                         e.getMessage());
             }

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.zone.plan.gateway;
 
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.networking.v1.Ingress;
+import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -17,7 +19,7 @@ import net.statemesh.api.route.RulesJson;
 import net.statemesh.api.validation.RuleValidation;
 
 /**
- * The restricted paths of a route whose Ingress the API server refuses. Existing Ingresses on the route's hosts carry them as refused branches,
+ * The restricted paths of a route whose Ingress the API server refuses. Ingresses and applications on the route's hosts carry them as refused branches,
  * which needs no quota. The reason of such a branch names the route, so the master keeps no state about them.
  *
  * @param kind the kind of the route
@@ -28,15 +30,15 @@ public record ClosedPaths(String kind, String route) {
     private static final Pattern MARK =
             Pattern.compile(REASON + "(" + String.join("|", GatewayApi.ROUTES) + ") '([^']+)'");
 
-    /** The routes whose closed paths an Ingress carries. */
-    public static List<ClosedPaths> in(Ingress carrier) {
+    /** The routes whose closed paths an object carries. */
+    public static List<ClosedPaths> in(HasMetadata carrier) {
         return carriedBy(carrier).stream()
                 .flatMap(branch -> markOf(branch).stream())
                 .distinct()
                 .toList();
     }
 
-    static List<Branch> carriedBy(Ingress carrier) {
+    static List<Branch> carriedBy(HasMetadata carrier) {
         return branches(carrier).stream()
                 .flatMap(List::stream)
                 .filter(branch -> markOf(branch).isPresent())
@@ -44,7 +46,7 @@ public record ClosedPaths(String kind, String route) {
     }
 
     /** Adds the paths that {@code refused}, the route's own Ingress, would have restricted. Returns {@code carrier} if nothing changes. */
-    public Ingress addTo(Ingress carrier, Ingress refused) {
+    public <T extends HasMetadata> T addTo(T carrier, Ingress refused) {
         boolean isGuarded = IngressRules.rulesOf(refused)
                 .filter(rules -> rules.restrictsAccess())
                 .isPresent();
@@ -58,7 +60,7 @@ public record ClosedPaths(String kind, String route) {
     }
 
     /** Returns {@code carrier} if it has none of the route's paths. */
-    public Ingress removeFrom(Ingress carrier) {
+    public <T extends HasMetadata> T removeFrom(T carrier) {
         return replace(carrier, List.of());
     }
 
@@ -78,10 +80,10 @@ public record ClosedPaths(String kind, String route) {
         return REASON + kind + " '" + route + "'";
     }
 
-    private Ingress replace(Ingress carrier, List<Branch> closed) {
+    private <T extends HasMetadata> T replace(T carrier, List<Branch> closed) {
         List<Branch> before = branches(carrier).orElse(null);
         if (before == null) {
-            // Routers already close the hosts of an Ingress whose annotation they cannot read.
+            // Routers already close the hosts of an object whose annotation they cannot read.
             return carrier;
         }
         List<Branch> others = before.stream().filter(branch -> !isOwn(branch)).toList();
@@ -91,11 +93,13 @@ public record ClosedPaths(String kind, String route) {
             return carrier;
         }
         List<Branch> after = concat(others, own);
-        var metadata = carrier.edit().editMetadata().removeFromAnnotations(Annotations.BRANCHES);
+        var metadata = carrier.getMetadata().edit().removeFromAnnotations(Annotations.BRANCHES);
         if (!after.isEmpty()) {
             metadata.addToAnnotations(Annotations.BRANCHES, Branch.write(after));
         }
-        return metadata.endMetadata().build();
+        T changed = Serialization.clone(carrier);
+        changed.setMetadata(metadata.build());
+        return changed;
     }
 
     static List<Branch> concat(List<Branch> first, List<Branch> second) {
@@ -119,8 +123,8 @@ public record ClosedPaths(String kind, String route) {
     }
 
     /** Empty if the annotation is malformed. Its limits are not checked, so that closed paths that exceed them can be removed again. */
-    private static Optional<List<Branch>> branches(Ingress ingress) {
-        String text = Optional.ofNullable(ingress.getMetadata().getAnnotations())
+    private static Optional<List<Branch>> branches(HasMetadata carrier) {
+        String text = Optional.ofNullable(carrier.getMetadata().getAnnotations())
                 .map(annotations -> annotations.get(Annotations.BRANCHES))
                 .orElse("[]");
         try {
