@@ -42,7 +42,9 @@ final class ApiFailures {
                         who.server() + " does not accept the credentials of '" + who.user()
                                 + "': they are invalid, expired or revoked.",
                         message.isEmpty() || message.equals("Unauthorized") ? List.of() : List.of(message),
-                        "ask the zone administrator for new credentials, then run statemesh login");
+                        who.user().startsWith("token:")
+                                ? "ask the project's owner for a new token from statemesh tokens create"
+                                : "ask the zone administrator for new credentials, then run statemesh login");
             case 403 -> forbidden(message, who);
             case 404 -> notFound(message, body, path);
             case 409 ->

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import net.statemesh.api.ApiGroup;
 import net.statemesh.api.Hostnames;
@@ -97,7 +98,8 @@ public final class CreateProject implements Callable<Integer> {
         ObjectNode manifest = manifest();
         validate(manifest);
         try (ApiClient api = session.api()) {
-            boolean there = api.find(ApiPaths.project(name)).isPresent();
+            Optional<JsonNode> before = api.find(ApiPaths.project(name));
+            boolean there = before.isPresent();
             JsonNode written = there && !onlyNew
                     ? api.mergePatch(
                             ApiPaths.project(name),
@@ -107,6 +109,15 @@ public final class CreateProject implements Callable<Integer> {
                 written = new ProjectWait(api).ready(name, wait.timeout());
             }
             session.console().done((there ? "updated  " : "created  ") + "project " + name);
+            if (owner != null) {
+                OwnerWarnings.of(
+                                api,
+                                name,
+                                before.map(project -> project.at("/spec/owner").asText())
+                                        .orElse(""),
+                                owner)
+                        .forEach(warning -> session.console().progress("  ! " + warning));
+            }
             if (use) {
                 ZoneContext.useProject(session.environment().home(), name);
                 session.console().done("current  project " + name);

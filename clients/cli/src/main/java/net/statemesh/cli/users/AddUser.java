@@ -95,6 +95,13 @@ public final class AddUser implements Callable<Integer> {
                     publicAuthority,
                     issued.expires(),
                     issued.bearer()));
+            List<String> owned = users.find(name).map(Users.User::projects).orElse(List.of());
+            session.console()
+                    .progress(
+                            owned.isEmpty()
+                                    ? "  Give the user a project: statemesh projects create PROJECT --owner " + name
+                                    : "  ! These projects already have the owner '" + name
+                                            + "', so the new user controls them: " + String.join(", ", owned));
         }
         return 0;
     }
@@ -114,7 +121,6 @@ public final class AddUser implements Callable<Integer> {
         Console console = session.console();
         console.done("added    user " + name + ", valid until " + credentials.expires());
         console.progress("  The credentials are shown only once. The user passes them to: statemesh login");
-        console.progress("  Give the user a project: statemesh projects create PROJECT --owner " + name);
         ObjectNode document = JsonNodeFactory.instance
                 .objectNode()
                 .put("name", name)

@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.cli.projects;
+
+import java.util.ArrayList;
+import java.util.List;
+import net.statemesh.api.access.UserNames;
+import net.statemesh.api.error.StateMeshException;
+import net.statemesh.cli.client.ApiClient;
+import net.statemesh.cli.client.ClientErrors;
+
+/** What an administrator must know after setting a project's owner. An unknown name is not an error, because it can be that of a certificate. */
+final class OwnerWarnings {
+    private OwnerWarnings() {}
+
+    /** @param previous empty if the project had no owner */
+    static List<String> of(ApiClient api, String project, String previous, String owner) {
+        List<String> warnings = new ArrayList<>();
+        if (!owner.startsWith("0x") && isUnknown(api, owner)) {
+            warnings.add("The zone has no user '" + owner
+                    + "'. Unless a certificate has that name, check the spelling or run: statemesh users add " + owner);
+        }
+        if (!previous.isEmpty() && !previous.equals(owner)) {
+            warnings.add("Deploy tokens and service accounts that '" + previous
+                    + "' created stay valid. To review the tokens, run: statemesh tokens list --project " + project);
+        }
+        return warnings;
+    }
+
+    private static boolean isUnknown(ApiClient api, String user) {
+        try {
+            return api.list("/api/v1/namespaces/" + UserNames.NAMESPACE + "/serviceaccounts").stream()
+                    .noneMatch(account -> account.at("/metadata/name").asText().equals(user));
+        } catch (StateMeshException e) {
+            if (e.code().equals(ClientErrors.FORBIDDEN)) {
+                return false;
+            }
+            throw e;
+        }
+    }
+}
