@@ -14,6 +14,7 @@ import java.util.Optional;
 import net.statemesh.api.ApiGroup;
 import net.statemesh.api.ZoneSettings;
 import net.statemesh.api.application.ApplicationSpec;
+import net.statemesh.api.application.LostGuards;
 import net.statemesh.api.application.Phase;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.api.validation.ApplicationValidation;
@@ -231,12 +232,25 @@ final class Deployment {
             console.progress(ready.name() + "  project " + applications.project() + "  "
                     + (mode.dryRun() ? "would be " : "") + plan.kind().name().toLowerCase(Locale.ROOT));
             plan.changes().forEach(line -> console.progress("    " + line));
+            ready.before()
+                    .ifPresent(
+                            before -> warnOfLostGuards(before, ready.whole() ? ready.manifest() : written.getLast()));
         }
         List<Outcome> outcomes = new ArrayList<>();
         for (int i = 0; i < all.size(); i++) {
             outcomes.add(outcome(all.get(i), written.get(i)));
         }
         return outcomes;
+    }
+
+    private void warnOfLostGuards(JsonNode specBefore, JsonNode application) {
+        ApplicationSpec before =
+                Statuses.spec(JsonNodeFactory.instance.objectNode().set("spec", specBefore));
+        for (String path : LostGuards.between(
+                before.entrypoints(), Statuses.spec(application).entrypoints())) {
+            console.progress("  ! This change removes the guard of " + path
+                    + ", so that it needs no password, client certificate or allowed address.");
+        }
     }
 
     /** Server-side apply keeps fields that other commands have set, so a whole spec may need a patch that removes them. */
@@ -331,8 +345,7 @@ final class Deployment {
         if (flags.port != null && flags.port != listensOn) {
             throw new StateMeshException(
                     CliErrors.USAGE,
-                    "--port is '" + flags.port + "': accepted for web pages is " + StaticSite.PORT
-                            + ", where their server listens.",
+                    "--port is '" + flags.port + "': a static site uses port " + StaticSite.PORT + ".",
                     List.of(),
                     List.of("statemesh apps deploy " + name + " --path DIR"));
         }

@@ -88,6 +88,26 @@ class UserCommandsTest extends EndToEndFixture {
     }
 
     @Test
+    void administratorIsWarnedOfAccessThatANameCarries() {
+        add("fay", "notes");
+        assertThat(run("projects", "create", "notes", "--owner", "fay").err()).doesNotContain("!");
+
+        assertThat(run("projects", "create", "notes", "--owner", "gus").err())
+                .contains("no user 'gus'", "that 'fay' created stay valid");
+        assertThat(run("users", "add", "gus").err()).contains("the new user controls them: notes");
+    }
+
+    @Test
+    void ownerIsWarnedWhenARollbackRemovesAGuard() {
+        ok(login(add("hal", "staff")));
+        ok(user("deploy", "web", "--image", "web:1", "--port", "8080"));
+        assertThat(user("deploy", "web", "--rule", "allowFrom=[192.0.2.0/24]").err())
+                .doesNotContain("guard");
+
+        assertThat(user("apps", "rollback", "web").err()).contains("removes the guard of /,");
+    }
+
+    @Test
     void ownersTokenShowsAndRollsBackItsApplicationAndSeesNoOtherRelease() {
         ok(login(add("dora", "news")));
         ok(user("deploy", "other", "--image", "other:1"));

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import net.statemesh.api.application.ApplicationStatus;
 import net.statemesh.api.application.CurrentRelease;
+import net.statemesh.api.application.LostGuards;
 import net.statemesh.api.application.Release;
 import net.statemesh.api.application.ReleaseFailure;
 import net.statemesh.api.application.ReleaseState;
@@ -91,7 +92,7 @@ record ReleasePlan(
             Optional<Release> fallback =
                     next.servedAt() != null || !seen.application().getSpec().automaticRollback()
                             ? Optional.empty()
-                            : history.fallback(release);
+                            : history.fallback(release).filter(this::keepsGuards);
             if (fallback.isPresent() && command.holds()) {
                 // it has a time limit of its own
                 return command.hasFailed() && next.failure() != null
@@ -107,6 +108,14 @@ record ReleasePlan(
                 return steady(actions, next, number(fallback.get()), rule.recheckAfter());
             }
             return steady(actions, next, null, null);
+        }
+
+        /** Only the owner may open a guarded path, so the master does not return to a release that lacks the guard. */
+        private boolean keepsGuards(Release fallback) {
+            return LostGuards.between(
+                            release.getSpec().template().entrypoints(),
+                            fallback.getSpec().template().entrypoints())
+                    .isEmpty();
         }
 
         /** The spec was not put back yet when the master ended. */

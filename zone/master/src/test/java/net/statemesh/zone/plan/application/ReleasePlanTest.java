@@ -16,6 +16,7 @@ import net.statemesh.api.application.Phase;
 import net.statemesh.api.application.Release;
 import net.statemesh.api.application.ReleaseFailure;
 import net.statemesh.api.application.ReleaseState;
+import net.statemesh.api.route.RulesJson;
 import org.junit.jupiter.api.Test;
 
 class ReleasePlanTest {
@@ -211,6 +212,21 @@ class ReleasePlanTest {
                 .build());
         zone.step();
         crash(2, 5);
+        assertThat(zone.step().rollsBack()).isFalse();
+        assertThat(current().failure()).isNotNull();
+    }
+
+    @Test
+    void releaseThatAddsAGuardIsNotRolledBack() {
+        serve();
+        zone.spec(zone.application.getSpec().toBuilder()
+                .entrypoints(
+                        List.of(Entrypoint.toPort(8080).withRules(RulesJson.read("{allowFrom: ['192.0.2.0/24']}"))))
+                .containers(List.of(ContainerSpec.of("web", "shop:2").withPorts(Fixture.WEB.ports())))
+                .build());
+        zone.step();
+        crash(2, 5);
+
         assertThat(zone.step().rollsBack()).isFalse();
         assertThat(current().failure()).isNotNull();
     }

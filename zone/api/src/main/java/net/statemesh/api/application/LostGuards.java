@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.api.application;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Finds the paths that a change of entrypoints opens to all clients. */
+public final class LostGuards {
+    private LostGuards() {}
+
+    /** Returns the paths or ports that have a guard in {@code before}, and that {@code after} serves without one. */
+    public static List<String> between(List<Entrypoint> before, List<Entrypoint> after) {
+        return Stream.concat(before.stream(), after.stream())
+                .filter(place ->
+                        serving(before, place).filter(LostGuards::isGuarded).isPresent())
+                .filter(place ->
+                        serving(after, place).filter(each -> !isGuarded(each)).isPresent())
+                .map(LostGuards::describe)
+                .distinct()
+                .toList();
+    }
+
+    /** An exact path never serves all of a prefix, so only a prefix can stand in for one. */
+    private static Optional<Entrypoint> serving(List<Entrypoint> entrypoints, Entrypoint place) {
+        return entrypoints.stream()
+                .filter(each -> each.collidesWith(place) || encloses(each, place))
+                .max(Comparator.<Entrypoint, Boolean>comparing(place::collidesWith)
+                        .thenComparingInt(each -> each.path().length()));
+    }
+
+    private static boolean encloses(Entrypoint outer, Entrypoint inner) {
+        return outer.speaks() == Entrypoint.Protocol.HTTP
+                && inner.speaks() == Entrypoint.Protocol.HTTP
+                && outer.pathType() == Entrypoint.PathType.PREFIX
+                && Objects.equals(outer.host(), inner.host())
+                && outer.covers(inner.path());
+    }
+
+    private static boolean isGuarded(Entrypoint entrypoint) {
+        return entrypoint.rules() != null && entrypoint.rules().restrictsAccess();
+    }
+
+    private static String describe(Entrypoint place) {
+        return place.speaks() == Entrypoint.Protocol.HTTP
+                ? Objects.requireNonNullElse(place.host(), "") + place.path()
+                : place.speaks().word() + " port " + place.port();
+    }
+}

@@ -1,0 +1,42 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.api.application;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.stream.Stream;
+import net.statemesh.api.route.RulesJson;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class LostGuardsTest {
+    /** {@code !} marks a guarded path, and {@code =} an exact one. */
+    @ParameterizedTest
+    @CsvSource({
+        "/!, /, /",
+        "/ /admin!, /, /admin",
+        "/ /admin!, / /admin=!, /admin",
+        "/!, /! /health, /health",
+        "/ /admin!, / /admin!, ''",
+        "/ /admin!, /!, ''",
+        "/! /health, /! /health, ''",
+        "/adm /admin!, /adm, ''",
+        "/, /!, ''"
+    })
+    void pathIsLostOnlyIfItIsServedWithoutItsGuard(String before, String after, String lost) {
+        assertThat(String.join(" ", LostGuards.between(entrypoints(before), entrypoints(after))))
+                .isEqualTo(lost);
+    }
+
+    private static List<Entrypoint> entrypoints(String paths) {
+        return Stream.of(paths.split(" "))
+                .map(path -> new Entrypoint(
+                                null,
+                                path.replaceAll("[!=]", ""),
+                                path.contains("=") ? Entrypoint.PathType.EXACT : Entrypoint.PathType.PREFIX,
+                                80)
+                        .withRules(RulesJson.read(
+                                path.contains("!") ? "{allowFrom: ['192.0.2.0/24']}" : "{allowFrom: []}")))
+                .toList();
+    }
+}
