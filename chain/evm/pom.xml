@@ -10,7 +10,7 @@
   </parent>
   <artifactId>evm</artifactId>
   <name>evm</name>
-  <description>Ethereum's execution at the Cancun level: transactions, interpreter, state tries, precompiles</description>
+  <description>Ethereum's execution from Cancun to Osaka: transactions, interpreter, state tries, precompiles</description>
 
   <properties>
     <test.jvm/>

@@ -16,6 +16,7 @@ import net.statemesh.evm.transaction.SenderChecks;
 import net.statemesh.evm.transaction.Transaction;
 import net.statemesh.evm.type.Address;
 import net.statemesh.evm.type.Bytes;
+import net.statemesh.evm.type.Fork;
 import net.statemesh.evm.type.Word;
 import org.jspecify.annotations.Nullable;
 
@@ -50,8 +51,8 @@ public final class Training {
         Precompiles precompiles = EthereumPrecompiles.cancun();
         long nonce = 0;
         for (int number = 1; number <= blocks; number++) {
-            BlockContext block =
-                    new BlockContext(number, number, SENDER, 1L << 40, Word.ONE, Word.ONE, Word.ONE, 1, Word::of);
+            BlockContext block = new BlockContext(
+                    number, number, SENDER, 1L << 40, Word.ONE, Word.ONE, Word.ONE, 1, Word::of, Fork.OSAKA);
             Journal journal = new Journal(world);
             TransactionExecutor executor = new TransactionExecutor(journal, block, CHECKS, precompiles, codes, tracer);
             for (int i = 0; i < TRANSACTIONS_PER_BLOCK; i++) {

@@ -2,6 +2,8 @@
 package net.statemesh.evm;
 
 import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import net.statemesh.evm.interpreter.BlockContext;
 import net.statemesh.evm.interpreter.CallResult;
@@ -13,8 +15,10 @@ import net.statemesh.evm.interpreter.Tracer;
 import net.statemesh.evm.interpreter.TransactionContext;
 import net.statemesh.evm.precompile.Precompiles;
 import net.statemesh.evm.state.AccountState;
+import net.statemesh.evm.state.Delegation;
 import net.statemesh.evm.state.Journal;
 import net.statemesh.evm.transaction.AccessListEntry;
+import net.statemesh.evm.transaction.Authorization;
 import net.statemesh.evm.transaction.IntrinsicGas;
 import net.statemesh.evm.transaction.InvalidTransactionException;
 import net.statemesh.evm.transaction.Rejection;
@@ -22,6 +26,7 @@ import net.statemesh.evm.transaction.SenderChecks;
 import net.statemesh.evm.transaction.Transaction;
 import net.statemesh.evm.transaction.TransactionType;
 import net.statemesh.evm.type.Address;
+import net.statemesh.evm.type.Fork;
 import net.statemesh.evm.type.Word;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +37,9 @@ public final class TransactionExecutor {
     private final SenderChecks checks;
     private final Precompiles precompiles;
     private final Machine machine;
+    /** Looked up by the first transaction, because every transaction warms them. */
+    private final List<AccountState> precompileAccounts = new ArrayList<>();
+
     private long blockGasLeft;
 
     /** @param tracer hears of everything; null for speed */
@@ -45,7 +53,7 @@ public final class TransactionExecutor {
         this.journal = journal;
         this.block = block;
         this.checks = checks;
-        this.precompiles = precompiles;
+        this.precompiles = precompiles.in(block.fork());
         machine = new Machine(journal, block, precompiles, codes, tracer);
         blockGasLeft = block.gasLimit();
     }
@@ -75,6 +83,7 @@ public final class TransactionExecutor {
 
     private TransactionResult execute(Transaction transaction, Address senderAddress, boolean isQuestion)
             throws InvalidTransactionException {
+        SenderChecks.checkFork(transaction, block.fork());
         AccountState sender = journal.account(senderAddress);
         Word gasPrice = gasPrice(transaction);
         checkBlock(transaction);
@@ -84,6 +93,7 @@ public final class TransactionExecutor {
         checkFunds(transaction, sender);
         payUpFront(transaction, sender, gasPrice);
         warmUp(transaction, sender);
+        long refund = authorize(transaction.authorizations());
         long gas = transaction.gasLimit() - IntrinsicGas.of(transaction);
         CallResult call = machine.run(
                 new Message(
@@ -96,8 +106,10 @@ public final class TransactionExecutor {
                 new TransactionContext(senderAddress, gasPrice, transaction.blobHashes()));
         long used = transaction.gasLimit() - call.gasLeft();
         if (call.isSuccess()) {
-            used -= Math.min(call.refund(), used / GasSchedule.REFUND_QUOTIENT);
+            refund += call.refund();
         }
+        used -= Math.min(refund, used / GasSchedule.REFUND_QUOTIENT);
+        used = Math.max(used, IntrinsicGas.floor(transaction, block.fork()));
         settle(transaction, sender, gasPrice, used);
         journal.endTransaction();
         blockGasLeft -= used;
@@ -133,7 +145,7 @@ public final class TransactionExecutor {
         }
     }
 
-    private static void checkSender(Transaction transaction, AccountState sender) throws InvalidTransactionException {
+    private void checkSender(Transaction transaction, AccountState sender) throws InvalidTransactionException {
         int order = Long.compareUnsigned(transaction.nonce(), sender.nonce());
         if (order != 0) {
             throw rejected(
@@ -141,7 +153,7 @@ public final class TransactionExecutor {
                     "the nonce is " + Long.toUnsignedString(transaction.nonce()) + "; the next of " + sender.address()
                             + " is " + Long.toUnsignedString(sender.nonce()));
         }
-        if (sender.hasCode()) {
+        if (isContract(sender)) {
             throw rejected(
                     Rejection.SENDER_HAS_CODE, sender.address() + " is a contract, which sends nothing (EIP-3607)");
         }
@@ -171,7 +183,12 @@ public final class TransactionExecutor {
         if (to.isPresent()) {
             journal.warm(journal.account(to.get()));
         }
-        precompiles.addresses().forEach(address -> journal.warm(journal.account(address)));
+        if (precompileAccounts.isEmpty()) {
+            precompiles.addresses().forEach(address -> precompileAccounts.add(journal.account(address)));
+        }
+        for (AccountState precompile : precompileAccounts) {
+            journal.warm(precompile);
+        }
         long[] key = new long[Word.LIMBS];
         for (AccessListEntry entry : transaction.accessList()) {
             AccountState account = journal.account(entry.address());
@@ -181,6 +198,31 @@ public final class TransactionExecutor {
                 journal.warmSlot(account, journal.slot(account, key, 0));
             }
         }
+    }
+
+    /** An account that delegates has code, but its key still controls it. */
+    private boolean isContract(AccountState account) {
+        return account.hasCode()
+                && !(block.fork().includes(Fork.OSAKA) && Delegation.target(journal.code(account)) != null);
+    }
+
+    /** Applies the valid authorizations and returns their refund. Both stay if the transaction fails (EIP-7702). */
+    private long authorize(List<Authorization> authorizations) {
+        long refund = 0;
+        for (Authorization authorization : authorizations) {
+            Optional<Address> signer = checks.authority(authorization);
+            if (signer.isEmpty()) {
+                continue;
+            }
+            AccountState authority = journal.account(signer.get());
+            journal.warm(authority);
+            if (!isContract(authority) && authority.nonce() == authorization.nonce()) {
+                refund += authority.exists() ? GasSchedule.AUTHORIZATION_REFUND : 0;
+                journal.setNonce(authority, authority.nonce() + 1);
+                journal.replaceCode(authority, Delegation.to(authorization.address()));
+            }
+        }
+        return refund;
     }
 
     /** Gives back what was not used and pays the block's maker; the base fee goes nowhere (EIP-1559). */

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.evm.interpreter;
 
+import net.statemesh.evm.type.Word;
+
 /** Comparison, logic and shifts on the stack: top with second, result in the second's place. */
 final class Bitwise {
     private Bitwise() {}
@@ -65,6 +67,13 @@ final class Bitwise {
         s[t - 3] ^= s[t + 1];
         s[t - 2] ^= s[t + 2];
         s[t - 1] ^= s[t + 3];
+    }
+
+    /** CLZ (EIP-7939). */
+    static void countLeadingZeros(long[] s, int t) {
+        int zeros = Word.BYTES * Byte.SIZE - Arithmetic.bitLength(s, t);
+        zero(s, t);
+        s[t] = zeros;
     }
 
     static void not(long[] s, int t) {

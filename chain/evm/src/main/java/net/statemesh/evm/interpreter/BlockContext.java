@@ -3,6 +3,7 @@ package net.statemesh.evm.interpreter;
 
 import java.util.function.LongFunction;
 import net.statemesh.evm.type.Address;
+import net.statemesh.evm.type.Fork;
 import net.statemesh.evm.type.Word;
 
 /**
@@ -24,4 +25,44 @@ public record BlockContext(
         Word prevRandao,
         Word blobBaseFee,
         long chainId,
-        LongFunction<Word> blockHash) {}
+        LongFunction<Word> blockHash,
+        Fork fork) {
+    /** A block under the Cancun rules. */
+    public BlockContext(
+            long number,
+            long timestampSeconds,
+            Address coinbase,
+            long gasLimit,
+            Word baseFee,
+            Word prevRandao,
+            Word blobBaseFee,
+            long chainId,
+            LongFunction<Word> blockHash) {
+        this(
+                number,
+                timestampSeconds,
+                coinbase,
+                gasLimit,
+                baseFee,
+                prevRandao,
+                blobBaseFee,
+                chainId,
+                blockHash,
+                Fork.CANCUN);
+    }
+
+    /** Returns the same block under other rules. */
+    public BlockContext with(Fork rules) {
+        return new BlockContext(
+                number,
+                timestampSeconds,
+                coinbase,
+                gasLimit,
+                baseFee,
+                prevRandao,
+                blobBaseFee,
+                chainId,
+                blockHash,
+                rules);
+    }
+}

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.evm.interpreter;
 
+import java.util.Objects;
 import java.util.Optional;
 import net.statemesh.evm.precompile.Precompile;
 import net.statemesh.evm.state.AccountState;
@@ -28,6 +29,10 @@ final class Calls {
     /** The outermost call. */
     static Exit beginTop(Frame top, Message message, Address to) {
         AccountState target = top.machine.journal().account(to);
+        AccountState delegate = top.machine.delegate(target);
+        if (delegate != null) {
+            top.machine.journal().warm(delegate);
+        }
         top.begin(CallKind.CALL, target, message.sender(), message.value(), message.gas(), false);
         byte[] input = message.input().shared();
         top.setInput(input, 0, input.length);
@@ -69,6 +74,10 @@ final class Calls {
 
     private static long cost(Frame f, CallKind kind, AccountState target, Word value) {
         long cost = OtherAccounts.coldCost(f.machine.journal(), target);
+        AccountState delegate = f.machine.delegate(target);
+        if (delegate != null) {
+            cost += GasSchedule.WARM_ACCESS + OtherAccounts.coldCost(f.machine.journal(), delegate);
+        }
         if (!value.isZero()) {
             cost += GasSchedule.CALL_VALUE;
             if (kind == CallKind.CALL && target.isEmpty()) {
@@ -124,10 +133,11 @@ final class Calls {
         if (precompile != null) {
             return run(callee, precompile);
         }
-        if (!target.hasCode()) {
+        AccountState source = Objects.requireNonNullElse(callee.machine.delegate(target), target);
+        if (!source.hasCode()) {
             return Exit.DONE;
         }
-        callee.setCode(callee.machine.code(target), callee.machine.tracing().steps() != null);
+        callee.setCode(callee.machine.code(source), callee.machine.tracing().steps() != null);
         return Exit.CALLED;
     }
 

@@ -3,6 +3,7 @@ package net.statemesh.evm.interpreter;
 
 import java.util.Arrays;
 import net.statemesh.evm.translation.Program;
+import net.statemesh.evm.type.Fork;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,6 +23,8 @@ final class Code {
     final byte[] bytes;
 
     final int size;
+    /** The analysis and the translation hold for this fork only. */
+    final Fork fork;
     /** One bit a byte of the code: set where a jump may land. */
     final long[] jumpDestinations;
     /** At pc + 1: what the block that begins at or after the instruction at pc needs; see {@link #lacksStack}. */
@@ -38,7 +41,8 @@ final class Code {
     /** Set by whoever translates. */
     volatile @Nullable TranslatedCode translated;
 
-    Code(byte[] code) {
+    Code(byte[] code, Fork fork) {
+        this.fork = fork;
         size = code.length;
         bytes = Arrays.copyOf(code, size + PADDING_BYTES);
         jumpDestinations = new long[size / Long.SIZE + 1];
@@ -56,7 +60,7 @@ final class Code {
     /** Translates the blocks that have run so often, unless they are translated already. Safe beside the thread that runs this code. */
     void translate(int[] runs, int hotRuns) {
         TranslatedCode known = translated;
-        Program program = new Program(bytes, size, jumpDestinations, charges, runs, hotRuns);
+        Program program = new Program(bytes, size, jumpDestinations, charges, runs, hotRuns, fork);
         if (known == null || program.countHot() > known.hotBlocks) {
             translated = TranslatedCode.of(program, charges);
         }
@@ -64,6 +68,11 @@ final class Code {
 
     boolean isJumpDestination(long target) {
         return Long.compareUnsigned(target, size) < 0 && (jumpDestinations[(int) (target >>> 6)] >>> target & 1) != 0;
+    }
+
+    /** The same for the stack item at {@code at}. */
+    boolean isJumpDestination(long[] s, int at) {
+        return (s[at + 1] | s[at + 2] | s[at + 3]) == 0 && isJumpDestination(s[at]);
     }
 
     static long gas(long charge) {
@@ -86,7 +95,7 @@ final class Code {
         boolean isDead = false;
         int pc = 0;
         while (pc < size) {
-            int opcode = bytes[pc] & 0xff;
+            int opcode = Opcode.in(fork, bytes[pc] & 0xff);
             if (opcode == Opcode.JUMPDEST) {
                 jumpDestinations[pc >>> 6] |= 1L << pc;
                 if (!isDead) {

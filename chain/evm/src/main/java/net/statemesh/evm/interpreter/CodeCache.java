@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 import net.statemesh.evm.crypto.RecentHashes;
 import net.statemesh.evm.type.Bytes;
+import net.statemesh.evm.type.Fork;
 import net.statemesh.evm.type.Word;
 import org.jspecify.annotations.Nullable;
 
@@ -52,10 +53,11 @@ public final class CodeCache {
         return hashes;
     }
 
-    Code get(Word codeHash, Bytes code) {
+    Code get(Word codeHash, Bytes code, Fork fork) {
         Code known = codes.get(codeHash);
-        if (known == null) {
-            known = new Code(code.shared());
+        if (known == null || known.fork != fork) {
+            usedBytes -= known == null ? 0 : known.countedBytes;
+            known = new Code(code.shared(), fork);
             codes.put(codeHash, known);
             known.translateAtGas = rule.gasPerByte() * known.size;
             translateIfHot(known);

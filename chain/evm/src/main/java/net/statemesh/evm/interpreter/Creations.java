@@ -85,7 +85,9 @@ public final class Creations {
         journal.create(created);
         journal.transfer(journal.account(callee.caller), created, callee.value);
         callee.setInput(Frame.NO_BYTES, 0, 0);
-        callee.setCode(new Code(initCode.shared()), callee.machine.tracing().steps() != null);
+        callee.setCode(
+                new Code(initCode.shared(), callee.machine.block().fork()),
+                callee.machine.tracing().steps() != null);
         return Exit.CALLED;
     }
 

@@ -5,6 +5,7 @@ import java.util.Arrays;
 import net.statemesh.evm.state.AccountState;
 import net.statemesh.evm.type.Address;
 import net.statemesh.evm.type.Bytes;
+import net.statemesh.evm.type.Fork;
 import net.statemesh.evm.type.Word;
 import org.jspecify.annotations.Nullable;
 
@@ -14,7 +15,7 @@ final class Frame {
     static final int STACK_LONGS = MAX_STACK_ITEMS * Word.LIMBS;
     static final byte[] NO_BYTES = {};
 
-    private static final Code NO_CODE = new Code(NO_BYTES);
+    private static final Code NO_CODE = new Code(NO_BYTES, Fork.CANCUN);
 
     final Machine machine;
     final int depth;

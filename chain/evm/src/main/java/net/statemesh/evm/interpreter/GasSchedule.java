@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.evm.interpreter;
 
-/** Gas costs at the Cancun level. Source: yellow paper, appendix G, and the EIPs named. */
+/** Gas costs. Source: yellow paper, appendix G, and the EIPs named. */
 public final class GasSchedule {
     public static final long TRANSACTION = 21_000;
     public static final long CREATE = 32_000;
@@ -18,6 +18,14 @@ public final class GasSchedule {
     public static final long CODE_DEPOSIT_BYTE = 200;
     /** EIP-3529: at most this part of the gas used is refunded. */
     public static final long REFUND_QUOTIENT = 5;
+    /** EIP-7623: the least that a byte of data costs, however little the transaction executes. */
+    public static final long FLOOR_ZERO_BYTE = 10;
+
+    public static final long FLOOR_BYTE = 40;
+    /** EIP-7702: the cost of an authorization, and the refund if its account exists already. */
+    public static final long AUTHORIZATION = 25_000;
+
+    public static final long AUTHORIZATION_REFUND = 12_500;
 
     /** EIP-2929: WARM is part of an instruction's static cost, the rest is charged at the first access. */
     static final long WARM_ACCESS = 100;

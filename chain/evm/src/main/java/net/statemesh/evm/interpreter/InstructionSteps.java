@@ -29,6 +29,9 @@ final class InstructionSteps implements Tracer.Step {
         this.sp = sp;
         this.gas = gas;
         tracer.step(this);
+        if (Opcode.in(frame.code.fork, opcode) == Opcode.INVALID) {
+            return gas;
+        }
         int items = sp / Word.LIMBS;
         if (items < Opcode.takes(opcode)) {
             return frame.refuse(HaltReason.STACK_UNDERFLOW);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.evm.interpreter;
 
+import net.statemesh.evm.type.Fork;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -100,6 +101,12 @@ final class Interpreter {
                     case Opcode.SHL -> Bitwise.shiftLeft(s, sp -= 4);
                     case Opcode.SHR -> Bitwise.shiftRight(s, sp -= 4);
                     case Opcode.SAR -> Bitwise.shiftRightSigned(s, sp -= 4);
+                    case Opcode.CLZ -> {
+                        if (!f.code.fork.includes(Fork.OSAKA)) {
+                            return f.halted(HaltReason.INVALID_OPCODE);
+                        }
+                        Bitwise.countLeadingZeros(s, sp - 4);
+                    }
                     case Opcode.KECCAK256 -> {
                         sp -= 4;
                         gas = MemoryInstructions.keccak(f, s, sp, gas);
@@ -200,7 +207,7 @@ final class Interpreter {
                     }
                     case Opcode.JUMP -> {
                         sp -= 4;
-                        if (!isTarget(f.code, s, sp)) {
+                        if (!f.code.isJumpDestination(s, sp)) {
                             return f.halted(HaltReason.INVALID_JUMP);
                         }
                         pc = (int) s[sp];
@@ -214,7 +221,7 @@ final class Interpreter {
                         if (Bitwise.isZero(s, sp)) {
                             continue nextBlock;
                         }
-                        if (!isTarget(f.code, s, sp + 4)) {
+                        if (!f.code.isJumpDestination(s, sp + 4)) {
                             return f.halted(HaltReason.INVALID_JUMP);
                         }
                         pc = (int) s[sp + 4];
@@ -366,10 +373,6 @@ final class Interpreter {
                 pc++;
             }
         }
-    }
-
-    private static boolean isTarget(Code code, long[] s, int at) {
-        return (s[at + 1] | s[at + 2] | s[at + 3]) == 0 && code.isJumpDestination(s[at]);
     }
 
     private static void push(long[] s, int at, long value) {

@@ -7,10 +7,12 @@ import java.util.Optional;
 import net.statemesh.evm.crypto.RecentHashes;
 import net.statemesh.evm.precompile.Precompiles;
 import net.statemesh.evm.state.AccountState;
+import net.statemesh.evm.state.Delegation;
 import net.statemesh.evm.state.Journal;
 import net.statemesh.evm.state.Log;
 import net.statemesh.evm.type.Address;
 import net.statemesh.evm.type.Bytes;
+import net.statemesh.evm.type.Fork;
 import net.statemesh.evm.type.Word;
 import org.jspecify.annotations.Nullable;
 
@@ -41,7 +43,7 @@ public final class Machine {
             Journal journal, BlockContext block, Precompiles precompiles, CodeCache codes, @Nullable Tracer tracer) {
         this.journal = journal;
         this.block = block;
-        this.precompiles = precompiles;
+        this.precompiles = precompiles.in(block.fork());
         this.codes = codes;
         tracing = new CallTracing(this, tracer);
         runner = new BlockRunner(codes);
@@ -138,7 +140,14 @@ public final class Machine {
     }
 
     Code code(AccountState account) {
-        return codes.get(account.codeHash(), journal.code(account));
+        return codes.get(account.codeHash(), journal.code(account), block.fork());
+    }
+
+    /** Returns the account whose code runs in place of this one's (EIP-7702), or null if there is no delegation. */
+    @Nullable
+    AccountState delegate(AccountState account) {
+        Address delegate = block.fork().includes(Fork.OSAKA) ? Delegation.target(journal.code(account)) : null;
+        return delegate == null ? null : journal.account(delegate);
     }
 
     Journal journal() {

@@ -2,6 +2,7 @@
 package net.statemesh.evm.interpreter;
 
 import java.util.Arrays;
+import net.statemesh.evm.type.Fork;
 
 /**
  * The instructions: their bytes, names, static gas, and how many items they take from and leave on the stack. Dynamic gas (memory, cold
@@ -34,6 +35,7 @@ public final class Opcode {
     public static final int SHL = 0x1b;
     public static final int SHR = 0x1c;
     public static final int SAR = 0x1d;
+    public static final int CLZ = 0x1e;
     public static final int KECCAK256 = 0x20;
     public static final int ADDRESS = 0x30;
     public static final int BALANCE = 0x31;
@@ -130,6 +132,12 @@ public final class Opcode {
         return NAMES[opcode];
     }
 
+    /** Returns the opcode as a fork executes it: {@link #INVALID} for an instruction that a later fork introduces. */
+    public static int in(Fork fork, int opcode) {
+        return opcode == CLZ && !fork.includes(Fork.OSAKA) ? INVALID : opcode;
+    }
+
+    /** Returns whether the newest fork has this instruction. */
     public static boolean isDefined(int opcode) {
         return opcode == INVALID || !NAMES[opcode].equals(UNDEFINED);
     }
@@ -180,6 +188,7 @@ public final class Opcode {
         define(SHL, "SHL", 3, 2, 1);
         define(SHR, "SHR", 3, 2, 1);
         define(SAR, "SAR", 3, 2, 1);
+        define(CLZ, "CLZ", 5, 1, 1);
         define(KECCAK256, "KECCAK256", 30, 2, 1);
     }
 

@@ -67,6 +67,7 @@ final class StackInstructions {
             case Opcode.SHL -> Bitwise.shiftLeft(s, t);
             case Opcode.SHR -> Bitwise.shiftRight(s, t);
             case Opcode.SAR -> Bitwise.shiftRightSigned(s, t);
+            case Opcode.CLZ -> Bitwise.countLeadingZeros(s, t);
             default -> {
                 long left = gas - GasSchedule.EXPONENT_BYTE * ((Arithmetic.bitLength(s, t - 4) + 7) >>> 3);
                 if (left >= 0) {

@@ -4,13 +4,24 @@ package net.statemesh.evm.precompile;
 import java.math.BigInteger;
 import java.util.Optional;
 import net.statemesh.evm.type.Bytes;
+import net.statemesh.evm.type.Fork;
 import net.statemesh.evm.type.Word;
 
-/** Address 5, EIP-198 as EIP-2565 prices it. Input: lengths of base, exponent and modulus as words, then the three numbers. */
+/** Address 5, EIP-198 as EIP-2565 prices it, or EIP-7883 from Osaka on. Input: lengths of base, exponent and modulus as words, then the three numbers. */
 final class ModularPower implements Precompile {
     private static final long MIN_GAS = 200;
     private static final BigInteger GAS_QUOTIENT = BigInteger.valueOf(3);
     private static final int NUMBERS_AT = 3 * Word.BYTES;
+    private static final long OSAKA_MIN_GAS = 500;
+    private static final long OSAKA_MIN_COMPLEXITY = 16;
+    /** EIP-7823. */
+    private static final BigInteger OSAKA_MAX_BYTES = BigInteger.valueOf(1024);
+
+    private final boolean isOsaka;
+
+    ModularPower(Fork fork) {
+        isOsaka = fork.includes(Fork.OSAKA);
+    }
 
     @Override
     public long gas(Bytes input) {
@@ -20,12 +31,20 @@ final class ModularPower implements Precompile {
         BigInteger words =
                 baseLength.max(modulusLength).add(BigInteger.valueOf(7)).shiftRight(3);
         BigInteger iterations = iterations(input, baseLength, exponentLength).max(BigInteger.ONE);
+        if (isOsaka) {
+            if (baseLength.max(exponentLength).max(modulusLength).compareTo(OSAKA_MAX_BYTES) > 0) {
+                return Long.MAX_VALUE;
+            }
+            long limbs = words.longValue();
+            long complexity = limbs <= Word.LIMBS ? OSAKA_MIN_COMPLEXITY : 2 * limbs * limbs;
+            return Math.max(OSAKA_MIN_GAS, complexity * iterations.longValue());
+        }
         BigInteger gas = words.multiply(words).multiply(iterations).divide(GAS_QUOTIENT);
         return gas.bitLength() >= Long.SIZE ? Long.MAX_VALUE : Math.max(MIN_GAS, gas.longValue());
     }
 
     /** The exponent's length in bits, about; of long ones, only the first 32 bytes are looked at. */
-    private static BigInteger iterations(Bytes input, BigInteger baseLength, BigInteger exponentLength) {
+    private BigInteger iterations(Bytes input, BigInteger baseLength, BigInteger exponentLength) {
         BigInteger offset = baseLength.add(BigInteger.valueOf(NUMBERS_AT));
         int headLength = exponentLength.min(BigInteger.valueOf(Word.BYTES)).intValue();
         BigInteger head = offset.bitLength() >= Integer.SIZE
@@ -34,7 +53,7 @@ final class ModularPower implements Precompile {
         BigInteger headBits = BigInteger.valueOf(Math.max(0, head.bitLength() - 1));
         BigInteger rest =
                 exponentLength.subtract(BigInteger.valueOf(Word.BYTES)).max(BigInteger.ZERO);
-        return rest.shiftLeft(3).add(headBits);
+        return rest.shiftLeft(isOsaka ? 4 : 3).add(headBits);
     }
 
     @Override

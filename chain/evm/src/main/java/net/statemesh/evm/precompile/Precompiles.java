@@ -5,11 +5,13 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import net.statemesh.evm.type.Address;
+import net.statemesh.evm.type.Fork;
 import org.jspecify.annotations.Nullable;
 
 /** Which addresses are precompiles. */
 public final class Precompiles {
     private final Map<Address, Precompile> byAddress;
+    private volatile @Nullable Precompiles osaka;
 
     private Precompiles(Map<Address, Precompile> byAddress) {
         this.byAddress = byAddress;
@@ -24,6 +26,19 @@ public final class Precompiles {
         Map<Address, Precompile> more = new HashMap<>(byAddress);
         more.put(address, precompile);
         return new Precompiles(Map.copyOf(more));
+    }
+
+    /** Returns these precompiles with those that the forks after Cancun, up to {@code fork}, add or replace. */
+    public Precompiles in(Fork fork) {
+        if (!fork.includes(Fork.OSAKA)) {
+            return this;
+        }
+        Precompiles known = osaka;
+        if (known == null) {
+            known = EthereumPrecompiles.withOsaka(this);
+            osaka = known;
+        }
+        return known;
     }
 
     public @Nullable Precompile at(Address address) {

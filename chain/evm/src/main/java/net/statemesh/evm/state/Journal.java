@@ -119,9 +119,17 @@ public final class Journal {
             return;
         }
         changes.add(Kind.CODE, account);
+        replaceCode(account, code);
+    }
+
+    /** Replaces the code of an existing account between calls. {@link #revertTo} does not undo this. */
+    public void replaceCode(AccountState account, Bytes code) {
         account.code = code;
         account.codeHash = Keccak256.hash(code.shared());
-        newCode.put(account.codeHash, code);
+        if (!code.isEmpty()) {
+            newCode.put(account.codeHash, code);
+        }
+        list(account);
     }
 
     /** An empty account that was touched is removed at the end of the transaction (EIP-161). */

@@ -2,6 +2,7 @@
 package net.statemesh.evm.transaction;
 
 import net.statemesh.evm.interpreter.GasSchedule;
+import net.statemesh.evm.type.Fork;
 
 /** What a transaction costs before any code runs. */
 public final class IntrinsicGas {
@@ -20,6 +21,18 @@ public final class IntrinsicGas {
         for (AccessListEntry entry : transaction.accessList()) {
             gas += GasSchedule.ACCESS_LIST_ADDRESS
                     + GasSchedule.ACCESS_LIST_SLOT * entry.slots().size();
+        }
+        return gas + GasSchedule.AUTHORIZATION * transaction.authorizations().size();
+    }
+
+    /** Returns the least gas that the transaction is charged after refunds (EIP-7623), which is zero before Osaka. */
+    public static long floor(Transaction transaction, Fork fork) {
+        if (!fork.includes(Fork.OSAKA)) {
+            return 0;
+        }
+        long gas = GasSchedule.TRANSACTION;
+        for (byte each : transaction.data().shared()) {
+            gas += each == 0 ? GasSchedule.FLOOR_ZERO_BYTE : GasSchedule.FLOOR_BYTE;
         }
         return gas;
     }

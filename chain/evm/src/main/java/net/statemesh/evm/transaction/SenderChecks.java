@@ -2,10 +2,12 @@
 package net.statemesh.evm.transaction;
 
 import java.math.BigInteger;
+import java.util.Optional;
 import java.util.OptionalLong;
 import net.statemesh.evm.crypto.SignatureRecovery;
 import net.statemesh.evm.interpreter.GasSchedule;
 import net.statemesh.evm.type.Address;
+import net.statemesh.evm.type.Fork;
 import net.statemesh.evm.type.Word;
 
 /** What can be said of a transaction without any state: who sent it, and whether it can be valid at all. */
@@ -32,11 +34,43 @@ public final class SenderChecks {
         checkFees(transaction);
         checkGas(transaction);
         checkBlobs(transaction);
+        checkAuthorizations(transaction);
         if (transaction.s().compareTo(MAX_S) > 0) {
             throw rejected(Rejection.INVALID_SIGNATURE, "s is in the upper half of the curve's order");
         }
         return recovery.recover(transaction.signingHash(), transaction.yParity(), transaction.r(), transaction.s())
                 .orElseThrow(() -> rejected(Rejection.INVALID_SIGNATURE, "no key made this signature"));
+    }
+
+    /** Returns the account that signed an authorization, or nothing if the authorization cannot be valid on this chain. */
+    public Optional<Address> authority(Authorization authorization) {
+        boolean isForChain =
+                authorization.chainId().isZero() || authorization.chainId().equals(Word.of(chainId));
+        if (!isForChain
+                || authorization.nonce() == -1
+                || authorization.yParity() > 1
+                || authorization.s().compareTo(MAX_S) > 0) {
+            return Optional.empty();
+        }
+        return recovery.recover(
+                authorization.signingHash(), authorization.yParity(), authorization.r(), authorization.s());
+    }
+
+    /** Makes the checks that depend on the fork. {@link #sender} makes those that hold in every fork. */
+    public static void checkFork(Transaction transaction, Fork fork) throws InvalidTransactionException {
+        if (!transaction.type().isPartOf(fork)) {
+            throw rejected(
+                    Rejection.UNSUPPORTED_TYPE,
+                    "type " + transaction.type().firstByte()
+                            + " needs the Osaka rules, which are not active in this block");
+        }
+        long floor = IntrinsicGas.floor(transaction, fork);
+        if (Long.compareUnsigned(transaction.gasLimit(), floor) < 0) {
+            throw rejected(
+                    Rejection.INTRINSIC_GAS_TOO_LOW,
+                    "the gas limit is " + transaction.gasLimitNumber()
+                            + "; a transaction with this data costs at least " + floor + " (EIP-7623)");
+        }
     }
 
     /** Gas limit times the highest price, plus value, plus the highest blob fee. */
@@ -85,6 +119,14 @@ public final class SenderChecks {
             throw rejected(
                     Rejection.INTRINSIC_GAS_TOO_LOW,
                     "the gas limit is " + transaction.gasLimitNumber() + "; the transaction itself costs " + intrinsic);
+        }
+    }
+
+    private static void checkAuthorizations(Transaction transaction) throws InvalidTransactionException {
+        if (transaction.type() == TransactionType.SET_CODE
+                && (transaction.to().isEmpty() || transaction.authorizations().isEmpty())) {
+            throw rejected(
+                    Rejection.MALFORMED, "a transaction of type 4 needs a recipient and at least one authorization");
         }
     }
 

@@ -22,6 +22,7 @@ import net.statemesh.evm.type.Word;
  * @param yParity 0 or 1
  * @param signingHash what was signed
  * @param hash names the transaction
+ * @param authorizations empty but for {@link TransactionType#SET_CODE}
  */
 public record Transaction(
         TransactionType type,
@@ -40,13 +41,55 @@ public record Transaction(
         Word r,
         Word s,
         Word signingHash,
-        Word hash) {
+        Word hash,
+        List<Authorization> authorizations) {
     /** EIP-4844. */
     public static final long GAS_PER_BLOB = 1 << 17;
 
     public Transaction {
         accessList = List.copyOf(accessList);
         blobHashes = List.copyOf(blobHashes);
+        authorizations = List.copyOf(authorizations);
+    }
+
+    /** A transaction without authorizations. */
+    public Transaction(
+            TransactionType type,
+            OptionalLong chainId,
+            long nonce,
+            Word maxPriorityFeePerGas,
+            Word maxFeePerGas,
+            long gasLimit,
+            Optional<Address> to,
+            Word value,
+            Bytes data,
+            List<AccessListEntry> accessList,
+            Word maxFeePerBlobGas,
+            List<Word> blobHashes,
+            int yParity,
+            Word r,
+            Word s,
+            Word signingHash,
+            Word hash) {
+        this(
+                type,
+                chainId,
+                nonce,
+                maxPriorityFeePerGas,
+                maxFeePerGas,
+                gasLimit,
+                to,
+                value,
+                data,
+                accessList,
+                maxFeePerBlobGas,
+                blobHashes,
+                yParity,
+                r,
+                s,
+                signingHash,
+                hash,
+                List.of());
     }
 
     /** A legacy transaction that nobody has signed, for executions that are told the sender: calls, estimates, replays. */

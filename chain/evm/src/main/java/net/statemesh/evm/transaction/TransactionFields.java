@@ -15,6 +15,7 @@ import net.statemesh.evm.type.Word;
 /** The fields of an encoded transaction, by position, each checked as it is read. */
 final class TransactionFields {
     private static final int ENTRY_FIELDS = 2;
+    private static final int AUTHORIZATION_FIELDS = 6;
 
     private final List<RlpItem> items;
 
@@ -93,6 +94,31 @@ final class TransactionFields {
             entries.add(new AccessListEntry(address, words(fields.get(1), "access list slot")));
         }
         return entries;
+    }
+
+    List<Authorization> authorizations(int index) throws InvalidTransactionException {
+        List<Authorization> authorizations = new ArrayList<>();
+        for (RlpItem entry : sequence(items.get(index), "authorization list")) {
+            authorizations.add(new TransactionFields(sequence(entry, "authorization")).authorization());
+        }
+        return authorizations;
+    }
+
+    private Authorization authorization() throws InvalidTransactionException {
+        if (items.size() != AUTHORIZATION_FIELDS) {
+            throw TransactionReader.malformed(
+                    "an authorization has " + items.size() + " fields; it must have " + AUTHORIZATION_FIELDS);
+        }
+        if (text(3, "authorization y parity").size() > 1) {
+            throw TransactionReader.malformed("authorization y parity has more than one byte");
+        }
+        return new Authorization(
+                number(0, "authorization chain id"),
+                address(text(1, "authorization address"), "authorization address"),
+                nonce(2),
+                (int) number(3, "authorization y parity").w0(),
+                number(4, "authorization r"),
+                number(5, "authorization s"));
     }
 
     List<Word> blobHashes(int index) throws InvalidTransactionException {

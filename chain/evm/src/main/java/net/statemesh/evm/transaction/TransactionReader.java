@@ -19,6 +19,7 @@ public final class TransactionReader {
     private static final int ACCESS_LIST_FIELDS = 11;
     private static final int DYNAMIC_FEE_FIELDS = 12;
     private static final int BLOB_FIELDS = 14;
+    private static final int SET_CODE_FIELDS = 13;
     private static final int SIGNATURE_FIELDS = 3;
     private static final long LEGACY_V = 27;
     /** EIP-155: v = 35 + 2 * chain id + parity. */
@@ -41,11 +42,12 @@ public final class TransactionReader {
             case 1 -> accessList(fields(bytes, 1, ACCESS_LIST_FIELDS), hash);
             case 2 -> dynamicFee(TransactionType.DYNAMIC_FEE, bytes, DYNAMIC_FEE_FIELDS, hash);
             case 3 -> dynamicFee(TransactionType.BLOB, bytes, BLOB_FIELDS, hash);
+            case 4 -> dynamicFee(TransactionType.SET_CODE, bytes, SET_CODE_FIELDS, hash);
             default ->
                 throw new InvalidTransactionException(
                         Rejection.UNSUPPORTED_TYPE,
                         "the transaction has type " + first
-                                + "; legacy ones, 1 (access list) and 2 (dynamic fee) are known");
+                                + "; legacy ones, 1 (access list), 2 (dynamic fee) and 4 (set code) are known");
         };
     }
 
@@ -109,7 +111,7 @@ public final class TransactionReader {
                 hash);
     }
 
-    /** EIP-1559; a blob transaction (EIP-4844) has two fields more before its signature. */
+    /** EIP-1559; a blob transaction (EIP-4844) has two fields more before its signature, and a set-code transaction (EIP-7702) has one. */
     private static Transaction dynamicFee(TransactionType type, byte[] bytes, int count, Word hash)
             throws InvalidTransactionException {
         TransactionFields f = fields(bytes, 1, count);
@@ -132,7 +134,8 @@ public final class TransactionReader {
                 f.number(signature + 1, "r"),
                 f.number(signature + 2, "s"),
                 f.signingHash(type, signature),
-                hash);
+                hash,
+                type == TransactionType.SET_CODE ? f.authorizations(9) : List.of());
     }
 
     private static TransactionFields fields(byte[] bytes, int offset, int count) throws InvalidTransactionException {

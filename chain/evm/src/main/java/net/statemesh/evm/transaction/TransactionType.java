@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.evm.transaction;
 
+import net.statemesh.evm.type.Fork;
+
 /** The envelopes of EIP-2718. */
 public enum TransactionType {
     LEGACY(-1),
@@ -9,7 +11,9 @@ public enum TransactionType {
     /** EIP-1559. */
     DYNAMIC_FEE(2),
     /** EIP-4844, without the blobs themselves. The StateMesh chain takes none of these. */
-    BLOB(3);
+    BLOB(3),
+    /** EIP-7702. */
+    SET_CODE(4);
 
     private final int firstByte;
 
@@ -31,5 +35,15 @@ public enum TransactionType {
         typed[0] = (byte) firstByte;
         System.arraycopy(list, 0, typed, 1, list.length);
         return typed;
+    }
+
+    /** Returns whether the fork knows this type. */
+    public boolean isPartOf(Fork fork) {
+        return this != SET_CODE || fork.includes(Fork.OSAKA);
+    }
+
+    /** Returns whether the type has a maximum fee and a priority fee (EIP-1559) instead of one gas price. */
+    public boolean hasDynamicFee() {
+        return this != LEGACY && this != ACCESS_LIST;
     }
 }

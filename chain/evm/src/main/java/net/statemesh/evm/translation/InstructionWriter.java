@@ -48,7 +48,7 @@ final class InstructionWriter {
             stack.drop(1);
         } else if (opcode >= Opcode.LT && opcode <= Opcode.NOT) {
             compareOrCombine(opcode);
-        } else if (opcode < Opcode.LT || opcode <= Opcode.SAR) {
+        } else if (opcode <= Opcode.CLZ) {
             return calculate(opcode);
         } else {
             return memoryOrState(pc, opcode);

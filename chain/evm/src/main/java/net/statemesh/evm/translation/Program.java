@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.evm.translation;
 
+import net.statemesh.evm.interpreter.Opcode;
+import net.statemesh.evm.type.Fork;
 import net.statemesh.evm.type.Word;
 
 /** Code to translate, as the interpreter has analysed it. A block goes by its number: the place of its first instruction after a JUMPDEST. */
@@ -15,6 +17,12 @@ public final class Program {
     private final long[] charges;
     private final int[] runs;
     private final int hotRuns;
+    private final Fork fork;
+
+    /** Code under the Cancun rules. */
+    public Program(byte[] bytes, int size, long[] jumpDestinations, long[] charges, int[] runs, int hotRuns) {
+        this(bytes, size, jumpDestinations, charges, runs, hotRuns, Fork.CANCUN);
+    }
 
     /**
      * Code whose arrays nobody changes from now on.
@@ -26,7 +34,9 @@ public final class Program {
      * @param runs how often each block has run
      * @param hotRuns blocks with fewer runs are left alone
      */
-    public Program(byte[] bytes, int size, long[] jumpDestinations, long[] charges, int[] runs, int hotRuns) {
+    public Program(
+            byte[] bytes, int size, long[] jumpDestinations, long[] charges, int[] runs, int hotRuns, Fork fork) {
+        this.fork = fork;
         this.bytes = bytes;
         this.size = size;
         this.jumpDestinations = jumpDestinations;
@@ -51,7 +61,7 @@ public final class Program {
     }
 
     int opcode(int pc) {
-        return bytes[pc] & 0xff;
+        return Opcode.in(fork, bytes[pc] & 0xff);
     }
 
     boolean isJumpDestination(long pc) {

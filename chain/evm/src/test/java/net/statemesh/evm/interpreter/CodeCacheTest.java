@@ -12,6 +12,7 @@ import net.statemesh.evm.state.InMemoryWorldState;
 import net.statemesh.evm.state.Journal;
 import net.statemesh.evm.type.Address;
 import net.statemesh.evm.type.Bytes;
+import net.statemesh.evm.type.Fork;
 import org.junit.jupiter.api.Test;
 
 class CodeCacheTest {
@@ -40,7 +41,7 @@ class CodeCacheTest {
             assertThat(nonce).as("calls without a translation").isLessThan(100);
             call();
         }
-        Code code = codes.get(Keccak256.hash(LOOP.shared()), LOOP);
+        Code code = codes.get(Keccak256.hash(LOOP.shared()), LOOP, Fork.CANCUN);
         assertThat(code.interpretedGas).isGreaterThanOrEqualTo(TranslationRule.WHEN_HOT.gasPerByte() * LOOP.size());
         assertThat(code.translated)
                 .as("nothing is translated by the thread that runs transactions")
@@ -62,7 +63,7 @@ class CodeCacheTest {
         Worlds.executor(journal, null, codes)
                 .execute(Worlds.transaction(nonce++, Optional.of(CONTRACT), 0, Bytes.EMPTY, 10_000_000));
         work.removeFirst().run();
-        assertThat(codes.get(Keccak256.hash(longLoop.shared()), longLoop).translated)
+        assertThat(codes.get(Keccak256.hash(longLoop.shared()), longLoop, Fork.CANCUN).translated)
                 .isNotNull();
     }
 }

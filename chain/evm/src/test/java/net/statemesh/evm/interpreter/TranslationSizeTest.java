@@ -10,6 +10,7 @@ import java.util.Random;
 import java.util.stream.IntStream;
 import net.statemesh.evm.translation.Program;
 import net.statemesh.evm.translation.Translator;
+import net.statemesh.evm.type.Fork;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -91,8 +92,9 @@ class TranslationSizeTest {
     }
 
     private static int classBytes(byte[] bytes) {
-        Code code = new Code(bytes);
-        Program program = new Program(code.bytes, code.size, code.jumpDestinations, code.charges, code.runs, 0);
+        Code code = new Code(bytes, Fork.OSAKA);
+        Program program =
+                new Program(code.bytes, code.size, code.jumpDestinations, code.charges, code.runs, 0, code.fork);
         return Translator.translate(program).classFile().size();
     }
 }
