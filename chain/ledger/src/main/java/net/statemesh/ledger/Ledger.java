@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import net.statemesh.evm.crypto.Keccak256;
+import net.statemesh.evm.interpreter.BlockContext;
 import net.statemesh.evm.state.Account;
 import net.statemesh.evm.state.Journal;
 import net.statemesh.evm.trie.MerkleTrie;
@@ -16,6 +17,7 @@ import net.statemesh.ledger.block.BlockRoots;
 import net.statemesh.ledger.block.BlockStore;
 import net.statemesh.ledger.block.Header;
 import net.statemesh.ledger.block.SystemCall;
+import net.statemesh.ledger.block.Upgrades;
 import net.statemesh.ledger.execution.BlockBuilder;
 import net.statemesh.ledger.execution.BlockExecution;
 import net.statemesh.ledger.execution.BlockPlan;
@@ -41,6 +43,11 @@ public final class Ledger {
     private static final byte[] HEAD = Keys.of("head");
     private static final byte[] GENESIS = Keys.of("genesis");
     private static final byte[] OLDEST_STATE = Keys.of("oldest-state");
+    private static final byte[] OLDEST_BLOCK = Keys.of("oldest-block");
+    /** How far back BLOCKHASH looks. */
+    private static final int BLOCK_HASHES = 256;
+    /** Pruning ends its batch after the block that takes it past this many deletions. */
+    private static final int MAX_PRUNED_KEYS = 20_000;
 
     private final KeyValueStore store;
     private final Engine engine;
@@ -148,6 +155,12 @@ public final class Ledger {
         return number == null ? 0 : Keys.number(number, 0);
     }
 
+    /** Returns the block from which on all blocks are stored. Block 0 is always stored. */
+    public static long oldestBlock(Reading reading) {
+        byte[] number = reading.get(Table.META, OLDEST_BLOCK);
+        return number == null ? 0 : Keys.number(number, 0);
+    }
+
     public Header head() {
         return head;
     }
@@ -174,8 +187,9 @@ public final class Ledger {
      */
     public Bytes ask(Address contract, Bytes input) {
         Journal journal = new Journal(new StoredWorld(store, StoredWorld.HEAD));
-        CallOutcome outcome = new BlockExecution(
-                        engine, journal, BlockExecution.context(engine, head, this::hash), null)
+        BlockContext context =
+                BlockExecution.context(engine, head, this::hash).with(Upgrades.forkAt(store, head.number()));
+        CallOutcome outcome = new BlockExecution(engine, journal, context, null)
                 .begin(head.parentBeaconRoot(), List.of(new SystemCall(contract, Word.ZERO, input)))
                 .getFirst();
         if (outcome.halt().isPresent()) {
@@ -191,11 +205,15 @@ public final class Ledger {
 
     /** The hash of a block that exists. */
     public static Word hash(Reading reading, long number) {
+        return stored(reading, number).hash();
+    }
+
+    private static Header stored(Reading reading, long number) {
         Header header = BlockStore.header(reading, number);
         if (header == null) {
             throw new IllegalStateException("the store has lost block " + number);
         }
-        return header.hash();
+        return header;
     }
 
     /** Takes back the newest block, together with what else belongs to that. */
@@ -210,6 +228,7 @@ public final class Ledger {
                     + "; block " + parent.number() + " has " + parent.stateRoot());
         }
         BlockStore.remove(store, head, together);
+        Upgrades.remove(store, head.number(), together);
         together.put(Table.META, HEAD, Keys.of(parent.number()));
         store.write(together, Durability.POWER);
         head = parent;
@@ -228,5 +247,21 @@ public final class Ledger {
         }
         writes.put(Table.META, OLDEST_STATE, Keys.of(last));
         store.write(writes, Durability.PROCESS);
+    }
+
+    /**
+     * Prunes at most {@code most} of the blocks before {@code block}, with their transactions, receipts and indexes. Block 0 stays, and so does
+     * every block whose hash a call on a stored state can read.
+     */
+    public void forgetBlocksBefore(long block, int most) {
+        long next = Math.max(1, oldestBlock(store));
+        long end = Math.min(Math.min(block, oldestState(store) - BLOCK_HASHES), next + most);
+        Writes writes = new Writes();
+        for (; next < end && writes.all().size() < MAX_PRUNED_KEYS; next++) {
+            BlockStore.remove(store, stored(store, next), writes);
+        }
+        if (!writes.isEmpty()) {
+            store.write(writes.put(Table.META, OLDEST_BLOCK, Keys.of(next)), Durability.PROCESS);
+        }
     }
 }

@@ -29,4 +29,9 @@ public record SignedTransaction(Transaction transaction, Bytes encoded, Address 
     public long nonce() {
         return transaction.nonce();
     }
+
+    /** Returns whether this stands for a {@link SystemCall}. */
+    public boolean isSystem() {
+        return sender.equals(SystemCall.CALLER);
+    }
 }

@@ -3,10 +3,15 @@ package net.statemesh.ledger.block;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import net.statemesh.evm.crypto.SigningKey;
 import net.statemesh.evm.rlp.RlpException;
 import net.statemesh.evm.rlp.RlpItem;
 import net.statemesh.evm.rlp.RlpReader;
 import net.statemesh.evm.rlp.RlpWriter;
+import net.statemesh.evm.transaction.InvalidTransactionException;
+import net.statemesh.evm.transaction.TransactionDraft;
+import net.statemesh.evm.transaction.TransactionReader;
 import net.statemesh.evm.type.Address;
 import net.statemesh.evm.type.Bytes;
 import net.statemesh.evm.type.Word;
@@ -22,6 +27,25 @@ public record SystemCall(Address to, Word minted, Bytes input) {
 
     /** Enough for the end of an epoch whatever users do; no rule of the chain changes it. */
     public static final long GAS = 1_000_000_000;
+
+    /**
+     * Returns the unsigned transaction that stands for this call in a block. Its nonce is the block number and its r is the index of the call,
+     * which makes its hash unique. Its s is zero, so no node accepts it from a client or a peer.
+     */
+    public SignedTransaction asTransaction(long chainId, long block, int index) {
+        Bytes encoded = new TransactionDraft(chainId, block, Word.ZERO, Word.ZERO, 0, Optional.of(to), minted, input)
+                .with(new SigningKey.Signature(0, Word.of(index), Word.ZERO));
+        try {
+            return new SignedTransaction(TransactionReader.read(encoded), encoded, CALLER);
+        } catch (InvalidTransactionException e) {
+            throw new IllegalStateException("a system transaction is malformed", e);
+        }
+    }
+
+    /** Returns the index, among the calls of its block, of the call for which a system transaction stands. */
+    public static int indexOf(SignedTransaction system) {
+        return (int) system.transaction().r().w0();
+    }
 
     static byte[] encode(List<SystemCall> calls) {
         RlpWriter list = new RlpWriter();

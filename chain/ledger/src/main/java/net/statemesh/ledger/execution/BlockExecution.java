@@ -16,16 +16,19 @@ import net.statemesh.evm.interpreter.Tracer;
 import net.statemesh.evm.interpreter.TransactionContext;
 import net.statemesh.evm.state.AccountState;
 import net.statemesh.evm.state.Journal;
+import net.statemesh.evm.state.Log;
 import net.statemesh.evm.transaction.BlobBaseFee;
 import net.statemesh.evm.transaction.InvalidTransactionException;
 import net.statemesh.evm.transaction.Rejection;
 import net.statemesh.evm.type.Address;
 import net.statemesh.evm.type.Bytes;
+import net.statemesh.evm.type.Fork;
 import net.statemesh.evm.type.Word;
 import net.statemesh.ledger.block.Header;
 import net.statemesh.ledger.block.Receipt;
 import net.statemesh.ledger.block.SignedTransaction;
 import net.statemesh.ledger.block.SystemCall;
+import net.statemesh.ledger.block.Upgrade;
 import net.statemesh.ledger.block.Withdrawal;
 import org.jspecify.annotations.Nullable;
 
@@ -42,6 +45,7 @@ public final class BlockExecution {
     private final BlockContext context;
     private final TransactionExecutor transactions;
 
+    private final @Nullable Tracer tracer;
     private long gasUsed;
     private int logCount;
 
@@ -49,11 +53,12 @@ public final class BlockExecution {
         this.engine = engine;
         this.journal = journal;
         this.context = context;
+        this.tracer = tracer;
         transactions = new TransactionExecutor(
                 journal, context, engine.checks(), engine.precompiles(), engine.codes(), tracer);
     }
 
-    /** The context of a block that is planned. */
+    /** The context of a planned block, under the Cancun rules. {@link BlockContext#with} selects others. */
     public static BlockContext context(Engine engine, long number, BlockPlan plan, LongFunction<Word> hashes) {
         return new BlockContext(
                 number,
@@ -67,7 +72,7 @@ public final class BlockExecution {
                 hashes);
     }
 
-    /** The context of a block that exists. */
+    /** The context of a stored block, under the Cancun rules. {@link BlockContext#with} selects others. */
     public static BlockContext context(Engine engine, Header header, LongFunction<Word> hashes) {
         return new BlockContext(
                 header.number(),
@@ -81,6 +86,26 @@ public final class BlockExecution {
                 hashes);
     }
 
+    /** Takes the first step of a block: installs the code of its upgrade, if it has one, and records the hash of its parent. */
+    public void prepare(@Nullable Upgrade upgrade) {
+        if (upgrade != null) {
+            if (upgrade.fork().includes(Fork.OSAKA)) {
+                install(BlockHashHistory.ADDRESS, BlockHashHistory.CODE);
+            }
+            upgrade.code().forEach(this::install);
+            journal.endTransaction();
+        }
+        BlockHashHistory.record(journal, context);
+    }
+
+    private void install(Address address, Bytes code) {
+        AccountState account = journal.account(address);
+        if (account.nonce() == 0) {
+            journal.setNonce(account, 1);
+        }
+        journal.replaceCode(account, code);
+    }
+
     /** What comes before the transactions. */
     public List<CallOutcome> begin(Word parentBeaconRoot, List<SystemCall> calls) {
         if (journal.account(BEACON_ROOTS).hasCode()) {
@@ -88,17 +113,22 @@ public final class BlockExecution {
         }
         List<CallOutcome> outcomes = new ArrayList<>();
         for (SystemCall call : calls) {
-            if (!call.minted().isZero()) {
-                AccountState caller = journal.account(SystemCall.CALLER);
-                journal.setBalance(caller, caller.balance().plus(call.minted()));
-            }
-            outcomes.add(call(SystemCall.CALLER, call.to(), call.minted(), call.input(), SystemCall.GAS));
+            outcomes.add(call(call));
         }
         return outcomes;
     }
 
+    /** Makes one system call. */
+    public CallOutcome call(SystemCall call) {
+        if (!call.minted().isZero()) {
+            AccountState caller = journal.account(SystemCall.CALLER);
+            journal.setBalance(caller, caller.balance().plus(call.minted()));
+        }
+        return call(SystemCall.CALLER, call.to(), call.minted(), call.input(), SystemCall.GAS);
+    }
+
     private CallOutcome call(Address from, Address to, Word value, Bytes input, long gas) {
-        Machine machine = new Machine(journal, context, engine.precompiles(), engine.codes(), null);
+        Machine machine = new Machine(journal, context, engine.precompiles(), engine.codes(), tracer);
         CallResult result = machine.run(
                 new Message(from, Optional.of(to), value, input, gas, 0),
                 new TransactionContext(from, Word.ZERO, List.of()));
@@ -117,9 +147,14 @@ public final class BlockExecution {
      */
     public Receipt execute(SignedTransaction transaction) throws InvalidTransactionException {
         TransactionResult result = trace(transaction);
-        gasUsed += result.gasUsed();
-        Receipt receipt = new Receipt(result.isSuccess(), result.gasUsed(), gasUsed, logCount, result.logs());
-        logCount += result.logs().size();
+        return receipt(result.isSuccess(), result.gasUsed(), result.logs());
+    }
+
+    /** Returns the next receipt of the block. */
+    Receipt receipt(boolean isSuccess, long gas, List<Log> logs) {
+        gasUsed += gas;
+        Receipt receipt = new Receipt(isSuccess, gas, gasUsed, logCount, logs);
+        logCount += logs.size();
         return receipt;
     }
 

@@ -8,7 +8,9 @@ import net.statemesh.evm.type.Bytes;
 import net.statemesh.evm.type.Word;
 import net.statemesh.ledger.block.SignedTransaction;
 import net.statemesh.ledger.block.SystemCall;
+import net.statemesh.ledger.block.Upgrade;
 import net.statemesh.ledger.block.Withdrawal;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What the next block is to be made of.
@@ -16,6 +18,7 @@ import net.statemesh.ledger.block.Withdrawal;
  * @param baseFee in wei a gas
  * @param calls made before the transactions
  * @param transactions in their order; those that the state does not allow are left out
+ * @param upgrade null if the block keeps the rules and the code of its parent
  */
 public record BlockPlan(
         long timestampSeconds,
@@ -29,7 +32,8 @@ public record BlockPlan(
         List<SystemCall> calls,
         List<SignedTransaction> transactions,
         List<Withdrawal> withdrawals,
-        Word withdrawalsRoot) {
+        Word withdrawalsRoot,
+        @Nullable Upgrade upgrade) {
     public BlockPlan {
         calls = List.copyOf(calls);
         transactions = List.copyOf(transactions);
@@ -59,5 +63,53 @@ public record BlockPlan(
                 transactions,
                 List.of(),
                 MerkleTrie.EMPTY_ROOT);
+    }
+
+    /** A block without an upgrade. */
+    public BlockPlan(
+            long timestampSeconds,
+            Address coinbase,
+            long gasLimit,
+            Word baseFee,
+            Word prevRandao,
+            Bytes extraData,
+            Word parentBeaconRoot,
+            long excessBlobGas,
+            List<SystemCall> calls,
+            List<SignedTransaction> transactions,
+            List<Withdrawal> withdrawals,
+            Word withdrawalsRoot) {
+        this(
+                timestampSeconds,
+                coinbase,
+                gasLimit,
+                baseFee,
+                prevRandao,
+                extraData,
+                parentBeaconRoot,
+                excessBlobGas,
+                calls,
+                transactions,
+                withdrawals,
+                withdrawalsRoot,
+                null);
+    }
+
+    /** Returns the same plan for a block that begins with an upgrade. */
+    public BlockPlan with(Upgrade change) {
+        return new BlockPlan(
+                timestampSeconds,
+                coinbase,
+                gasLimit,
+                baseFee,
+                prevRandao,
+                extraData,
+                parentBeaconRoot,
+                excessBlobGas,
+                calls,
+                transactions,
+                withdrawals,
+                withdrawalsRoot,
+                change);
     }
 }

@@ -48,6 +48,11 @@ public final class RocksStore implements KeyValueStore {
     private static final long WRITE_BUFFERS_BYTES = 96L << 20;
     private static final long WRITE_BUFFER_BYTES = 16L << 20;
     private static final long RECENT_WRITES_BYTES = 16L << 20;
+    /** Without this limit, a table that is rarely written keeps gigabytes of the write-ahead log alive. */
+    static final long MAX_WAL_BYTES = 128L << 20;
+    /** The limit for the manifest, and for each file of RocksDB's own log. */
+    private static final long MAX_METADATA_BYTES = 8L << 20;
+
     private static final int BLOOM_BITS = 10;
     private static final int MAX_OPEN_FILES = 512;
     private static final int KEPT_LOGS = 2;
@@ -106,6 +111,9 @@ public final class RocksStore implements KeyValueStore {
                 .setCreateIfMissing(true)
                 .setCreateMissingColumnFamilies(true)
                 .setDbWriteBufferSize(WRITE_BUFFERS_BYTES)
+                .setMaxTotalWalSize(MAX_WAL_BYTES)
+                .setMaxManifestFileSize(MAX_METADATA_BYTES)
+                .setMaxLogFileSize(MAX_METADATA_BYTES)
                 .setMaxOpenFiles(MAX_OPEN_FILES)
                 .setInfoLogLevel(InfoLogLevel.WARN_LEVEL)
                 .setKeepLogFileNum(KEPT_LOGS);
