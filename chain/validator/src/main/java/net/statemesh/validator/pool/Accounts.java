@@ -3,6 +3,8 @@ package net.statemesh.validator.pool;
 
 import net.statemesh.evm.state.Account;
 import net.statemesh.evm.type.Address;
+import net.statemesh.evm.type.Fork;
+import net.statemesh.ledger.block.Upgrades;
 import net.statemesh.ledger.state.StoredWorld;
 import net.statemesh.ledger.store.Reading;
 
@@ -12,8 +14,23 @@ public interface Accounts {
     /** {@link Account#EMPTY} where there is none. */
     Account account(Address address);
 
+    /** Returns the rules of the newest block. */
+    default Fork fork() {
+        return Fork.CANCUN;
+    }
+
     /** Those of a chain in this store. */
     static Accounts of(Reading store) {
-        return address -> new StoredWorld(store, StoredWorld.HEAD).accountOrEmpty(address);
+        return new Accounts() {
+            @Override
+            public Account account(Address address) {
+                return new StoredWorld(store, StoredWorld.HEAD).accountOrEmpty(address);
+            }
+
+            @Override
+            public Fork fork() {
+                return Upgrades.forkAt(store, StoredWorld.HEAD);
+            }
+        };
     }
 }

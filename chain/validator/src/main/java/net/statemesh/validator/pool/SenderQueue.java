@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.validator.pool;
 
+import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -23,6 +24,8 @@ final class SenderQueue {
     private long freeNonce;
     /** All from the next nonce up to this one are here and taken. */
     private long untakenNonce;
+    /** The most that all transactions here can take from the sender. */
+    private BigInteger mostWei = BigInteger.ZERO;
     /** What the next event may take, if anything; kept for the order of queues. */
     @Nullable
     Waiting ready;
@@ -41,6 +44,10 @@ final class SenderQueue {
     /** The first nonce that no transaction here has, counted from the next one that can run. */
     long freeNonce() {
         return freeNonce;
+    }
+
+    BigInteger mostWei() {
+        return mostWei;
     }
 
     int size() {
@@ -82,7 +89,8 @@ final class SenderQueue {
     }
 
     void put(Waiting waiting) {
-        byNonce.put(waiting.transaction.nonce(), waiting);
+        deduct(byNonce.put(waiting.transaction.nonce(), waiting));
+        mostWei = mostWei.add(waiting.mostWei);
         settle();
     }
 
@@ -98,7 +106,7 @@ final class SenderQueue {
 
     void remove(Waiting waiting) {
         long nonce = waiting.transaction.nonce();
-        byNonce.remove(nonce);
+        deduct(byNonce.remove(nonce));
         freeNonce = Math.min(freeNonce, nonce);
         untakenNonce = Math.min(untakenNonce, nonce);
     }
@@ -109,12 +117,19 @@ final class SenderQueue {
         for (long each = nextNonce; each < nonce && !byNonce.isEmpty(); each++) {
             Waiting waiting = byNonce.remove(each);
             if (waiting != null) {
+                deduct(waiting);
                 old.add(waiting);
             }
         }
         nextNonce = Math.max(nextNonce, nonce);
         settle();
         return old;
+    }
+
+    private void deduct(@Nullable Waiting removed) {
+        if (removed != null) {
+            mostWei = mostWei.subtract(removed.mostWei);
+        }
     }
 
     private void settle() {

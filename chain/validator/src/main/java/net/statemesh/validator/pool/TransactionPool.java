@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.validator.pool;
 
-import java.math.BigInteger;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -9,12 +8,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import net.statemesh.evm.state.Account;
 import net.statemesh.evm.transaction.Rejection;
-import net.statemesh.evm.transaction.SenderChecks;
 import net.statemesh.evm.transaction.Transaction;
+import net.statemesh.evm.transaction.TransactionType;
 import net.statemesh.evm.type.Address;
 import net.statemesh.evm.type.Word;
 import net.statemesh.ledger.block.SignedTransaction;
@@ -47,6 +48,10 @@ public final class TransactionPool {
     private final Map<Address, SenderQueue> queues = new HashMap<>();
     private final Map<Word, Waiting> byHash = new HashMap<>();
     private final TreeSet<SenderQueue> ready = new TreeSet<>(ORDER);
+    /** How many of the ready queues offer each maximum fee next. */
+    private final TreeMap<Word, Integer> offers = new TreeMap<>();
+
+    private Word lastBaseFee = Word.ZERO;
     private long bytes;
     private long tidiedMillis;
     private Consumer<SignedTransaction> listener = transaction -> {};
@@ -74,9 +79,14 @@ public final class TransactionPool {
         if (byHash.containsKey(transaction.hash())) {
             throw new RefusedTransactionException("already known transaction");
         }
+        Admission.checkFork(transaction.transaction(), accounts.fork());
+        Account account = accounts.account(transaction.sender());
+        advance(transaction.sender(), account.nonce());
         SenderQueue queue = queue(transaction.sender());
+        Waiting added = new Waiting(transaction, nowMillis, isOwn);
+        Admission.checkNonce(transaction.nonce(), queue, limits);
+        Admission.checkFunds(added, queue, account.balance().toBigInteger());
         Waiting before = queue.at(transaction.nonce());
-        check(transaction, queue);
         if (before != null && !before.yieldsTo(transaction)) {
             throw new RefusedTransactionException("replacement transaction underpriced: "
                     + (before.isTaken
@@ -87,25 +97,7 @@ public final class TransactionPool {
         if (before != null) {
             forget(before);
         }
-        put(queue, new Waiting(transaction, nowMillis, isOwn));
-    }
-
-    private void check(SignedTransaction transaction, SenderQueue queue) throws RefusedTransactionException {
-        long nonce = transaction.nonce();
-        if (nonce < queue.nextNonce()) {
-            throw new RefusedTransactionException(
-                    "nonce too low: next nonce " + queue.nextNonce() + ", tx nonce " + nonce);
-        }
-        if (nonce - queue.freeNonce() > limits.gapPerSender()) {
-            throw new RefusedTransactionException("nonce too high: next nonce " + queue.freeNonce() + ", tx nonce "
-                    + nonce + "; at most " + limits.gapPerSender() + " may be missing");
-        }
-        BigInteger most = SenderChecks.mostWei(transaction.transaction());
-        BigInteger balance = accounts.account(transaction.sender()).balance().toBigInteger();
-        if (most.compareTo(balance) > 0) {
-            throw new RefusedTransactionException("insufficient funds for gas * price + value: address "
-                    + transaction.sender() + " have " + balance + " want " + most);
-        }
+        put(queue, added);
     }
 
     private void requireRoom(SenderQueue queue, SignedTransaction transaction, @Nullable Waiting before)
@@ -165,10 +157,12 @@ public final class TransactionPool {
         Waiting first = queue.firstUntaken();
         if (first != queue.ready) {
             if (queue.ready != null) {
+                offers.computeIfPresent(queue.ready.maxFee(), (_, count) -> count == 1 ? null : count - 1);
                 ready.remove(queue);
             }
             queue.ready = first;
             if (first != null) {
+                offers.merge(first.maxFee(), 1, Integer::sum);
                 ready.add(queue);
             }
         }
@@ -182,6 +176,7 @@ public final class TransactionPool {
 
     /** Takes transactions for an event, the best first; {@code mayTake} says whose turn it is with those that came from other nodes. */
     public synchronized List<SignedTransaction> take(Room room, Predicate<Turn> mayTake) {
+        lastBaseFee = room.baseFee();
         List<SignedTransaction> taken = new ArrayList<>();
         List<SenderQueue> aside = new ArrayList<>();
         long gasLeft = room.gas();
@@ -217,9 +212,9 @@ public final class TransactionPool {
     /** A transaction that other nodes know as well. */
     public record Turn(Address sender, long arrivedMillis) {}
 
-    /** Whether an event could take something. */
+    /** Whether an event could take something at the base fee that {@link #take} or {@link #tidy} was last given. */
     public synchronized boolean hasReady() {
-        return !ready.isEmpty();
+        return offers.ceilingKey(lastBaseFee) != null;
     }
 
     /** An event of whatever validator has these. */
@@ -246,11 +241,23 @@ public final class TransactionPool {
     /** A block has these. */
     public synchronized void included(List<SignedTransaction> transactions) {
         for (SignedTransaction transaction : transactions) {
-            SenderQueue queue = queues.get(transaction.sender());
-            if (queue != null) {
-                queue.advanceTo(transaction.nonce() + 1).forEach(this::forget);
-                reorder(queue);
+            advance(transaction.sender(), transaction.nonce() + 1);
+            if (transaction.transaction().type() == TransactionType.SET_CODE) {
+                refresh(transaction.sender());
             }
+        }
+    }
+
+    /** With EIP-7702, an authorization or delegated code can use up a nonce without a transaction of the account. */
+    private void refresh(Address sender) {
+        advance(sender, accounts.account(sender).nonce());
+    }
+
+    private void advance(Address sender, long nonce) {
+        SenderQueue queue = queues.get(sender);
+        if (queue != null) {
+            queue.advanceTo(nonce).forEach(this::forget);
+            reorder(queue);
         }
     }
 
@@ -266,6 +273,7 @@ public final class TransactionPool {
             reorder(queue);
         } else {
             drop(queue, waiting);
+            refresh(queue.sender);
         }
     }
 
@@ -280,6 +288,7 @@ public final class TransactionPool {
      * three quarters full.
      */
     public synchronized void tidy(long nowMillis, Word baseFee) {
+        lastBaseFee = baseFee;
         boolean isDue = nowMillis - tidiedMillis >= TIDY_MILLIS || nowMillis < tidiedMillis;
         if (isFullerThan(3, 4)) {
             makeRoom(baseFee);
@@ -289,6 +298,9 @@ public final class TransactionPool {
         }
         tidiedMillis = nowMillis;
         for (SenderQueue queue : List.copyOf(queues.values())) {
+            if (queue.at(queue.nextNonce()) == null) {
+                refresh(queue.sender);
+            }
             queue.stuck(baseFee).stream()
                     .takeWhile(each -> nowMillis - each.arrivedMillis >= STUCK_MILLIS)
                     .forEach(each -> drop(queue, each));
@@ -342,6 +354,7 @@ public final class TransactionPool {
 
     /** The nonce of the account's next transaction when all that can run have run. */
     public synchronized long nextNonce(Address sender) {
+        refresh(sender);
         SenderQueue queue = queues.get(sender);
         return queue == null ? accounts.account(sender).nonce() : queue.freeNonce();
     }

@@ -2,6 +2,7 @@
 package net.statemesh.validator.pool;
 
 import java.math.BigInteger;
+import net.statemesh.evm.transaction.SenderChecks;
 import net.statemesh.evm.type.Word;
 import net.statemesh.ledger.block.SignedTransaction;
 
@@ -11,6 +12,8 @@ final class Waiting {
 
     final SignedTransaction transaction;
     final long arrivedMillis;
+    /** The most that it can take from its sender. */
+    final BigInteger mostWei;
     /** Whether a client gave it to this node itself. */
     final boolean isOwn;
 
@@ -23,6 +26,7 @@ final class Waiting {
         this.transaction = transaction;
         this.arrivedMillis = arrivedMillis;
         this.isOwn = isOwn;
+        mostWei = SenderChecks.mostWei(transaction.transaction());
     }
 
     Word tip() {

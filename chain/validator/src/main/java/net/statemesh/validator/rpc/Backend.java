@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.validator.rpc;
 
+import java.util.Map;
 import net.statemesh.evm.transaction.InvalidTransactionException;
 import net.statemesh.evm.transaction.Transaction;
 import net.statemesh.evm.type.Bytes;
@@ -11,6 +12,7 @@ import net.statemesh.ledger.store.KeyValueStore;
 import net.statemesh.validator.core.BlockListener;
 import net.statemesh.validator.pool.RefusedTransactionException;
 import net.statemesh.validator.pool.TransactionPool;
+import org.jspecify.annotations.Nullable;
 
 /** What the RPC needs of a node. Any thread may call. */
 public interface Backend {
@@ -35,6 +37,11 @@ public interface Backend {
         return Ledger.headOf(store()).gasLimit();
     }
 
+    /** Returns the time of this node, in seconds since 1970. */
+    default long nowSeconds() {
+        return System.currentTimeMillis() / 1000;
+    }
+
     boolean isBehind();
 
     /** The highest block that a peer says it has; the own one when there is none. */
@@ -45,5 +52,10 @@ public interface Backend {
     void listen(BlockListener listener);
 
     /** What {@code statemesh_status} answers, in the order in which it is shown. */
-    java.util.Map<String, Object> status();
+    Map<String, Object> status();
+
+    /** Returns the quorum certificate of a block as {@code statemesh_getCertificate} shows it, or null if the node has none. */
+    default @Nullable Map<String, Object> certificate(long block) {
+        return null;
+    }
 }

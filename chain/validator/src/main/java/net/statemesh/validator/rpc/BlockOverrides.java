@@ -2,16 +2,30 @@
 package net.statemesh.validator.rpc;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.util.List;
 import java.util.Map;
 import net.statemesh.evm.interpreter.BlockContext;
 
 /** The block that a call is part of, as a caller wants it to be: number, time, gasLimit, feeRecipient, prevRandao, baseFeePerGas, blobBaseFee. */
 final class BlockOverrides {
+    private static final List<String> FIELDS = List.of(
+            "number",
+            "time",
+            "gasLimit",
+            "feeRecipient",
+            "coinbase",
+            "prevRandao",
+            "random",
+            "baseFeePerGas",
+            "baseFee",
+            "blobBaseFee");
+
     private BlockOverrides() {}
 
     static BlockContext apply(JsonNode overrides, int index, BlockContext before) throws RpcException {
         BlockContext context = before;
         try {
+            KnownFields.require(overrides, FIELDS);
             for (Map.Entry<String, JsonNode> entry : overrides.properties()) {
                 if (!entry.getValue().isNull()) {
                     context = apply(entry.getKey(), entry.getValue().asText(), context);
@@ -34,6 +48,7 @@ final class BlockOverrides {
                 name.equals("prevRandao") || name.equals("random") ? Hex.toHash(value) : c.prevRandao(),
                 name.equals("blobBaseFee") ? Hex.toNumber(value) : c.blobBaseFee(),
                 c.chainId(),
-                c.blockHash());
+                c.blockHash(),
+                c.fork());
     }
 }

@@ -2,15 +2,21 @@
 package net.statemesh.validator.rpc;
 
 import java.util.List;
+import java.util.Optional;
 import net.statemesh.evm.TransactionResult;
 import net.statemesh.evm.interpreter.BlockContext;
 import net.statemesh.evm.interpreter.Tracer;
 import net.statemesh.evm.state.Journal;
 import net.statemesh.evm.transaction.InvalidTransactionException;
+import net.statemesh.evm.type.Address;
+import net.statemesh.evm.type.Word;
 import net.statemesh.ledger.block.BlockStore;
 import net.statemesh.ledger.block.Header;
 import net.statemesh.ledger.block.SignedTransaction;
+import net.statemesh.ledger.block.SystemCall;
+import net.statemesh.ledger.block.Upgrades;
 import net.statemesh.ledger.execution.BlockExecution;
+import net.statemesh.ledger.execution.CallOutcome;
 import net.statemesh.ledger.execution.Engine;
 import org.jspecify.annotations.Nullable;
 
@@ -26,8 +32,10 @@ final class BlockReplay {
     private final ChainView chain;
     private final Header header;
     private final Header parent;
+    private final List<SystemCall> calls;
 
-    BlockReplay(Engine engine, ChainView chain, Header header) {
+    BlockReplay(Engine engine, ChainView chain, Header header) throws RpcException {
+        chain.requireKept(header.number() - 1, header.number());
         this.engine = engine;
         this.chain = chain;
         this.header = header;
@@ -36,6 +44,7 @@ final class BlockReplay {
             throw new IllegalStateException("block " + (header.number() - 1) + " is missing");
         }
         parent = before;
+        calls = BlockStore.systemCalls(chain.reading(), header.number());
     }
 
     /** The state before a transaction, and the means to run it. */
@@ -50,9 +59,28 @@ final class BlockReplay {
             this.transaction = transaction;
         }
 
+        /** Returns the accounts that signed the authorizations of the transaction. */
+        List<Address> authorities() {
+            return transaction.transaction().authorizations().stream()
+                    .flatMap(each -> engine.checks().authority(each).stream())
+                    .toList();
+        }
+
         TransactionResult run(@Nullable Tracer tracer) {
+            BlockExecution execution = new BlockExecution(engine, journal, context, tracer);
+            if (transaction.isSystem()) {
+                CallOutcome outcome = execution.call(calls.get(SystemCall.indexOf(transaction)));
+                return new TransactionResult(
+                        SystemCall.CALLER,
+                        outcome.halt(),
+                        0,
+                        outcome.output(),
+                        outcome.logs(),
+                        Optional.empty(),
+                        Word.ZERO);
+            }
             try {
-                return new BlockExecution(engine, journal, context, tracer).trace(transaction);
+                return execution.trace(transaction);
             } catch (InvalidTransactionException e) {
                 throw new IllegalStateException("a block has a transaction that it cannot contain", e);
             }
@@ -62,14 +90,21 @@ final class BlockReplay {
     /** Shows all transactions, or the one at this place. */
     void run(@Nullable Integer only, Visitor visitor) throws RpcException {
         Journal journal = new Journal(chain.state(parent));
-        BlockContext context = BlockExecution.context(engine, header, chain::hash);
-        new BlockExecution(engine, journal, context, null)
-                .begin(header.parentBeaconRoot(), BlockStore.systemCalls(chain.reading(), header.number()));
+        BlockContext context = chain.context(engine, header);
+        BlockExecution untraced = new BlockExecution(engine, journal, context, null);
+        untraced.prepare(Upgrades.of(chain.reading(), header.number()));
+        untraced.begin(header.parentBeaconRoot(), List.of());
+        int nextCall = 0;
         List<SignedTransaction> transactions = BlockStore.transactions(chain.reading(), header.number());
         for (int i = 0; i < transactions.size() && (only == null || i <= only); i++) {
-            Execution execution = new Execution(journal, context, transactions.get(i));
+            SignedTransaction transaction = transactions.get(i);
+            // system calls without logs have no transaction, and run in between
+            int callsBefore = transaction.isSystem() ? SystemCall.indexOf(transaction) : calls.size();
+            calls.subList(nextCall, callsBefore).forEach(untraced::call);
+            nextCall = Math.min(callsBefore + 1, calls.size());
+            Execution execution = new Execution(journal, context, transaction);
             if (only == null || i == only) {
-                visitor.visit(transactions.get(i), execution);
+                visitor.visit(transaction, execution);
             } else {
                 execution.run(null);
             }

@@ -6,8 +6,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import net.statemesh.evm.transaction.AccessListEntry;
+import net.statemesh.evm.transaction.Authorization;
 import net.statemesh.evm.transaction.Transaction;
 import net.statemesh.evm.transaction.TransactionType;
 import net.statemesh.evm.type.Address;
@@ -20,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param gas empty for as much as there may be
  * @param price what is paid at most, in wei a gas; empty when the question is not about money
+ * @param type the type that the request names, or else the one that its fields imply
  */
 record CallRequest(
         Address from,
@@ -30,10 +34,50 @@ record CallRequest(
         Optional<Word> price,
         Word tip,
         OptionalLong nonce,
-        List<AccessListEntry> accessList) {
-    static CallRequest of(Arguments arguments, int index) throws RpcException {
+        List<AccessListEntry> accessList,
+        List<Authorization> authorizations,
+        TransactionType type) {
+    private static final List<String> FIELDS = List.of(
+            "from",
+            "to",
+            "value",
+            "input",
+            "data",
+            "gas",
+            "gasLimit",
+            "gasPrice",
+            "maxFeePerGas",
+            "maxPriorityFeePerGas",
+            "nonce",
+            "accessList",
+            "authorizationList",
+            "type",
+            "chainId");
+    /** Tools send these when they repeat a mined transaction as a call, and web3.js adds its signing options. */
+    private static final Set<String> DESCRIPTIVE = Set.of(
+            "hash",
+            "blockHash",
+            "blockNumber",
+            "blockTimestamp",
+            "transactionIndex",
+            "v",
+            "r",
+            "s",
+            "yParity",
+            "networkId",
+            "chain",
+            "hardfork",
+            "common");
+
+    static CallRequest of(Arguments arguments, int index, long chainId) throws RpcException {
         JsonNode object = arguments.object(index);
         try {
+            KnownFields.require(object, FIELDS, DESCRIPTIVE);
+            Long named = number(object, "chainId");
+            if (named != null && named != chainId) {
+                throw new IllegalArgumentException(
+                        "chainId is " + Hex.number(named) + "; this chain has " + Hex.number(chainId));
+            }
             return of(object);
         } catch (IllegalArgumentException e) {
             throw RpcException.argument(index, "" + e.getMessage());
@@ -54,7 +98,7 @@ record CallRequest(
         }
         Word price = gasPrice != null ? gasPrice : maxFee;
         Address from = field(object, "from", Hex::toAddress);
-        Long gas = field(object, "gas", Hex::toLong);
+        Long gas = object.hasNonNull("gas") ? field(object, "gas", Hex::toLong) : number(object, "gasLimit");
         Long nonce = field(object, "nonce", Hex::toLong);
         Word value = field(object, "value", Hex::toNumber);
         return new CallRequest(
@@ -66,10 +110,59 @@ record CallRequest(
                 Optional.ofNullable(price).filter(each -> !each.isZero()),
                 gasPrice != null ? gasPrice : tip == null ? Word.ZERO : tip,
                 nonce == null ? OptionalLong.empty() : OptionalLong.of(nonce),
-                accessList(object.get("accessList")));
+                accessList(list(object, "accessList")),
+                AuthorizationLists.parse(list(object, "authorizationList")),
+                type(object));
     }
 
-    private static <T> @Nullable T field(JsonNode object, String name, Function<String, T> parser) {
+    private static TransactionType type(JsonNode object) {
+        Long named = number(object, "type");
+        TransactionType type = named == null
+                ? impliedType(object)
+                : Stream.of(TransactionType.values())
+                        .filter(each -> each != TransactionType.BLOB && Math.max(0, each.firstByte()) == named)
+                        .findFirst()
+                        .orElseThrow(() -> new IllegalArgumentException(
+                                "type is " + Hex.number(named) + "; accepted: 0x0, 0x1, 0x2 and 0x4"));
+        boolean setsCode = type == TransactionType.SET_CODE;
+        if (setsCode == object.path("authorizationList").isEmpty()) {
+            throw new IllegalArgumentException("type is " + Rendering.type(type)
+                    + "; type 0x4 needs an authorizationList, and no other type has one");
+        }
+        if (setsCode && !object.hasNonNull("to")) {
+            throw new IllegalArgumentException(
+                    "to is missing; a transaction with an authorizationList cannot create a contract");
+        }
+        return type;
+    }
+
+    private static TransactionType impliedType(JsonNode object) {
+        if (!object.path("authorizationList").isEmpty()) {
+            return TransactionType.SET_CODE;
+        }
+        if (!object.hasNonNull("gasPrice")) {
+            return TransactionType.DYNAMIC_FEE;
+        }
+        return object.path("accessList").isEmpty() ? TransactionType.LEGACY : TransactionType.ACCESS_LIST;
+    }
+
+    /** Reads a field that some clients send as a JSON number. */
+    private static @Nullable Long number(JsonNode object, String name) {
+        JsonNode node = object.path(name);
+        return node.isIntegralNumber() && node.canConvertToLong()
+                ? Long.valueOf(node.longValue())
+                : field(object, name, Hex::toLong);
+    }
+
+    private static JsonNode list(JsonNode object, String name) {
+        JsonNode node = object.path(name);
+        if (object.hasNonNull(name) && !node.isArray()) {
+            throw new IllegalArgumentException(name + " must be a list, not " + node.getNodeType());
+        }
+        return node;
+    }
+
+    static <T> @Nullable T field(JsonNode object, String name, Function<String, T> parser) {
         JsonNode node = object.get(name);
         if (node == null || node.isNull()) {
             return null;
@@ -84,28 +177,26 @@ record CallRequest(
         }
     }
 
-    private static List<AccessListEntry> accessList(@Nullable JsonNode list) {
+    private static List<AccessListEntry> accessList(JsonNode list) {
         List<AccessListEntry> entries = new ArrayList<>();
-        if (list != null && !list.isNull()) {
-            for (JsonNode entry : list) {
-                List<Word> slots = new ArrayList<>();
-                entry.path("storageKeys").forEach(key -> slots.add(Hex.toHash(key.asText())));
-                entries.add(
-                        new AccessListEntry(Hex.toAddress(entry.path("address").asText()), slots));
-            }
+        for (JsonNode entry : list) {
+            KnownFields.require(entry, List.of("address", "storageKeys"));
+            List<Word> slots = new ArrayList<>();
+            entry.path("storageKeys").forEach(key -> slots.add(Hex.toHash(key.asText())));
+            entries.add(new AccessListEntry(Hex.toAddress(entry.path("address").asText()), slots));
         }
         return entries;
     }
 
     CallRequest with(List<AccessListEntry> list) {
-        return new CallRequest(from, to, value, data, gas, price, tip, nonce, list);
+        return new CallRequest(from, to, value, data, gas, price, tip, nonce, list, authorizations, type);
     }
 
     /** With this much gas, sent by an account with this nonce; it costs nothing where no price was named. */
     Transaction transaction(long chainId, long gasLimit, long accountNonce) {
         Word most = price.orElse(Word.ZERO);
         return new Transaction(
-                accessList.isEmpty() ? TransactionType.DYNAMIC_FEE : TransactionType.ACCESS_LIST,
+                type,
                 OptionalLong.of(chainId),
                 accountNonce,
                 tip.compareTo(most) < 0 ? tip : most,
@@ -121,6 +212,7 @@ record CallRequest(
                 Word.ONE,
                 Word.ONE,
                 Word.ZERO,
-                Word.ZERO);
+                Word.ZERO,
+                authorizations);
     }
 }

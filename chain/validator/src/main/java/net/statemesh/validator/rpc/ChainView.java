@@ -3,10 +3,14 @@ package net.statemesh.validator.rpc;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.OptionalLong;
+import net.statemesh.evm.interpreter.BlockContext;
 import net.statemesh.evm.type.Word;
 import net.statemesh.ledger.Ledger;
 import net.statemesh.ledger.block.BlockStore;
 import net.statemesh.ledger.block.Header;
+import net.statemesh.ledger.block.Upgrades;
+import net.statemesh.ledger.execution.BlockExecution;
+import net.statemesh.ledger.execution.Engine;
 import net.statemesh.ledger.state.StoredWorld;
 import net.statemesh.ledger.store.KeyValueStore;
 import net.statemesh.ledger.store.Pinned;
@@ -56,7 +60,7 @@ final class ChainView implements AutoCloseable {
                 throw new IllegalArgumentException("blockHash or blockNumber is missing");
             }
             if (choice.isIntegralNumber()) {
-                return byNumber(choice.longValue());
+                return kept(choice.longValue());
             }
             if (!choice.isTextual()) {
                 throw new IllegalArgumentException(
@@ -77,13 +81,39 @@ final class ChainView implements AutoCloseable {
         return header;
     }
 
-    private @Nullable Header byTag(String tag) {
+    private @Nullable Header byTag(String tag) throws RpcException {
         return switch (tag) {
             // what is executed is final
             case "latest", "safe", "finalized", "pending" -> head();
-            case "earliest" -> byNumber(0);
-            default -> tag.length() == 2 + 2 * Word.BYTES ? byHash(Hex.toHash(tag)) : byNumber(Hex.toLong(tag));
+            case "earliest" -> byNumber(oldestBlock());
+            default -> tag.length() == 2 + 2 * Word.BYTES ? byHash(Hex.toHash(tag)) : kept(Hex.toLong(tag));
         };
+    }
+
+    private @Nullable Header kept(long number) throws RpcException {
+        requireKept(number, number);
+        return byNumber(number);
+    }
+
+    long oldestBlock() {
+        return Ledger.oldestBlock(reading());
+    }
+
+    /** Refuses a range with pruned blocks, because a partial result would look complete. */
+    void requireKept(long first, long last) throws RpcException {
+        long needed = Math.max(1, first);
+        long oldest = oldestBlock();
+        if (needed <= last && needed < oldest) {
+            throw new RpcException(
+                    RpcException.PRUNED,
+                    "pruned history unavailable: block " + needed + " has been pruned; this node has the blocks from "
+                            + oldest + " on, and the tag 'earliest' names that block");
+        }
+    }
+
+    /** Returns the context of a stored block, under the rules that executed it. */
+    BlockContext context(Engine engine, Header block) {
+        return BlockExecution.context(engine, block, this::hash).with(Upgrades.forkAt(reading(), block.number()));
     }
 
     @Nullable
@@ -114,9 +144,10 @@ final class ChainView implements AutoCloseable {
         return new StoredWorld(reading(), block.number());
     }
 
-    /** The hash of a block that exists, as contracts ask for it. */
+    /** The hash of a block as contracts ask for it. It is zero for a missing block, which an override of the block number can name. */
     Word hash(long number) {
-        return Ledger.hash(reading(), number);
+        Header header = byNumber(number);
+        return header == null ? Word.ZERO : header.hash();
     }
 
     @Override

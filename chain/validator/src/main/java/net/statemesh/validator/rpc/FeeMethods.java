@@ -31,7 +31,8 @@ final class FeeMethods {
     void addTo(Map<String, Method> methods) {
         // no tip is needed: blocks take all that there is
         methods.put("eth_maxPriorityFeePerGas", (chain, arguments) -> JSON.textNode(Hex.number(0)));
-        methods.put("eth_gasPrice", (chain, arguments) -> JSON.textNode(Hex.number(backend.nextBaseFee())));
+        methods.put(
+                "eth_gasPrice", (chain, arguments) -> JSON.textNode(Hex.number(suggestedPrice(backend.nextBaseFee()))));
         methods.put("eth_baseFee", (chain, arguments) -> JSON.textNode(Hex.number(backend.nextBaseFee())));
         methods.put(
                 "eth_blobBaseFee",
@@ -40,11 +41,16 @@ final class FeeMethods {
         methods.put("eth_feeHistory", this::history);
     }
 
+    /** Adds an eighth, which lasts for 15 seconds of twice the target load. A legacy transaction pays all of it, so the margin is small. */
+    static Word suggestedPrice(Word baseFee) {
+        return baseFee.plus(Word.of(baseFee.toBigInteger().shiftRight(3)));
+    }
+
     private JsonNode history(ChainView chain, Arguments arguments) throws RpcException {
         long wanted = Math.min(arguments.number(0), MAX_HISTORY);
         Header newest = chain.existing(arguments, 1);
         List<Double> percentiles = percentiles(arguments);
-        long count = Math.min(wanted, newest.number() + 1);
+        long count = Math.min(wanted, newest.number() + 1 - chain.oldestBlock());
         ObjectNode out = JSON.objectNode();
         if (count < 1) {
             return out.put("oldestBlock", Hex.number(0)).set("gasUsedRatio", JSON.arrayNode());
@@ -105,6 +111,9 @@ final class FeeMethods {
         List<Receipt> receipts = BlockStore.receipts(chain.reading(), header.number());
         List<Paid> paid = new ArrayList<>();
         for (int i = 0; i < receipts.size(); i++) {
+            if (transactions.get(i).isSystem()) {
+                continue;
+            }
             Word price = Rendering.price(transactions.get(i).transaction(), header);
             paid.add(new Paid(price.minus(header.baseFee()), receipts.get(i).gasUsed()));
         }

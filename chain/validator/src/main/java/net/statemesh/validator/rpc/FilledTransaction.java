@@ -8,7 +8,6 @@ import java.util.Map;
 import net.statemesh.evm.transaction.TransactionType;
 import net.statemesh.evm.type.Address;
 import net.statemesh.evm.type.Word;
-import net.statemesh.ledger.block.Header;
 
 /** {@code eth_fillTransaction}: everything that a wallet needs before it signs, in one answer. */
 final class FilledTransaction {
@@ -25,29 +24,35 @@ final class FilledTransaction {
     }
 
     private JsonNode fill(ChainView chain, Arguments arguments) throws RpcException {
-        CallRequest request = CallRequest.of(arguments, 0);
-        JsonNode wanted = arguments.object(0);
-        if (wanted.hasNonNull("chainId") && !wanted.get("chainId").asText().equals(Hex.number(chainId))) {
-            throw RpcException.argument(
-                    0, "chainId is " + wanted.get("chainId").asText() + "; this chain has " + Hex.number(chainId));
-        }
-        boolean isOld = wanted.hasNonNull("gasPrice");
+        CallRequest request = CallRequest.of(arguments, 0, chainId);
+        TransactionType type = request.type();
+        requireFieldsFit(request, arguments.object(0));
+        Simulation simulation = Simulation.ofNextBlock(backend, chain);
         Word tip = request.tip();
         Word next = backend.nextBaseFee();
-        Word most =
-                request.price().orElseGet(() -> isOld ? next : next.plus(next).plus(tip));
-        Header block = chain.head();
-        long gas = request.gas().isPresent()
-                ? request.gas().getAsLong()
-                : new Simulation(backend.engine(), block, chain.state(block), chain::hash).estimate(request);
+        Word most = request.price()
+                .orElseGet(() -> type.hasDynamicFee() ? next.plus(next).plus(tip) : FeeMethods.suggestedPrice(next));
+        long gas = request.gas().isPresent() ? request.gas().getAsLong() : simulation.estimate(request);
+        simulation.requireValid(request, gas);
         long nonce = request.nonce().orElseGet(() -> backend.pool().nextNonce(request.from()));
-        TransactionType type = !isOld
-                ? TransactionType.DYNAMIC_FEE
-                : request.accessList().isEmpty() ? TransactionType.LEGACY : TransactionType.ACCESS_LIST;
+
         UnsignedTransaction draft = new UnsignedTransaction(chainId, type, nonce, tip, most, gas, request);
         ObjectNode out = JsonNodeFactory.instance.objectNode();
         out.put("raw", draft.encoded().toString());
         return out.set("tx", tx(draft));
+    }
+
+    private static void requireFieldsFit(CallRequest request, JsonNode wanted) throws RpcException {
+        if (!request.type().hasDynamicFee()
+                && (wanted.hasNonNull("maxFeePerGas") || wanted.hasNonNull("maxPriorityFeePerGas"))) {
+            throw RpcException.argument(
+                    0,
+                    "type " + Rendering.type(request.type())
+                            + " has no maxFeePerGas or maxPriorityFeePerGas; set gasPrice, or use type 0x2");
+        }
+        if (request.type() == TransactionType.LEGACY && !request.accessList().isEmpty()) {
+            throw RpcException.argument(0, "type 0x0 has no accessList; use type 0x1 or 0x2");
+        }
     }
 
     private ObjectNode tx(UnsignedTransaction draft) {
@@ -62,12 +67,15 @@ final class FilledTransaction {
         out.put("value", Hex.number(request.value()));
         out.put("input", request.data().toString());
         out.put("gasPrice", Hex.number(draft.most()));
-        if (draft.type() == TransactionType.DYNAMIC_FEE) {
+        if (draft.type().hasDynamicFee()) {
             out.put("maxFeePerGas", Hex.number(draft.most()));
             out.put("maxPriorityFeePerGas", Hex.number(draft.tip()));
         }
         if (draft.type() != TransactionType.LEGACY) {
             out.set("accessList", Rendering.accessList(request.accessList()));
+        }
+        if (draft.type() == TransactionType.SET_CODE) {
+            out.set("authorizationList", AuthorizationLists.render(request.authorizations()));
         }
         for (String field : new String[] {"v", "r", "s"}) {
             out.put(field, Hex.number(0));

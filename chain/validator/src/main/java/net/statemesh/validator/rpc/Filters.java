@@ -162,6 +162,7 @@ final class Filters {
                 return found.logs();
             }
             long last = Math.min(chain.head().number(), first + MAX_HASHES - 1);
+            chain.requireKept(first, last);
             filter.next = Math.max(first, last + 1);
             ArrayNode hashes = JSON.arrayNode();
             for (long number = first; number <= last; number++) {

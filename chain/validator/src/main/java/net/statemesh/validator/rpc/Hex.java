@@ -93,7 +93,7 @@ final class Hex {
         return Address.read(bytes.shared(), 0);
     }
 
-    private static String shortened(String text) {
+    static String shortened(String text) {
         return text.length() <= 80 ? text : text.substring(0, 80) + "…";
     }
 }

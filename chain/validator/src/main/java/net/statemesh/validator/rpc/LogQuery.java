@@ -45,9 +45,11 @@ record LogQuery(Set<Address> addresses, List<Set<Word>> topics) {
 
     private static final int MAX_ALTERNATIVES = 1_000;
     private static final int MAX_TOPICS = 4;
+    private static final List<String> FIELDS = List.of("address", "topics", "fromBlock", "toBlock", "blockHash");
 
     static LogQuery of(JsonNode filter, int index) throws RpcException {
         try {
+            KnownFields.require(filter, FIELDS);
             Set<Address> addresses = alternatives(filter.path("address"), Hex::toAddress);
             List<Set<Word>> topics = new ArrayList<>();
             for (JsonNode place : filter.path("topics")) {
@@ -141,7 +143,8 @@ record LogQuery(Set<Address> addresses, List<Set<Word>> topics) {
     record Found(ArrayNode logs, long last) {}
 
     /** Logs from the first block on, up to the last one or as many as may be; those of one block are never divided. */
-    Found find(ChainView chain, long first, long last) {
+    Found find(ChainView chain, long first, long last) throws RpcException {
+        chain.requireKept(first, last);
         ArrayNode all = JsonNodeFactory.instance.arrayNode();
         long[] dataBytes = new long[1];
         long seen = 0;

@@ -16,6 +16,7 @@ import net.statemesh.evm.transaction.TransactionReader;
 import net.statemesh.evm.type.Address;
 import net.statemesh.evm.type.Bytes;
 import net.statemesh.ledger.Ledger;
+import net.statemesh.ledger.block.Header;
 import net.statemesh.ledger.block.SignedTransaction;
 import net.statemesh.validator.pool.PoolLimits;
 import net.statemesh.validator.pool.RefusedTransactionException;
@@ -83,6 +84,10 @@ final class NodeMethods {
             return out.set("queued", of(sender, content.queued()));
         });
         methods.put("statemesh_status", (chain, arguments) -> MAPPER.valueToTree(backend.status()));
+        methods.put("statemesh_getCertificate", (chain, arguments) -> {
+            Header block = chain.header(arguments, 0);
+            return block == null ? JSON.nullNode() : MAPPER.valueToTree(backend.certificate(block.number()));
+        });
     }
 
     private JsonNode syncing(ChainView chain, Arguments arguments) {
@@ -104,7 +109,7 @@ final class NodeMethods {
         for (String kept : List.of("state", "tx", "logs", "receipts", "blocks", "stateproofs")) {
             out.putObject(kept)
                     .put("disabled", false)
-                    .put("oldestBlock", kept.startsWith("state") ? oldestState : Hex.number(0));
+                    .put("oldestBlock", kept.startsWith("state") ? oldestState : Hex.number(chain.oldestBlock()));
         }
         return out;
     }
@@ -123,7 +128,7 @@ final class NodeMethods {
         }
         try {
             Transaction transaction = TransactionReader.read(encoded);
-            if (transaction.chainId().isEmpty()) {
+            if (transaction.chainId().isEmpty() && !isKeylessDeployment(transaction)) {
                 throw new RpcException(
                         RpcException.REFUSED, "only replay-protected (EIP-155) transactions allowed over RPC");
             }
@@ -147,6 +152,13 @@ final class NodeMethods {
         } catch (RefusedTransactionException e) {
             throw new RpcException(RpcException.REFUSED, "" + e.getMessage());
         }
+    }
+
+    /** Multicall3 and similar contracts have the same address on every chain because anyone can replay their deployment, which has no chain ID. */
+    private static boolean isKeylessDeployment(Transaction transaction) {
+        return transaction.to().isEmpty()
+                && transaction.nonce() == 0
+                && transaction.value().isZero();
     }
 
     private static ObjectNode bySender(List<SignedTransaction> transactions) {

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -15,6 +16,7 @@ import net.statemesh.evm.interpreter.HaltReason;
 import net.statemesh.evm.interpreter.Opcode;
 import net.statemesh.evm.interpreter.Tracer;
 import net.statemesh.evm.state.AccountState;
+import net.statemesh.evm.state.Delegation;
 import net.statemesh.evm.state.Journal;
 import net.statemesh.evm.type.Address;
 import net.statemesh.evm.type.Bytes;
@@ -80,6 +82,13 @@ final class Prestates {
         replay.run(only, (transaction, execution) -> {
             Touched own = new Touched(transaction.sender(), coinbase);
             execution.run(own);
+            for (Address address : List.copyOf(own.slots.keySet())) {
+                Address delegate = Delegation.target(execution.journal.code(execution.journal.account(address)));
+                if (delegate != null) {
+                    own.slots(delegate);
+                }
+            }
+            execution.authorities().forEach(own::slots);
             touched.add(own);
         });
         ArrayNode traces = JSON.arrayNode();

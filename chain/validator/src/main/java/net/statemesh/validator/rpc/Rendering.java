@@ -103,7 +103,7 @@ final class Rendering {
         out.put("value", Hex.number(t.value()));
         out.put("input", t.data().toString());
         out.put("gasPrice", Hex.number(block == null ? t.maxFeePerGas() : price(t, block)));
-        if (t.type() == TransactionType.DYNAMIC_FEE || t.type() == TransactionType.BLOB) {
+        if (t.type().hasDynamicFee()) {
             out.put("maxFeePerGas", Hex.number(t.maxFeePerGas()));
             out.put("maxPriorityFeePerGas", Hex.number(t.maxPriorityFeePerGas()));
         }
@@ -114,6 +114,9 @@ final class Rendering {
         }
         if (t.type() != TransactionType.LEGACY) {
             out.set("accessList", accessList(t.accessList()));
+        }
+        if (t.type() == TransactionType.SET_CODE) {
+            out.set("authorizationList", AuthorizationLists.render(t.authorizations()));
         }
         t.chainId().ifPresent(id -> out.put("chainId", Hex.number(id)));
         out.put("v", v(t));
@@ -150,6 +153,9 @@ final class Rendering {
 
     /** What a gas has cost, in wei. */
     static Word price(Transaction t, Header block) {
+        if (t.maxFeePerGas().isZero()) {
+            return Word.ZERO; // a system transaction pays no base fee
+        }
         Word room = t.maxFeePerGas().minus(block.baseFee());
         Word tip = t.maxPriorityFeePerGas();
         return block.baseFee().plus(tip.compareTo(room) < 0 ? tip : room);

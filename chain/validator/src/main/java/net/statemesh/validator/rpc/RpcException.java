@@ -13,6 +13,8 @@ public final class RpcException extends Exception {
     static final int REFUSED = -32000;
     static final int TOO_MUCH = -32005;
     static final int REVERTED = 3;
+    /** EIP-4444. */
+    static final int PRUNED = 4444;
 
     private final int code;
     private final @Nullable String data;

@@ -18,11 +18,14 @@ import net.statemesh.evm.transaction.Rejection;
 import net.statemesh.evm.transaction.TransactionReader;
 import net.statemesh.evm.transaction.TransactionType;
 import net.statemesh.evm.type.Bytes;
+import net.statemesh.evm.type.Fork;
 import net.statemesh.evm.type.Word;
 import net.statemesh.ledger.block.BlockRoots;
 import net.statemesh.ledger.block.Header;
 import net.statemesh.ledger.block.Receipt;
 import net.statemesh.ledger.block.SignedTransaction;
+import net.statemesh.ledger.block.Upgrades;
+import net.statemesh.ledger.execution.BlockHashHistory;
 import net.statemesh.ledger.execution.Engine;
 import net.statemesh.ledger.state.StoredWorld;
 import org.jspecify.annotations.Nullable;
@@ -44,6 +47,13 @@ final class SimulatedBlocks {
 
     void addTo(Map<String, Method> methods) {
         methods.put("eth_simulateV1", (chain, arguments) -> {
+            KnownFields.requireOf(
+                    0,
+                    arguments.object(0),
+                    "blockStateCalls",
+                    "validation",
+                    "traceTransfers",
+                    "returnFullTransactions");
             JsonNode blocks = arguments.object(0).path("blockStateCalls");
             if (blocks.isEmpty()) {
                 throw new RpcException(RpcException.INVALID_ARGUMENT, "empty input");
@@ -64,6 +74,7 @@ final class SimulatedBlocks {
         private final ChainView chain;
         private final JsonNode options;
         private final StoredWorld world;
+        private final Fork fork;
         private Header parent;
         private long gasLeft = MAX_GAS;
 
@@ -72,6 +83,7 @@ final class SimulatedBlocks {
             this.options = options;
             world = chain.state(base);
             parent = base;
+            fork = Upgrades.forkAt(chain.reading(), base.number());
         }
 
         private boolean is(String option) {
@@ -87,14 +99,16 @@ final class SimulatedBlocks {
         }
 
         private ObjectNode block(JsonNode wanted) throws RpcException {
+            KnownFields.requireOf(0, wanted, "blockOverrides", "stateOverrides", "calls");
             BlockContext context = context(wanted.path("blockOverrides"));
             StateOverrides.apply(wanted.path("stateOverrides"), 0, world);
             Journal journal = new Journal(world);
+            BlockHashHistory.record(journal, context);
             List<Done> calls = new ArrayList<>();
             long used = 0;
             int logs = 0;
             for (JsonNode call : wanted.path("calls")) {
-                CallRequest request = CallRequest.of(new Arguments(NodeMethods.listOf(call)), 0);
+                CallRequest request = CallRequest.of(new Arguments(NodeMethods.listOf(call)), 0, engine.chainId());
                 Done done = call(request, journal, context, used, logs);
                 used = done.receipt.cumulativeGasUsed();
                 logs += done.receipt.logs().size();
@@ -115,7 +129,8 @@ final class SimulatedBlocks {
                     Word.ZERO,
                     Word.ONE,
                     engine.chainId(),
-                    number -> number <= chain.head().number() ? chain.hash(number) : Word.ZERO);
+                    chain::hash,
+                    fork);
             BlockContext context = BlockOverrides.apply(overrides, 0, next);
             if (context.number() <= parent.number()) {
                 throw new RpcException(
@@ -141,7 +156,7 @@ final class SimulatedBlocks {
             Word most = request.price().orElse(Word.ZERO);
             Bytes encoded = new UnsignedTransaction(
                             engine.chainId(),
-                            TransactionType.DYNAMIC_FEE,
+                            request.type().hasDynamicFee() ? request.type() : TransactionType.DYNAMIC_FEE,
                             nonce,
                             request.tip().compareTo(most) < 0 ? request.tip() : most,
                             most,
@@ -152,6 +167,7 @@ final class SimulatedBlocks {
             try {
                 SignedTransaction transaction =
                         new SignedTransaction(TransactionReader.read(encoded), encoded, request.from());
+                Simulation.requireIntrinsicGas(transaction.transaction());
                 TransactionExecutor executor = new TransactionExecutor(
                         journal,
                         context,

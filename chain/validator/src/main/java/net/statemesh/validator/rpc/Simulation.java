@@ -3,18 +3,27 @@ package net.statemesh.validator.rpc;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.math.BigInteger;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import net.statemesh.evm.TransactionExecutor;
 import net.statemesh.evm.TransactionResult;
 import net.statemesh.evm.interpreter.BlockContext;
+import net.statemesh.evm.interpreter.Creations;
+import net.statemesh.evm.interpreter.HaltReason;
 import net.statemesh.evm.interpreter.Tracer;
 import net.statemesh.evm.state.Journal;
 import net.statemesh.evm.transaction.IntrinsicGas;
 import net.statemesh.evm.transaction.InvalidTransactionException;
+import net.statemesh.evm.transaction.Rejection;
+import net.statemesh.evm.transaction.SenderChecks;
 import net.statemesh.evm.transaction.Transaction;
+import net.statemesh.evm.type.Address;
 import net.statemesh.evm.type.Word;
 import net.statemesh.ledger.block.Header;
-import net.statemesh.ledger.execution.BlockExecution;
+import net.statemesh.ledger.execution.BlockHashHistory;
 import net.statemesh.ledger.execution.Engine;
 import net.statemesh.ledger.state.StoredWorld;
 import org.jspecify.annotations.Nullable;
@@ -34,16 +43,54 @@ final class Simulation {
     private final StoredWorld world;
     private BlockContext context;
 
-    /**
-     * On top of this block.
-     *
-     * @param hashes of the blocks before
-     */
-    Simulation(Engine engine, Header block, StoredWorld world, java.util.function.LongFunction<Word> hashes) {
+    /** Runs on the state after a block, with the number and the time of that block. */
+    Simulation(Engine engine, ChainView chain, Header block) throws RpcException {
         this.engine = engine;
         this.block = block;
-        this.world = world;
-        context = BlockExecution.context(engine, block, hashes);
+        world = chain.state(block);
+        context = chain.context(engine, block);
+    }
+
+    /** Runs where a transaction that is sent now will run. The time is always later than that of the head, because many contracts do extra work once per timestamp. */
+    static Simulation ofNextBlock(Backend backend, ChainView chain) throws RpcException {
+        Simulation next = new Simulation(backend.engine(), chain, chain.head());
+        BlockContext head = next.context;
+        // a client may have taken its price from either block
+        Word baseFee = Collections.min(List.of(head.baseFee(), backend.nextBaseFee()));
+        next.context = new BlockContext(
+                head.number() + 1,
+                Math.max(head.timestampSeconds() + 1, backend.nowSeconds()),
+                head.coinbase(),
+                head.gasLimit(),
+                baseFee,
+                head.prevRandao(),
+                head.blobBaseFee(),
+                head.chainId(),
+                head.blockHash(),
+                head.fork());
+        Journal journal = new Journal(next.world);
+        BlockHashHistory.record(journal, next.context);
+        journal.commit();
+        return next;
+    }
+
+    /** Returns the accounts that are warm without an access list. */
+    Set<Address> warmAccounts(CallRequest request) {
+        Set<Address> warm =
+                new HashSet<>(engine.precompiles().in(context.fork()).addresses());
+        warm.add(request.from());
+        long nonce = world.accountOrEmpty(request.from()).nonce();
+        warm.add(request.to().orElseGet(() -> Creations.addressOf(request.from(), nonce)));
+        return warm;
+    }
+
+    /** Refuses a request that the rules of the block do not allow. */
+    void requireValid(CallRequest request, long gas) throws RpcException {
+        try {
+            SenderChecks.checkFork(transaction(request, gas), context.fork());
+        } catch (InvalidTransactionException e) {
+            throw Refusals.of(e);
+        }
     }
 
     /** Applies what the caller wants to be different: accounts, then the block. */
@@ -71,7 +118,8 @@ final class Simulation {
                 context.prevRandao(),
                 context.blobBaseFee(),
                 context.chainId(),
-                context.blockHash());
+                context.blockHash(),
+                context.fork());
     }
 
     private Transaction transaction(CallRequest request, long gas) {
@@ -82,11 +130,8 @@ final class Simulation {
     TransactionResult run(CallRequest request, long gas, @Nullable Tracer tracer) throws RpcException {
         Journal journal = new Journal(world);
         Transaction transaction = transaction(request, gas);
-        long intrinsic = IntrinsicGas.of(transaction);
-        if (gas < intrinsic) {
-            throw new RpcException(RpcException.REFUSED, "intrinsic gas too low: have " + gas + ", want " + intrinsic);
-        }
         try {
+            requireIntrinsicGas(transaction);
             return new TransactionExecutor(
                             journal,
                             contextFor(request, gas),
@@ -97,6 +142,14 @@ final class Simulation {
                     .simulate(transaction, request.from());
         } catch (InvalidTransactionException e) {
             throw Refusals.of(e);
+        }
+    }
+
+    static void requireIntrinsicGas(Transaction transaction) throws InvalidTransactionException {
+        long intrinsic = IntrinsicGas.of(transaction);
+        if (transaction.gasLimit() < intrinsic) {
+            throw new InvalidTransactionException(
+                    Rejection.INTRINSIC_GAS_TOO_LOW, "have " + transaction.gasLimit() + ", want " + intrinsic);
         }
     }
 
@@ -124,9 +177,7 @@ final class Simulation {
         long high = gasFor(request);
         TransactionResult first = run(request, high, null);
         if (!first.isSuccess()) {
-            if (first.halt()
-                    .filter(net.statemesh.evm.interpreter.HaltReason.OUT_OF_GAS::equals)
-                    .isPresent()) {
+            if (first.halt().filter(HaltReason.OUT_OF_GAS::equals).isPresent()) {
                 throw new RpcException(RpcException.REFUSED, "gas required exceeds allowance (" + high + ")");
             }
             throw Reverts.of(first);

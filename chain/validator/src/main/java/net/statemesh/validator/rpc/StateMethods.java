@@ -6,20 +6,17 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import net.statemesh.evm.TransactionResult;
 import net.statemesh.evm.crypto.Keccak256;
-import net.statemesh.evm.interpreter.Creations;
 import net.statemesh.evm.state.Account;
 import net.statemesh.evm.transaction.AccessListEntry;
 import net.statemesh.evm.type.Address;
 import net.statemesh.evm.type.Bytes;
 import net.statemesh.evm.type.Word;
 import net.statemesh.ledger.block.Header;
-import net.statemesh.ledger.execution.Engine;
 import net.statemesh.ledger.state.StateProof;
 import net.statemesh.ledger.state.StoredWorld;
 
@@ -67,7 +64,7 @@ final class StateMethods {
         methods.put(
                 "eth_estimateGas",
                 (chain, arguments) ->
-                        JSON.textNode(Hex.number(simulation(chain, arguments).estimate(CallRequest.of(arguments, 0)))));
+                        JSON.textNode(Hex.number(forSending(chain, arguments).estimate(request(arguments)))));
         methods.put("eth_createAccessList", this::accessList);
     }
 
@@ -77,10 +74,7 @@ final class StateMethods {
     }
 
     private JsonNode nonce(ChainView chain, Arguments arguments) throws RpcException {
-        boolean isPending = arguments.has(1)
-                && arguments.node(1).isTextual()
-                && arguments.text(1).equals("pending");
-        long nonce = isPending
+        long nonce = hasTag(arguments, "pending")
                 ? backend.pool().nextNonce(arguments.address(0))
                 : account(chain, arguments).nonce();
         return JSON.textNode(Hex.number(nonce));
@@ -169,13 +163,33 @@ final class StateMethods {
         return list;
     }
 
+    private static boolean hasTag(Arguments arguments, String tag) {
+        return arguments
+                .optional(1)
+                .filter(block -> tag.equals(block.textValue()))
+                .isPresent();
+    }
+
+    private CallRequest request(Arguments arguments) throws RpcException {
+        return CallRequest.of(arguments, 0, backend.engine().chainId());
+    }
+
     private Simulation simulation(ChainView chain, Arguments arguments) throws RpcException {
-        Header block = chain.existing(arguments, 1);
-        return new Simulation(backend.engine(), block, chain.state(block), chain::hash).with(arguments, 2);
+        Simulation simulation = hasTag(arguments, "pending")
+                ? Simulation.ofNextBlock(backend, chain)
+                : new Simulation(backend.engine(), chain, chain.existing(arguments, 1));
+        return simulation.with(arguments, 2);
+    }
+
+    /** A client that prepares a transaction means the next block, also when it says {@code latest}. */
+    private Simulation forSending(ChainView chain, Arguments arguments) throws RpcException {
+        return !arguments.has(1) || hasTag(arguments, "latest")
+                ? Simulation.ofNextBlock(backend, chain).with(arguments, 2)
+                : simulation(chain, arguments);
     }
 
     private JsonNode call(ChainView chain, Arguments arguments) throws RpcException {
-        CallRequest request = CallRequest.of(arguments, 0);
+        CallRequest request = request(arguments);
         Simulation simulation = simulation(chain, arguments);
         TransactionResult result = simulation.run(request, simulation.gasFor(request), null);
         if (!result.isSuccess()) {
@@ -185,16 +199,9 @@ final class StateMethods {
     }
 
     private JsonNode accessList(ChainView chain, Arguments arguments) throws RpcException {
-        CallRequest request = CallRequest.of(arguments, 0);
-        Engine engine = backend.engine();
-        Header block = chain.existing(arguments, 1);
-        Simulation simulation = new Simulation(engine, block, chain.state(block), chain::hash);
-        Set<Address> warm = new HashSet<>(engine.precompiles().addresses());
-        warm.add(request.from());
-        long nonce = account(
-                        chain, new Arguments(JSON.arrayNode().add(request.from().toString())))
-                .nonce();
-        warm.add(request.to().orElseGet(() -> Creations.addressOf(request.from(), nonce)));
+        CallRequest request = request(arguments);
+        Simulation simulation = forSending(chain, arguments);
+        Set<Address> warm = simulation.warmAccounts(request);
         List<AccessListEntry> list = request.accessList();
         for (int round = 0; ; round++) {
             AccessedSlots slots = new AccessedSlots(warm);

@@ -124,8 +124,8 @@ final class TraceMethods {
     private JsonNode traceCall(ChainView chain, Arguments arguments) throws RpcException {
         JsonNode config = arguments.optional(2).orElseGet(JSON::objectNode);
         Header header = chain.existing(arguments, 1);
-        CallRequest request = CallRequest.of(arguments, 0);
-        Simulation simulation = new Simulation(backend.engine(), header, chain.state(header), chain::hash)
+        CallRequest request = CallRequest.of(arguments, 0, backend.engine().chainId());
+        Simulation simulation = new Simulation(backend.engine(), chain, header)
                 .with(
                         new Arguments(JSON.arrayNode()
                                 .add(config.get("stateOverrides"))

@@ -27,7 +27,7 @@ record UnsignedTransaction(
             fields.number(chainId);
         }
         fields.number(nonce);
-        if (type == TransactionType.DYNAMIC_FEE) {
+        if (type.hasDynamicFee()) {
             fields.number(tip);
         }
         fields.number(most)
@@ -37,6 +37,11 @@ record UnsignedTransaction(
                 .text(request.data().shared());
         if (type != TransactionType.LEGACY) {
             fields.list(accessList(request.accessList()));
+        }
+        if (type == TransactionType.SET_CODE) {
+            RlpWriter authorizations = new RlpWriter();
+            request.authorizations().forEach(each -> each.encode(authorizations));
+            fields.list(authorizations);
         }
         return Bytes.wrap(type.envelope(fields.number(0).number(0).number(0).toList()));
     }
