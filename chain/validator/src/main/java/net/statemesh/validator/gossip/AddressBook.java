@@ -1,14 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.validator.gossip;
 
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import net.statemesh.daemon.Backoff;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Whom a node calls, and when. Those of its configuration are called as long as they are missing. The others are hearsay: they are called ever
@@ -17,16 +21,31 @@ import net.statemesh.daemon.Backoff;
 final class AddressBook {
     /** Most addresses that peers have named. */
     static final int MAX_LEARNED = 256;
+    /** Most addresses that the peers of one public subnet may contribute. */
+    static final int MAX_PER_SOURCE = 64;
+    /** Longer names are not valid in DNS, and passing them on would make this node's greeting too large for its peers. */
+    private static final int MAX_HOST_BYTES = 253;
+    /** An address that has worked gives way only after about a day of failures, so that a short outage erases nothing. */
+    private static final int MAX_FAILURES_OF_REACHED = 2_700;
 
     private static final Backoff PAUSES = new Backoff(Duration.ofMillis(500), Duration.ofSeconds(32));
 
     private static final class Entry {
         final PeerAddress address;
+        /** The public subnet of the peer that named it, if any. */
+        @Nullable
+        String source;
+
+        boolean wasReached;
         int failures;
         long dueMillis = Long.MIN_VALUE;
 
         Entry(PeerAddress address) {
             this.address = address;
+        }
+
+        boolean isReplaceable() {
+            return failures > (wasReached ? MAX_FAILURES_OF_REACHED : 0);
         }
     }
 
@@ -42,21 +61,51 @@ final class AddressBook {
         return configured.contains(id);
     }
 
-    synchronized void learn(PeerAddress address) {
+    void learn(PeerAddress address) {
+        learn(address, null);
+    }
+
+    synchronized void learn(PeerAddress address, @Nullable String source) {
         Entry before = entries.get(address.id());
-        if (before != null && (before.failures == 0 || before.address.equals(address))) {
+        if ((before != null && (before.failures == 0 || before.address.equals(address)))
+                || address.host().getBytes(StandardCharsets.UTF_8).length > MAX_HOST_BYTES) {
             return;
         }
-        if (before == null && entries.size() - configured.size() >= MAX_LEARNED) {
-            Entry worst = entries.values().stream()
-                    .max(Comparator.comparingInt(each -> each.failures))
-                    .orElseThrow();
-            if (worst.failures == 0) {
-                return;
-            }
-            entries.remove(worst.address.id());
+        List<Entry> ofSource = entries.values().stream()
+                .filter(each -> source != null && source.equals(each.source))
+                .toList();
+        if (ofSource.size() >= MAX_PER_SOURCE && !evictOneOf(ofSource)) {
+            return;
         }
-        entries.put(address.id(), new Entry(address));
+        if (before == null && entries.size() - configured.size() >= MAX_LEARNED && !evictOneOf(entries.values())) {
+            return;
+        }
+        Entry entry = new Entry(address);
+        entry.source = source;
+        entries.put(address.id(), entry);
+    }
+
+    private boolean evictOneOf(Collection<Entry> candidates) {
+        Optional<Entry> worst =
+                candidates.stream().filter(Entry::isReplaceable).max(Comparator.comparingInt(each -> each.failures));
+        worst.ifPresent(each -> entries.remove(each.address.id()));
+        return worst.isPresent();
+    }
+
+    /** Returns the learned addresses at which a peer has ever been reached. */
+    synchronized List<PeerAddress> reached() {
+        return entries.values().stream()
+                .filter(each -> each.wasReached && !isConfigured(each.address.id()))
+                .map(each -> each.address)
+                .toList();
+    }
+
+    /** Adds an address that {@link #reached} returned before a restart. */
+    synchronized void restore(PeerAddress address) {
+        if (!isConfigured(address.id())) {
+            learn(address);
+            answered(address);
+        }
     }
 
     /** The configured ones first. */
@@ -77,7 +126,12 @@ final class AddressBook {
     }
 
     synchronized void answered(PeerAddress address) {
-        entries.replace(address.id(), new Entry(address));
+        entries.computeIfPresent(address.id(), (_, before) -> {
+            Entry entry = new Entry(address);
+            entry.source = before.source;
+            entry.wasReached = true;
+            return entry;
+        });
     }
 
     synchronized void failed(PeerAddress address, long nowMillis) {

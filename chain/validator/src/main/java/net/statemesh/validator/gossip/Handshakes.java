@@ -2,23 +2,37 @@
 package net.statemesh.validator.gossip;
 
 import java.net.Socket;
-import java.util.LinkedHashSet;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Optional;
-import java.util.SequencedSet;
+import java.util.stream.Collectors;
 
 /**
- * Callers that have not said who they are yet. When there are too many, the oldest one goes and not the newest: else connections that say nothing
- * would keep every node out. Any thread may call.
+ * Callers that have not said who they are yet. When there are too many, the oldest one of the busiest subnet goes: else connections that say
+ * nothing would keep every node out. Any thread may call.
  */
 final class Handshakes {
     static final int MOST = 256;
 
-    private final SequencedSet<Socket> running = new LinkedHashSet<>();
+    /** The subnet of each caller, oldest first. */
+    private final Map<Socket, String> running = new LinkedHashMap<>();
 
     /** Answers who has to go for it. */
     synchronized Optional<Socket> begin(Socket caller) {
-        running.add(caller);
-        return running.size() > MOST ? Optional.of(running.removeFirst()) : Optional.empty();
+        running.put(caller, Origin.of(caller.getInetAddress()).subnet());
+        if (running.size() <= MOST) {
+            return Optional.empty();
+        }
+        Map<String, Long> counts =
+                running.values().stream().collect(Collectors.groupingBy(subnet -> subnet, Collectors.counting()));
+        String busiest =
+                Collections.max(counts.entrySet(), Map.Entry.comparingByValue()).getKey();
+        Optional<Socket> oldest = running.keySet().stream()
+                .filter(each -> busiest.equals(running.get(each)))
+                .findFirst();
+        oldest.ifPresent(running::remove);
+        return oldest;
     }
 
     synchronized void end(Socket caller) {

@@ -13,6 +13,7 @@ import java.util.Objects;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import javax.net.ssl.SSLSocket;
 import net.statemesh.evm.transaction.InvalidTransactionException;
@@ -39,6 +40,7 @@ final class Peer implements AutoCloseable {
     final long number;
     final String id;
     final boolean isIncoming;
+    final Origin origin;
     private final SSLSocket socket;
     private final DataInputStream in;
     private final DataOutputStream out;
@@ -51,6 +53,7 @@ final class Peer implements AutoCloseable {
         this.number = number;
         this.socket = socket;
         this.isIncoming = isIncoming;
+        origin = Origin.of(socket.getInetAddress());
         socket.setSoTimeout(SILENCE_MILLIS);
         socket.setTcpNoDelay(true);
         socket.startHandshake();
@@ -87,6 +90,10 @@ final class Peer implements AutoCloseable {
         }
     }
 
+    PeerLimits.Connection connection() {
+        return new PeerLimits.Connection(origin, isIncoming);
+    }
+
     String remote() {
         return socket.getRemoteSocketAddress().toString();
     }
@@ -102,7 +109,8 @@ final class Peer implements AutoCloseable {
     }
 
     /** Reads until the connection ends, and says why it does. */
-    void read(MessageCodec codec, Runnable beforeLarge, Hearer hearer) throws InterruptedException {
+    void read(MessageCodec codec, Runnable beforeLarge, Consumer<String> onMalformed, Hearer hearer)
+            throws InterruptedException {
         try {
             while (true) {
                 int length = in.readInt();
@@ -122,6 +130,7 @@ final class Peer implements AutoCloseable {
                 readingBytes = 0;
             }
         } catch (MalformedEventException | InvalidTransactionException e) {
+            onMalformed.accept("" + e.getMessage());
             LOG.warn("event=peer-dropped peer={} reason=\"{}\"", remote(), e.getMessage());
         } catch (IOException e) {
             String reason = Objects.requireNonNullElse(e.getMessage(), "it has closed the connection");

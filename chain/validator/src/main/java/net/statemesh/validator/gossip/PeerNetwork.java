@@ -6,6 +6,7 @@ import java.net.BindException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -32,8 +33,10 @@ import org.slf4j.LoggerFactory;
 
 /** Keeps connections to other nodes: those it was told of, and those that they know. */
 public final class PeerNetwork implements Outbox, AutoCloseable {
-    /** Most connections at a time. Beyond them, only nodes that the configuration names are let in. */
-    public static final int MAX_PEERS = 64;
+    /** Most connections at a time. Only configured peers and the reserved outbound connections go beyond it. */
+    public static final int MAX_PEERS = PeerLimits.MAX_PEERS;
+    /** The name of the file, in the folder of a node, with the addresses of peers that it has reached. */
+    public static final String SAVED_ADDRESSES = "peers.txt";
 
     /** Most bytes on their way from and to nodes that the configuration does not name. Beyond them, who has the most is dropped. */
     static final long MAX_STRANGERS_BYTES = 128L << 20;
@@ -74,14 +77,11 @@ public final class PeerNetwork implements Outbox, AutoCloseable {
     private final Handshakes handshakes = new Handshakes();
     private final ServerSocket server;
     private final Daemon dialler;
+    private final PeerScores scores = new PeerScores();
+    private final @Nullable SavedAddresses saved;
     private volatile boolean isClosed;
 
-    /**
-     * Listens and dials from now on.
-     *
-     * @param listen where to listen
-     * @param advertised the host by which others reach this node; null for a node that only dials
-     */
+    /** A network that does not save the addresses of its peers. */
     public PeerNetwork(
             NodeKey key,
             EventCodec events,
@@ -92,12 +92,37 @@ public final class PeerNetwork implements Outbox, AutoCloseable {
             List<PeerAddress> peers,
             Hearer hearer)
             throws IOException {
+        this(key, events, transactions, genesis, listen, advertised, peers, hearer, null);
+    }
+
+    /**
+     * Listens and dials from now on.
+     *
+     * @param listen where to listen
+     * @param advertised the host by which others reach this node; null for a node that only dials
+     * @param savedAddresses the file that keeps the addresses of peers across restarts; null for none
+     */
+    public PeerNetwork(
+            NodeKey key,
+            EventCodec events,
+            TransactionReading transactions,
+            Word genesis,
+            InetSocketAddress listen,
+            @Nullable String advertised,
+            List<PeerAddress> peers,
+            Hearer hearer,
+            @Nullable Path savedAddresses)
+            throws IOException {
         this.key = key;
         this.genesis = genesis;
         this.hearer = hearer;
         tls = key.tls();
         codec = new MessageCodec(events, transactions);
         addresses = new AddressBook(peers);
+        saved = savedAddresses == null ? null : new SavedAddresses(savedAddresses);
+        if (saved != null) {
+            saved.load().forEach(addresses::restore);
+        }
         server = new ServerSocket();
         try {
             server.bind(listen, BACKLOG);
@@ -140,14 +165,31 @@ public final class PeerNetwork implements Outbox, AutoCloseable {
         }
     }
 
-    private boolean hasPlaceFor(String id) {
-        return byNumber.size() < MAX_PEERS || addresses.isConfigured(id) || byId.containsKey(id);
+    /** Returns why the peer may not connect, or null if it may. */
+    private @Nullable String refusal(Peer peer) {
+        if (addresses.isConfigured(peer.id)) {
+            return null;
+        }
+        return scores.isBanned(peer.id, peer.origin, millis())
+                ? "it is banned for invalid messages"
+                : PeerLimits.refusal(peer.connection(), connectionsExcept(peer.id));
+    }
+
+    private List<PeerLimits.Connection> connectionsExcept(String id) {
+        return byId.values().stream()
+                .filter(each -> !each.id.equals(id))
+                .map(Peer::connection)
+                .toList();
     }
 
     private Duration dialMissing() {
+        if (saved != null) {
+            saved.save(addresses.reached());
+        }
+        boolean mayDial = PeerLimits.mayDial(connectionsExcept(key.id()));
         for (PeerAddress address : addresses.due(millis())) {
             boolean isMissing = !byId.containsKey(address.id()) && !address.id().equals(key.id());
-            if (isMissing && hasPlaceFor(address.id()) && dialling.add(address.id())) {
+            if (isMissing && (mayDial || addresses.isConfigured(address.id())) && dialling.add(address.id())) {
                 Thread.ofVirtual().name("chain-peer").start(() -> dial(address));
             }
         }
@@ -185,12 +227,13 @@ public final class PeerNetwork implements Outbox, AutoCloseable {
             if (expected != null && !peer.id.equals(expected.id())) {
                 throw new IOException(expected + " presented the key " + peer.id);
             }
-            if (!hasPlaceFor(peer.id)) {
-                throw new IOException("this node has " + MAX_PEERS + " peers, which is the limit");
+            String refusal = refusal(peer);
+            if (refusal != null) {
+                throw new IOException(refusal);
             }
             peer.greet(genesis, told()).stream()
                     .filter(other -> !other.id().equals(key.id()))
-                    .forEach(addresses::learn);
+                    .forEach(other -> addresses.learn(other, peer.origin.isPublic() ? peer.origin.subnet() : null));
             return Optional.of(peer);
         } catch (OtherChainException e) {
             LOG.warn("event=peer-refused peer={} reason=\"{}\"", socket.getRemoteSocketAddress(), e.getMessage());
@@ -219,7 +262,11 @@ public final class PeerNetwork implements Outbox, AutoCloseable {
         LOG.info("event=peer-joined peer={} id={}", peer.remote(), peer.id);
         hearer.joined(peer.number);
         try {
-            peer.read(codec, this::limitStrangers, (message, bytes) -> hearer.received(peer.number, message, bytes));
+            peer.read(
+                    codec,
+                    this::limitStrangers,
+                    reason -> penalize(peer, PeerScores.MALFORMED_MESSAGE, reason),
+                    (message, bytes) -> hearer.received(peer.number, message, bytes));
         } catch (InterruptedException e) {
             LOG.trace("event=reader-ended", e);
         } finally {
@@ -241,7 +288,7 @@ public final class PeerNetwork implements Outbox, AutoCloseable {
     /** Of two connections between the same nodes, both keep the one that the node with the lower id has made. */
     private synchronized boolean register(Peer peer) {
         Peer before = byId.get(peer.id);
-        if (peer.id.equals(key.id()) || isClosed || !hasPlaceFor(peer.id)) {
+        if (peer.id.equals(key.id()) || isClosed || refusal(peer) != null) {
             return false;
         }
         if (before != null) {
@@ -288,6 +335,25 @@ public final class PeerNetwork implements Outbox, AutoCloseable {
             if (connected.heldBytes() > Peer.LARGE_BYTES) {
                 limitStrangers();
             }
+        }
+    }
+
+    /** Counts an invalid event against the peer that sent it. */
+    public void penalize(long peer, String reason) {
+        Peer connected = byNumber.get(peer);
+        if (connected != null) {
+            penalize(connected, PeerScores.INVALID_EVENT, reason);
+        }
+    }
+
+    private void penalize(Peer peer, int points, String reason) {
+        if (addresses.isConfigured(peer.id)) {
+            return;
+        }
+        scores.penalize(peer.id, peer.origin, points, millis());
+        if (scores.isBanned(peer.id, peer.origin, millis())) {
+            LOG.warn("event=peer-banned peer={} id={} reason=\"{}\"", peer.remote(), peer.id, reason);
+            peer.drop();
         }
     }
 

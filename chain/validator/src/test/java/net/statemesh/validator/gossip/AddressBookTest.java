@@ -58,4 +58,31 @@ class AddressBookTest {
         book.learn(LEARNED);
         assertThat(book.due(1_000)).hasSize(1 + AddressBook.MAX_LEARNED).contains(CONFIGURED, LEARNED);
     }
+
+    @Test
+    void oneSubnetCannotFillTheBook() {
+        for (int i = 0; i < AddressBook.MAX_LEARNED; i++) {
+            book.learn(new PeerAddress("junk-" + i, "junk.example", 1), "one");
+        }
+        book.learn(LEARNED, "two");
+        assertThat(book.due(0)).hasSize(2 + AddressBook.MAX_PER_SOURCE).contains(LEARNED);
+    }
+
+    @Test
+    void savedAddressSurvivesAnOutageAndNeverOverridesTheConfiguration() {
+        book.restore(new PeerAddress(CONFIGURED.id(), "old.example", 1));
+        book.restore(LEARNED);
+        book.failed(LEARNED, 0);
+        for (int i = 0; i < AddressBook.MAX_LEARNED; i++) {
+            book.learn(new PeerAddress("junk-" + i, "junk.example", 1));
+        }
+        assertThat(book.reached()).containsExactly(LEARNED);
+        assertThat(book.due(0)).startsWith(CONFIGURED);
+    }
+
+    @Test
+    void oversizedHostIsNotPassedOn() {
+        book.learn(new PeerAddress("long", "a".repeat(254), 1));
+        assertThat(book.answering(9)).containsExactly(CONFIGURED);
+    }
 }
