@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 pragma solidity 0.8.37;
 
+import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
+import {ScheduledSettings, stakingV2} from "./StakingStorage.sol";
 import {Settings, WHOLE_BASIS_POINTS} from "./StakingTypes.sol";
 
 /// @notice The settings, their bounds, and who may change them.
@@ -13,6 +15,10 @@ abstract contract Governed {
     uint256 private constant MAX_COMMISSION_BASIS_POINTS = 5000;
     uint256 private constant MIN_SLASH_BASIS_POINTS = 100;
     uint256 private constant MAX_WITHDRAWAL_DELAY_SECONDS = 60 days;
+    /// @dev The smallest set that tolerates a faulty validator.
+    uint256 private constant MIN_VALIDATORS = 4;
+    /// @dev Time alone would also pass during a halt, when stakers cannot react.
+    uint64 private constant TIMELOCK_EPOCHS = 12;
 
     /// @notice The rules in force.
     Settings public settings;
@@ -23,6 +29,10 @@ abstract contract Governed {
 
     /// @notice New rules are in force.
     event SettingsChanged(Settings settings);
+    /// @notice New rules take effect when both the time, in seconds since 1970, and the epoch are reached.
+    event SettingsScheduled(Settings settings, uint64 time, uint64 epoch);
+    /// @notice The scheduled rules will not take effect.
+    event SettingsCancelled();
     /// @notice An account may become governor by accepting.
     event GovernanceOffered(address indexed to);
     /// @notice The node ends the epoch with the block that has this event.
@@ -36,16 +46,34 @@ abstract contract Governed {
     error GovernorMustAccept(address governor);
     /// @notice A setting must be between least and most.
     error SettingOutOfBounds(string setting, uint256 value, uint256 least, uint256 most);
+    /// @notice The governor can end an epoch early again from this epoch on.
+    error SealRequestedTooSoon(uint64 nextEpoch);
 
     modifier onlyGovernor() {
         if (msg.sender != settings.governor) revert OnlyGovernor(msg.sender);
         _;
     }
 
-    /// @notice Changes the rules at once. A new minimum or cap binds what is staked from now on, and takes nothing from what is there.
+    /// @notice Schedules new rules, in place of any that are scheduled. They wait for twice the withdrawal delay, so that stakers can leave first.
+    /// A new minimum or cap binds what is staked from now on, and takes nothing from what is there.
     function changeSettings(Settings calldata next) external onlyGovernor {
         if (next.governor != settings.governor) revert GovernorMustAccept(next.governor);
-        _set(next);
+        _checkBounds(next);
+        uint64 time = uint64(block.timestamp) + 2 * settings.withdrawalDelaySeconds;
+        uint64 epoch = _epoch() + TIMELOCK_EPOCHS;
+        stakingV2().scheduled = ScheduledSettings(time, epoch, next);
+        emit SettingsScheduled(next, time, epoch);
+    }
+
+    /// @notice Discards the scheduled rules.
+    function cancelSettings() external onlyGovernor {
+        delete stakingV2().scheduled;
+        emit SettingsCancelled();
+    }
+
+    /// @notice The rules that wait for the timelock.
+    function scheduledSettings() external view returns (ScheduledSettings memory) {
+        return stakingV2().scheduled;
     }
 
     /// @notice Offers governance to an account; a mistyped one can never accept, and the governor stays.
@@ -63,25 +91,33 @@ abstract contract Governed {
     }
 
     /// @notice Asks the node to end the epoch now.
+    /// @dev It is rationed, because a series of short epochs would defeat every limit that is counted in epochs.
     function requestSeal() external onlyGovernor {
+        uint64 next = stakingV2().nextSealRequestEpoch;
+        if (_epoch() < next) revert SealRequestedTooSoon(next);
+        stakingV2().nextSealRequestEpoch = _epoch() + TIMELOCK_EPOCHS;
         emit EpochSealRequested();
     }
 
-    function _begin(Settings calldata first) internal {
-        minWithdrawalDelaySeconds = first.withdrawalDelaySeconds;
-        _set(first);
+    function _epoch() internal view virtual returns (uint64);
+
+    function _applyScheduledSettings() internal {
+        ScheduledSettings storage scheduled = stakingV2().scheduled;
+        if (scheduled.time == 0 || block.timestamp < scheduled.time || _epoch() < scheduled.epoch) return;
+        // Governance may have been transferred in the meantime.
+        scheduled.settings.governor = settings.governor;
+        settings = scheduled.settings;
+        delete stakingV2().scheduled;
+        emit SettingsChanged(settings);
     }
 
-    function _set(Settings calldata next) private {
+    function _checkBounds(Settings calldata next) private view {
         _check("minSelfStake", next.minSelfStake, MIN_SELF_STAKE, MAX_SELF_STAKE);
-        _check("maxValidators", next.maxValidators, 1, MAX_VALIDATORS);
+        _check("maxValidators", next.maxValidators, Math.min(MIN_VALIDATORS, settings.maxValidators), MAX_VALIDATORS);
         _check("maxDelegationFactor", next.maxDelegationFactor, 0, MAX_DELEGATION_FACTOR);
         _check("maxCommissionBasisPoints", next.maxCommissionBasisPoints, 0, MAX_COMMISSION_BASIS_POINTS);
         _check("slashBasisPoints", next.slashBasisPoints, MIN_SLASH_BASIS_POINTS, WHOLE_BASIS_POINTS);
-        uint256 least = minWithdrawalDelaySeconds == 0 ? 1 : minWithdrawalDelaySeconds;
-        _check("withdrawalDelaySeconds", next.withdrawalDelaySeconds, least, MAX_WITHDRAWAL_DELAY_SECONDS);
-        settings = next;
-        emit SettingsChanged(next);
+        _check("withdrawalDelaySeconds", next.withdrawalDelaySeconds, minWithdrawalDelaySeconds, MAX_WITHDRAWAL_DELAY_SECONDS);
     }
 
     function _check(string memory setting, uint256 value, uint256 least, uint256 most) private pure {

@@ -6,32 +6,40 @@ import {Rules, Verdict} from "./TowerTypes.sol";
 
 /// @notice Liveness, jail and candidacy, as functions of values.
 library Judgement {
-    /// @notice What a tower did in the slots from `last - slots + 1` to `last`, and how many proofs it has for later ones.
-    function conduct(uint256 covered, uint256 lastSlot, uint256 last, uint256 slots) internal pure returns (uint256 proofs, uint256 run, uint256 later) {
-        unchecked {
-            if (lastSlot > last) {
-                later = _ones(covered & ((1 << (lastSlot - last)) - 1));
-                covered >>= lastSlot - last;
-            } else {
-                covered <<= last - lastSlot;
-            }
-            uint256 all = (1 << slots) - 1;
-            covered &= all;
-            if (covered == all) return (slots, slots, later);
-            proofs = _ones(covered);
-            // each step shortens every run by one
-            for (; covered != 0; run++) {
-                covered &= covered >> 1;
-            }
+    /// @notice What a tower did in the judged slots: its proofs, and the longest run of them.
+    struct Conduct {
+        uint256 proofs;
+        uint256 run;
+    }
+
+    /// @return proven bit i is set if slot `last - i` has a proof
+    /// @return later the number of proofs for later slots
+    function split(uint256 covered, uint256 lastSlot, uint256 last) internal pure returns (uint256 proven, uint256 later) {
+        if (lastSlot <= last) return (covered << (last - lastSlot), 0);
+        return (covered >> (lastSlot - last), _ones(covered & ((1 << (lastSlot - last)) - 1)));
+    }
+
+    /// @notice Counts the lowest `slots` bits into `found`, which the caller reuses so that memory does not grow with the number of towers.
+    function count(Conduct memory found, uint256 proven, uint256 slots) internal pure {
+        uint256 all = (1 << slots) - 1;
+        proven &= all;
+        if (proven == all) {
+            (found.proofs, found.run) = (slots, slots);
+            return;
+        }
+        found.proofs = _ones(proven);
+        // Each step shortens every run by one.
+        for (found.run = 0; proven != 0; found.run++) {
+            proven &= proven >> 1;
         }
     }
 
     /// @notice The epochs that a tower has to serve after this one. A newcomer was not there for all slots, and is not blamed for them.
-    function sentence(Rules memory rules, uint256 before, uint256 proofs, uint256 run, uint256 slots, bool isNewcomer) internal pure returns (uint256) {
-        if (before != 0) {
-            return proofs * WHOLE_BASIS_POINTS >= slots * rules.proofsBasisPoints ? before - 1 : rules.sentenceEpochs;
-        }
-        return isNewcomer || run * WHOLE_BASIS_POINTS > slots * rules.livenessBasisPoints ? 0 : rules.sentenceEpochs;
+    /// @param credited its conduct if excused slots count as proven; they neither serve a sentence nor restart it
+    function sentence(Rules memory rules, uint256 before, uint256 proofs, Conduct memory credited, uint256 slots, bool isNewcomer) internal pure returns (uint256) {
+        if (before == 0) return isNewcomer || credited.run * WHOLE_BASIS_POINTS > slots * rules.livenessBasisPoints ? 0 : rules.sentenceEpochs;
+        if (proofs * WHOLE_BASIS_POINTS >= slots * rules.proofsBasisPoints) return before - 1;
+        return credited.proofs * WHOLE_BASIS_POINTS >= slots * rules.proofsBasisPoints ? before : rules.sentenceEpochs;
     }
 
     function verdict(Rules memory rules, uint256 toServe, uint256 proofs, uint256 slots, uint256 balance) internal pure returns (Verdict) {
@@ -40,21 +48,9 @@ library Judgement {
         return balance < rules.minBalance ? Verdict.BalanceTooLow : Verdict.Candidate;
     }
 
-    /// @notice The greater, the better: the height in 32 bits, a lot in 160, and the tower's id in 64.
-    function rank(uint256 height, uint256 randomness, address operator, uint64 id) internal pure returns (uint256) {
-        uint256 lot;
-        // abi.encode would take new memory for each tower, which gets dearer by the square
-        assembly ("memory-safe") {
-            mstore(0, randomness)
-            mstore(32, shr(96, shl(96, operator)))
-            lot := shr(96, keccak256(0, 64))
-        }
-        return height << 224 | lot << 64 | id;
-    }
-
-    function _ones(uint256 bits) private pure returns (uint256 count) {
+    function _ones(uint256 bits) private pure returns (uint256 ones) {
         unchecked {
-            for (; bits != 0; count++) {
+            for (; bits != 0; ones++) {
                 bits &= bits - 1;
             }
         }

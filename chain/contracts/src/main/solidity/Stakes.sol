@@ -2,10 +2,12 @@
 pragma solidity 0.8.37;
 
 import {ReentrancyGuardTransient} from "@openzeppelin/contracts/utils/ReentrancyGuardTransient.sol";
+import {ECDSA} from "@openzeppelin/contracts/utils/cryptography/ECDSA.sol";
 import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
 import {SafeCast} from "@openzeppelin/contracts/utils/math/SafeCast.sol";
 import {Governed} from "./Governed.sol";
 import {Ranking} from "./Ranking.sol";
+import {DEACTIVATION_EPOCHS, Voter, stakingV2} from "./StakingStorage.sol";
 import {Delegation, SignerUse, Validator, WHOLE_BASIS_POINTS, Withdrawal} from "./StakingTypes.sol";
 
 /// @notice What people do with their stakes and rewards.
@@ -14,6 +16,8 @@ abstract contract Stakes is Governed, ReentrancyGuardTransient {
 
     /// @dev So that a wei of reward for a large stake is not lost.
     uint256 internal constant REWARD_SHIFT = 128;
+    /// @dev Undelegated stake stays slashable for the rest of its epoch and the whole next one.
+    uint64 private constant WITHDRAWAL_EPOCHS = 2;
 
     /// @notice The running epoch; the first is 1.
     uint64 public currentEpoch;
@@ -50,12 +54,14 @@ abstract contract Stakes is Governed, ReentrancyGuardTransient {
     event Withdrawn(uint256 indexed request, address indexed owner, uint256 paid, uint256 burned);
     /// @notice Rewards went to their owner.
     event RewardsClaimed(uint32 indexed id, address indexed owner, uint256 amount);
+    /// @notice A deactivated validator can be elected again.
+    event ValidatorReactivated(uint32 indexed id);
 
     /// @notice There is no validator of this id.
     error UnknownValidator(uint32 id);
     /// @notice It has signed twice, and is out for good.
     error ValidatorEnded(uint32 id);
-    /// @notice Its owner has taken out all of the own stake; nobody else can bring it back.
+    /// @notice Its owner has taken out all of the own stake, or it was deactivated; a delegator cannot bring it back.
     error ValidatorLeft(uint32 id);
     /// @notice Only the validator's owner may do this.
     error OnlyOwner(uint32 id, address caller);
@@ -79,18 +85,51 @@ abstract contract Stakes is Governed, ReentrancyGuardTransient {
     error TooEarly(uint256 request, uint64 time);
     /// @notice The recipient is a contract that takes no money.
     error Refused(address to);
+    /// @notice The signer's key has not signed its consent to this owner.
+    error NoProofOfPossession(address signer, address owner);
+    /// @notice The stake still votes, or has voted too recently.
+    error StillSlashable(uint256 request);
+    /// @notice Only a deactivated validator can be reactivated.
+    error NotDeactivated(uint32 id);
 
     /// @notice Makes the caller the owner of a new validator, which can be elected from the next epoch on. The value is the own stake.
     /// @param signer whose key signs the validator's events; it can never sign for another one
-    function createValidator(address signer) external payable returns (uint32 id) {
-        return _create(msg.sender, signer, msg.value);
+    /// @param proof the signer's EIP-191 signature of keccak256(abi.encode(chain id, this contract, owner))
+    function createValidator(address signer, bytes memory proof) public payable returns (uint32 id) {
+        id = ++validatorCount;
+        validators[id].owner = msg.sender;
+        _setSigner(id, signer, proof);
+        emit ValidatorCreated(id, msg.sender, signer);
+        _add(id, msg.sender, msg.value);
+        _checkLimits(id, validators[id]);
     }
 
-    /// @notice Lets another key sign from the next epoch on.
-    function changeSigner(uint32 id, address signer) external {
+    /// @notice The same for an owner that is its own signer, and therefore needs no proof.
+    function createValidator(address signer) external payable returns (uint32 id) {
+        return createValidator(signer, "");
+    }
+
+    /// @notice Lets another key sign from the next epoch on. The proof is that of createValidator.
+    function changeSigner(uint32 id, address signer, bytes memory proof) public {
         _checkOwner(id);
-        _setSigner(id, signer);
+        _setSigner(id, signer, proof);
         emit SignerChanged(id, signer);
+    }
+
+    /// @notice The same for an owner that becomes its own signer.
+    function changeSigner(uint32 id, address signer) external {
+        changeSigner(id, signer, "");
+    }
+
+    /// @notice Makes a deactivated validator electable again. It returns like a new one.
+    function reactivate(uint32 id) external {
+        Validator storage validator = _checkOwner(id);
+        Voter storage voter = stakingV2().voters[id];
+        if (voter.silentEpochs < DEACTIVATION_EPOCHS) revert NotDeactivated(id);
+        voter.silentEpochs = 0;
+        _checkLimits(id, validator);
+        _rank(id, validator);
+        emit ValidatorReactivated(id);
     }
 
     /// @notice Changes what the owner keeps of the rewards, from the epoch after the next one on: whoever disagrees has a whole epoch to leave.
@@ -134,6 +173,7 @@ abstract contract Stakes is Governed, ReentrancyGuardTransient {
         request = ++withdrawalCount;
         uint64 time = uint64(block.timestamp) + settings.withdrawalDelaySeconds;
         withdrawals[request] = Withdrawal(msg.sender, id, time, amount);
+        stakingV2().undelegatedIn[request] = currentEpoch;
         emit Undelegated(id, msg.sender, request, amount, time);
     }
 
@@ -142,13 +182,14 @@ abstract contract Stakes is Governed, ReentrancyGuardTransient {
         Withdrawal memory leaving = withdrawals[request];
         if (leaving.owner != msg.sender) revert UnknownWithdrawal(request, msg.sender);
         if (block.timestamp < leaving.time) revert TooEarly(request, leaving.time);
+        if (isHeld(request)) revert StillSlashable(request);
+        bool isLiable = _isLiable(request, leaving);
         delete withdrawals[request];
+        delete stakingV2().undelegatedIn[request];
         owedWei -= leaving.amount;
         Validator storage validator = validators[leaving.id];
         // rounded up, so that nobody escapes by leaving wei by wei
-        uint256 burned = leaving.time > validator.slashedAt && validator.slashedAt != 0
-            ? Math.ceilDiv(leaving.amount * validator.slashedBasisPoints, WHOLE_BASIS_POINTS)
-            : 0;
+        uint256 burned = isLiable ? Math.ceilDiv(leaving.amount * validator.slashedBasisPoints, WHOLE_BASIS_POINTS) : 0;
         emit Withdrawn(request, msg.sender, leaving.amount - burned, burned);
         // to the address that nobody has a key for: nobody must gain from somebody else's fall
         _pay(address(0), burned);
@@ -178,13 +219,39 @@ abstract contract Stakes is Governed, ReentrancyGuardTransient {
         return (uint256(own.stake) + own.freshStake, own.rewards + _earned(id, own));
     }
 
-    function _create(address owner, address signer, uint256 stake) internal returns (uint32 id) {
-        id = ++validatorCount;
-        validators[id].owner = owner;
-        _setSigner(id, signer);
-        emit ValidatorCreated(id, owner, signer);
-        _add(id, owner, stake);
-        _checkLimits(id, validators[id]);
+    /// @notice The open withdrawals of an account among `most` requests, starting at `from`.
+    function withdrawalsOf(address owner, uint256 from, uint256 most) external view returns (uint256[] memory requests) {
+        requests = new uint256[](most);
+        uint256 count;
+        for (uint256 request = from; request < from + most; request++) {
+            if (withdrawals[request].owner == owner) requests[count++] = request;
+        }
+        assembly ("memory-safe") {
+            mstore(requests, count)
+        }
+    }
+
+    /// @notice Whether a withdrawal has to wait for further epochs, whatever its time.
+    function isHeld(uint256 request) public view returns (bool) {
+        uint32 id = withdrawals[request].id;
+        return validators[id].slashedAt == 0 && _isHeldIn(currentEpoch, request, id);
+    }
+
+    function _epoch() internal view override returns (uint64) {
+        return currentEpoch;
+    }
+
+    /// @dev Requests from version 1 have no epoch. Their stake stopped voting before the upgrade.
+    function _isHeldIn(uint64 epoch, uint256 request, uint32 id) private view returns (bool) {
+        uint64 requested = stakingV2().undelegatedIn[request];
+        uint64 unbacked = stakingV2().voters[id].unbackedSince;
+        return requested != 0 && (epoch < requested + WITHDRAWAL_EPOCHS || (unbacked != 0 && requested >= unbacked));
+    }
+
+    /// @dev Stake is slashed unless it could have been withdrawn when the offence was proven. Slashing freezes Voter.unbackedSince.
+    function _isLiable(uint256 request, Withdrawal memory leaving) private view returns (bool) {
+        uint64 slashedAt = validators[leaving.id].slashedAt;
+        return slashedAt != 0 && (leaving.time > slashedAt || _isHeldIn(stakingV2().voters[leaving.id].slashedEpoch, request, leaving.id));
     }
 
     function _commission(Validator storage validator, uint64 epoch) internal view returns (uint16) {
@@ -193,14 +260,21 @@ abstract contract Stakes is Governed, ReentrancyGuardTransient {
             : validator.nextCommissionBasisPoints;
     }
 
-    /// @dev A key that was replaced before it could sign is free again: nobody can use up others' keys by naming them one after the other.
-    function _setSigner(uint32 id, address signer) private {
+    /// @dev A key that was replaced before it could sign is free again.
+    function _setSigner(uint32 id, address signer, bytes memory proof) private {
         uint32 taken = signers[signer].id;
         if (signer == address(0) || (taken != 0 && taken != id)) revert SignerTaken(signer, taken);
+        if (signer != msg.sender && signer != _prover(proof)) revert NoProofOfPossession(signer, msg.sender);
         Validator storage validator = validators[id];
         if (signers[validator.signer].epoch == currentEpoch) delete signers[validator.signer];
         if (signers[signer].id == 0) signers[signer] = SignerUse(id, currentEpoch);
         validator.signer = signer;
+    }
+
+    /// @return signer zero if the proof is malformed
+    function _prover(bytes memory proof) private view returns (address signer) {
+        bytes32 consent = keccak256(abi.encode(block.chainid, this, msg.sender));
+        (signer,,) = ECDSA.tryRecover(keccak256(abi.encodePacked("\x19Ethereum Signed Message:\n32", consent)), proof);
     }
 
     function _add(uint32 id, address owner, uint256 amount) private {
@@ -224,7 +298,7 @@ abstract contract Stakes is Governed, ReentrancyGuardTransient {
 
     /// @dev Puts a validator where its changed stake belongs; without any of its owner's it cannot be elected.
     function _rank(uint32 id, Validator storage validator) private {
-        if (validator.slashedAt != 0) return;
+        if (validator.slashedAt != 0 || stakingV2().voters[id].silentEpochs >= DEACTIVATION_EPOCHS) return;
         if (_selfStake(id, validator) == 0) ranked.remove(id);
         else ranked.set(id, validator.stake);
     }

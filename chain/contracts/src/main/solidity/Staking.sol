@@ -3,54 +3,27 @@ pragma solidity 0.8.37;
 
 import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
 import {Ranking} from "./Ranking.sol";
-import {Stakes} from "./Stakes.sol";
-import {Elected, Founder, Performance, Settings, Validator, WHOLE_BASIS_POINTS} from "./StakingTypes.sol";
-import {SystemCalled} from "./SystemCalled.sol";
+import {Voter, stakingV2} from "./StakingStorage.sol";
+import {Performance, Validator, WHOLE_BASIS_POINTS} from "./StakingTypes.sol";
+import {ValidatorSet} from "./ValidatorSet.sol";
 
 /// @notice Who validates the chain, with what weight, and what they earn. It is the coinbase of every block, so priority fees raise its balance without a call.
 /// @dev What the node calls here must never fail because of what users did: the chain would stop.
-contract Staking is Stakes, SystemCalled {
+contract Staking is ValidatorSet {
     using Ranking for Ranking.Ranked;
 
-    uint256 private constant MAX_TOTAL_WEIGHT = 2 ** 31 - 1;
     /// @dev Of one epoch, so that no sum of rewards can ever be too large for its place; the rest comes later.
     uint256 private constant MAX_REWARD = type(uint96).max;
 
-    Elected[] private elected;
-
     /// @notice An epoch has ended; this is what was shared, and what of it stays for the next one.
     event EpochSealed(uint64 indexed epoch, uint32 blocks, uint256 reward, uint256 left);
-    /// @notice The validators of an epoch.
-    event ValidatorsElected(uint64 indexed epoch, uint32[] ids, uint32[] weights);
     /// @notice A validator got its part; the owner's commission is in it.
     event Rewarded(uint32 indexed id, uint64 indexed epoch, uint256 amount, uint256 commission);
     /// @notice A validator has signed twice and is out for good. All who back it lose this share when they withdraw.
     event ValidatorSlashed(uint32 indexed id, uint64 indexed epoch, uint16 basisPoints, uint256 stake);
 
-    /// @notice Genesis happens once.
-    error AlreadyInitialized();
-    /// @notice There must be somebody to validate the first epoch.
-    error NoFounders();
-    /// @notice A founder's stake would belong to nobody.
-    error FounderWithoutOwner(uint256 index);
-    /// @notice The value must be the sum of the founders' stakes.
-    error WrongValue(uint256 value, uint256 stakes);
     /// @notice Another epoch is running.
     error WrongEpoch(uint64 epoch, uint64 running);
-
-    /// @notice Sets the rules and the validators of the first epoch, at genesis. Founders get the ids 1, 2, 3, … in their order.
-    function initialize(Settings calldata first, Founder[] calldata founders) external payable onlySystem {
-        if (currentEpoch != 0) revert AlreadyInitialized();
-        if (founders.length == 0) revert NoFounders();
-        _begin(first);
-        for (uint256 i = 0; i < founders.length; i++) {
-            if (founders[i].owner == address(0)) revert FounderWithoutOwner(i);
-            _create(founders[i].owner, founders[i].signer, founders[i].stake);
-        }
-        if (owedWei != msg.value) revert WrongValue(msg.value, owedWei);
-        currentEpoch = 1;
-        _elect();
-    }
 
     /// @notice Ends an epoch: shares its rewards, ends those who signed twice, and fixes the validators of the next one.
     /// @param epoch the one that ends
@@ -60,26 +33,16 @@ contract Staking is Stakes, SystemCalled {
         if (epoch != currentEpoch) revert WrongEpoch(epoch, currentEpoch);
         for (uint256 i = 0; i < performances.length; i++) {
             if (performances[i].doubleSigned) _slash(performances[i].id);
+            if (performances[i].activeBlocks != 0) stakingV2().voters[performances[i].id].activeEpoch = uint48(epoch);
         }
         uint256 reward = Math.min(Math.saturatingSub(address(this).balance, owedWei), MAX_REWARD);
         uint256 paid = _share(reward, blocks, performances);
         owedWei += paid;
         emit EpochSealed(epoch, blocks, reward, reward - paid);
+        _countSilence();
         currentEpoch = epoch + 1;
+        _applyScheduledSettings();
         _elect();
-    }
-
-    /// @notice The validators of the running epoch, greatest stake first.
-    function electedValidators()
-        external
-        view
-        returns (uint32[] memory ids, address[] memory signers, uint32[] memory weights)
-    {
-        uint256 count = elected.length;
-        (ids, signers, weights) = (new uint32[](count), new address[](count), new uint32[](count));
-        for (uint256 i = 0; i < count; i++) {
-            (ids[i], signers[i], weights[i]) = (elected[i].id, elected[i].signer, elected[i].weight);
-        }
     }
 
     function _slash(uint32 id) private {
@@ -88,6 +51,8 @@ contract Staking is Stakes, SystemCalled {
         validator.slashedAt = uint64(block.timestamp);
         validator.slashedBasisPoints = settings.slashBasisPoints;
         ranked.remove(id);
+        Voter storage voter = stakingV2().voters[id];
+        (voter.power, voter.slashedEpoch) = (0, currentEpoch);
         emit ValidatorSlashed(id, currentEpoch, validator.slashedBasisPoints, validator.stake);
     }
 
@@ -122,40 +87,5 @@ contract Staking is Stakes, SystemCalled {
         // rounded up: delegators' shares of several epochs are added before they are rounded down
         paid = commission + Math.ceilDiv(earning * perStake, 1 << REWARD_SHIFT);
         emit Rewarded(id, epoch, paid, commission);
-    }
-
-    /// @dev If nobody can be elected, the old set goes on: a chain without validators would never move again.
-    function _elect() private {
-        uint256 before = elected.length;
-        for (uint256 i = 0; i < before; i++) {
-            validators[elected[i].id].weight = 0;
-        }
-        (uint32[] memory ids, uint128[] memory stakes) = ranked.top(settings.maxValidators);
-        if (ids.length == 0) return _keep();
-        uint256 all;
-        for (uint256 i = 0; i < ids.length; i++) {
-            all += stakes[i];
-        }
-        uint32[] memory weights = new uint32[](ids.length);
-        for (uint256 i = 0; i < ids.length; i++) {
-            weights[i] = uint32(Math.max(1, stakes[i] * (MAX_TOTAL_WEIGHT - ids.length) / all));
-            Validator storage validator = validators[ids[i]];
-            (validator.weight, validator.electedStake) = (weights[i], stakes[i]);
-            if (i >= before) elected.push();
-            elected[i] = Elected(ids[i], weights[i], validator.signer);
-        }
-        for (uint256 i = ids.length; i < before; i++) {
-            elected.pop();
-        }
-        emit ValidatorsElected(currentEpoch, ids, weights);
-    }
-
-    function _keep() private {
-        for (uint256 i = 0; i < elected.length; i++) {
-            Validator storage validator = validators[elected[i].id];
-            // without stake there is nobody to reward
-            if (validator.stake == 0) continue;
-            (validator.weight, validator.electedStake) = (elected[i].weight, validator.stake);
-        }
     }
 }

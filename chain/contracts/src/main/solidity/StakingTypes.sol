@@ -22,13 +22,6 @@ struct Settings {
     uint64 withdrawalDelaySeconds;
 }
 
-/// @notice A validator of the first epoch.
-struct Founder {
-    address owner;
-    address signer;
-    uint256 stake;
-}
-
 /// @notice What a validator did in an epoch.
 /// @param activeBlocks blocks of the epoch in which it took part
 /// @param doubleSigned whether it is proven to have signed events that exclude each other
@@ -53,7 +46,7 @@ struct Elected {
 /// @param weight in the running epoch; zero when it is not elected, or has been paid for the epoch
 /// @param slashedAt when it was ended for double signing, in seconds since 1970; zero: never
 /// @param stake wei that back it: the owner's and others'
-/// @param electedStake what this was when the epoch began
+/// @param electedStake the greater of its stake and its voting power when the epoch began
 /// @param freshStake what of it was added in the latest epoch that saw additions; it earns from the next one on
 /// @param slashedBasisPoints what double signing cost
 /// @param rewardPerStake all rewards so far for one wei that was there from the start, times 2^128

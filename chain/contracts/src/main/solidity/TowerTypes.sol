@@ -21,7 +21,7 @@ struct Rules {
     uint32 restSlots;
     /// @dev Of one proof.
     uint64 squarings;
-    /// @dev What an operator owns to register and to be a candidate, in wei.
+    /// @dev What an operator owns to register and to be a candidate, and also the bond of a tower, in wei.
     uint128 minBalance;
     /// @dev Most that a proof earns, in wei.
     uint128 maxReward;
@@ -51,7 +51,6 @@ enum Verdict {
     Jailed
 }
 
-/// @dev A judgement reads the first two words alone.
 struct Tower {
     /// @dev Zero once the tower has left.
     address operator;

@@ -2,15 +2,21 @@
 pragma solidity 0.8.37;
 
 import {Address} from "@openzeppelin/contracts/utils/Address.sol";
+import {ReentrancyGuardTransient} from "@openzeppelin/contracts/utils/ReentrancyGuardTransient.sol";
 import {ECDSA} from "@openzeppelin/contracts/utils/cryptography/ECDSA.sol";
 import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
+import {Names} from "./Names.sol";
+import {Outages} from "./Outages.sol";
+import {Admission, REGISTRY_ADDRESS, TowerAdmissions} from "./RegistryTypes.sol";
 import {TowerProofs} from "./TowerProofs.sol";
+import {Holding, towersV2} from "./TowerStorage.sol";
 import {Clock, Election, Rules, Tower} from "./TowerTypes.sol";
 
 /// @notice What operators do: begin a tower, make it grow, end it.
-abstract contract Towers {
-    uint256 private constant MAX_ZONE_LETTERS = 63;
-    uint256 private constant MAX_NODE_LETTERS = 253;
+abstract contract Towers is ReentrancyGuardTransient {
+    TowerAdmissions internal constant REGISTRY = TowerAdmissions(REGISTRY_ADDRESS);
+    /// @dev The part of a proof's cost that the contract cannot measure: the transaction, its data, the payments and a small tip.
+    uint256 private constant UNMEASURED_GAS = 100_000;
 
     /// @dev Operators only add to the lists of zones and towers, and only the judgement takes from them: it finds its place again a block later.
     struct Zone {
@@ -36,6 +42,8 @@ abstract contract Towers {
     event TowerRegistered(address indexed operator, address indexed nodeKey, string zone, string node);
     event ProofAccepted(address indexed operator, uint32 height, uint32 slot, uint256 reward);
     event TowerLeft(address indexed operator, uint32 height);
+    event TowerOffered(address indexed operator, address indexed to);
+    event TowerTransferred(address indexed operator, address indexed to);
 
     /// @notice A key has one tower.
     error AlreadyRegistered(address operator);
@@ -43,8 +51,9 @@ abstract contract Towers {
     error NodeKeyTaken(address nodeKey);
     /// @notice The node's key has not signed this registration.
     error NotSignedByNode(address nodeKey);
-    /// @notice A name has 1 to `most` of a-z, 0-9, - and the dot.
-    error BadName(string name, uint256 most);
+    error WrongBond(uint256 value, uint256 bond);
+    error NotAdmitted(string zone, address nodeKey);
+    error NotAuthorized(address caller, address required);
     error BalanceTooLow(uint256 balance, uint256 least);
     error NoTower(address operator);
     error WrongHeight(uint32 height, uint32 next);
@@ -54,18 +63,24 @@ abstract contract Towers {
     error SlotUsed(uint32 slot);
     error BadProof();
 
-    /// @notice Begins the sender's tower; its first slot is the next one.
+    /// @notice Begins the sender's tower; its first slot is the next one. The value is the bond, which equals the minimum balance.
+    /// A founding operator may omit it, and builds it from rewards as towers from version 1 do.
     /// @param signature of the node's key, over keccak256(abi.encode(chain id, this contract, operator, keccak256(zone), keccak256(node)))
-    function register(string memory zone, string memory node, address nodeKey, bytes memory signature) external {
+    function register(string memory zone, string memory node, address nodeKey, bytes memory signature) external payable nonReentrant {
         if (_towers[_idOf[msg.sender]].operator != address(0)) revert AlreadyRegistered(msg.sender);
         if (_idOfNode[nodeKey] != 0) revert NodeKeyTaken(nodeKey);
         if (msg.sender.balance < _rules.minBalance) revert BalanceTooLow(msg.sender.balance, _rules.minBalance);
-        _checkName(zone, MAX_ZONE_LETTERS);
-        _checkName(node, MAX_NODE_LETTERS);
+        Names.check(zone, Names.MAX_ZONE_LETTERS);
+        Names.check(node, Names.MAX_NODE_LETTERS);
         bytes32 binding = keccak256(abi.encode(block.chainid, this, msg.sender, keccak256(bytes(zone)), keccak256(bytes(node))));
         if (ECDSA.recover(binding, signature) != nodeKey) revert NotSignedByNode(nodeKey);
+        bool isFounding = REGISTRY.enroll(zone, node, nodeKey, msg.sender);
+        if (msg.value != _rules.minBalance && !(isFounding && msg.value == 0)) revert WrongBond(msg.value, _rules.minBalance);
 
         uint64 id = ++_lastId;
+        // An operator that registers again keeps the owner of its previous tower.
+        towersV2().holdings[id] = Holding(_holding(msg.sender).owner, address(0), msg.value);
+        towersV2().bondedWei += msg.value;
         _idOf[msg.sender] = id;
         _idOfNode[nodeKey] = id;
         Tower storage tower = _towers[id];
@@ -82,35 +97,88 @@ abstract contract Towers {
 
     /// @notice Adds a proof to the sender's tower, for the earliest slot that is still open to it, and pays the reward.
     /// @param candidate with b: the proof's input, as TowerProofs hashes it from the tip
-    function submit(uint32 height, bytes32 tip, uint16 candidate, uint256 b, bytes calldata proof) external {
-        Tower storage tower = _own();
+    function submit(uint32 height, bytes32 tip, uint16 candidate, uint256 b, bytes calldata proof) external nonReentrant {
+        uint256 gasAtStart = gasleft();
+        Tower storage tower = _standing(msg.sender);
+        if (REGISTRY.standingOf(tower.zone, tower.nodeKey) != Admission.Admitted) revert NotAdmitted(tower.zone, tower.nodeKey);
         if (height != tower.height + 1) revert WrongHeight(height, tower.height + 1);
         if (tip != tower.tip) revert WrongTip(tip, tower.tip);
         if (tower.lastSlot == clock.slot) revert SlotUsed(clock.slot);
         if (!TowerProofs.verify(discriminant, _rules.squarings, TowerProofs.prime(tip, candidate), b, proof)) revert BadProof();
         // with this block's randomness, so that nobody can have begun the next proof
         tower.tip = sha256(abi.encodePacked(tip, TowerProofs.output(proof, discriminant.length), block.prevrandao));
-        _grow(tower);
+        uint256 reward = _grow(tower);
+        _distribute(reward, (gasAtStart - gasleft() + UNMEASURED_GAS) * block.basefee);
     }
 
-    /// @notice Ends the sender's tower. Its height is lost: else leaving would be a way around jail.
+    /// @notice Ends the sender's tower, and pays the bond to its owner. Its height is lost, or leaving would be a way around jail.
     function deregister() external {
-        Tower storage tower = _own();
+        _end(msg.sender);
+    }
+
+    /// @notice The same for the tower's owner, who may have lost the machine and its keys.
+    function retire(address operator) external {
+        _authorize(_ownerOf(operator));
+        _end(operator);
+    }
+
+    /// @notice Offers a tower's rewards and bond to another account. After the transfer, the operator's key cannot redirect them.
+    function offerTower(address operator, address to) external {
+        _standing(operator);
+        _authorize(_ownerOf(operator));
+        _holding(operator).offeredOwner = to;
+        emit TowerOffered(operator, to);
+    }
+
+    function acceptTower(address operator) external {
+        _standing(operator);
+        Holding storage holding = _holding(operator);
+        _authorize(holding.offeredOwner);
+        (holding.owner, holding.offeredOwner) = (msg.sender, address(0));
+        emit TowerTransferred(operator, msg.sender);
+    }
+
+    function holdingOf(address operator) external view returns (Holding memory holding) {
+        holding = _holding(operator);
+        holding.owner = _ownerOf(operator);
+    }
+
+    function _end(address operator) private nonReentrant {
+        Tower storage tower = _standing(operator);
         tower.operator = address(0);
         delete _idOfNode[tower.nodeKey];
-        emit TowerLeft(msg.sender, tower.height);
+        uint256 bond = _holding(operator).bond;
+        _holding(operator).bond = 0;
+        towersV2().bondedWei -= bond;
+        emit TowerLeft(operator, tower.height);
+        _pay(_ownerOf(operator), bond);
     }
 
-    function _grow(Tower storage tower) private {
+    function _grow(Tower storage tower) private returns (uint256 reward) {
         uint32 slot = uint32(Math.max(tower.lastSlot + 1, Math.saturatingSub(clock.slot, _rules.graceSlots)));
         tower.covered = tower.covered << (slot - tower.lastSlot) | 1;
         tower.lastSlot = slot;
         tower.height++;
         if (!tower.listed) _list(_idOf[msg.sender], tower);
-        uint256 reward = Math.min(clock.reward, address(this).balance);
+        Outages.recordProof(towersV2().silence[tower.zone], slot);
+        reward = Math.min(clock.reward, address(this).balance - towersV2().bondedWei);
         tower.earned += reward;
         emit ProofAccepted(msg.sender, tower.height, slot, reward);
-        Address.sendValue(payable(msg.sender), reward);
+    }
+
+    /// @dev The operator is refunded its gas first, so that it keeps the minimum balance. The owner earns only once the bond is complete.
+    function _distribute(uint256 reward, uint256 gasCost) private {
+        Holding storage holding = _holding(msg.sender);
+        uint256 refund = Math.min(reward, gasCost);
+        uint256 withheld = Math.min(reward - refund, _rules.minBalance - holding.bond);
+        if (withheld != 0) {
+            holding.bond += withheld;
+            towersV2().bondedWei += withheld;
+        }
+        address owner = _ownerOf(msg.sender);
+        if (owner == msg.sender) return _pay(owner, reward - withheld);
+        _pay(msg.sender, refund);
+        _pay(owner, reward - refund - withheld);
     }
 
     function _list(uint64 id, Tower storage tower) private {
@@ -124,18 +192,25 @@ abstract contract Towers {
         listedTowers++;
     }
 
-    function _own() private view returns (Tower storage tower) {
-        tower = _towers[_idOf[msg.sender]];
-        if (tower.operator == address(0)) revert NoTower(msg.sender);
+    function _standing(address operator) private view returns (Tower storage tower) {
+        tower = _towers[_idOf[operator]];
+        if (tower.operator == address(0)) revert NoTower(operator);
     }
 
-    /// @dev Names of strangers are shown in everybody's terminal.
-    function _checkName(string memory name, uint256 most) private pure {
-        bytes memory letters = bytes(name);
-        if (letters.length == 0 || letters.length > most) revert BadName(name, most);
-        for (uint256 i; i < letters.length; i++) {
-            bytes1 c = letters[i];
-            if (!(c >= "a" && c <= "z" || c >= "0" && c <= "9" || c == "-" || c == ".")) revert BadName(name, most);
-        }
+    function _holding(address operator) private view returns (Holding storage) {
+        return towersV2().holdings[_idOf[operator]];
+    }
+
+    function _ownerOf(address operator) private view returns (address) {
+        address owner = _holding(operator).owner;
+        return owner == address(0) ? operator : owner;
+    }
+
+    function _authorize(address required) private view {
+        if (msg.sender != required) revert NotAuthorized(msg.sender, required);
+    }
+
+    function _pay(address to, uint256 amount) private {
+        if (amount != 0) Address.sendValue(payable(to), amount);
     }
 }

@@ -7,18 +7,17 @@ import net.statemesh.evm.type.Word;
 
 /** Calls to {@link SystemContracts#FAUCET}. */
 public final class FaucetCalls {
+    private static final Abi ABI = new Abi(SystemContracts.FAUCET);
+
     private FaucetCalls() {}
 
     /** Once, at genesis, from {@link SystemContracts#SYSTEM}: what a recipient gets, and how long it waits for the next time. */
     public static Bytes initialize(Word amountWei, long intervalSeconds) {
-        return new CallData("initialize(uint256,uint64)")
-                .add(amountWei)
-                .add(intervalSeconds)
-                .toBytes();
+        return ABI.call("initialize", amountWei, intervalSeconds);
     }
 
     /** Anybody's, for anybody. */
     public static Bytes drip(Address to) {
-        return new CallData("drip(address)").add(to).toBytes();
+        return ABI.call("drip", to);
     }
 }

@@ -10,7 +10,10 @@ import net.statemesh.evm.type.Word;
 /** The node's calls to {@link SystemContracts#STAKING}. All but {@link #electedValidators} come from {@link SystemContracts#SYSTEM}. */
 public final class StakingCalls {
     /** The first topic of the event upon which the node ends the epoch with that block. */
-    public static final Word EPOCH_SEAL_REQUESTED = CallData.hash("EpochSealRequested()");
+    public static final Word EPOCH_SEAL_REQUESTED = Abi.hash("EpochSealRequested()");
+
+    /** Later versions keep these functions, except for {@code initialize}. */
+    private static final Abi ABI = new Abi(SystemContracts.STAKING);
 
     private StakingCalls() {}
 
@@ -54,20 +57,20 @@ public final class StakingCalls {
 
     /** Once, at genesis; the call's value is the sum of the founders' stakes. */
     public static Bytes initialize(Settings settings, List<Founder> founders) {
-        CallData call = new CallData(
-                        "initialize((address,uint256,uint32,uint32,uint16,uint16,uint64),(address,address,uint256)[])")
-                .add(settings.governor())
-                .add(settings.minSelfStakeWei())
-                .add(settings.maxValidators())
-                .add(settings.maxDelegationFactor())
-                .add(settings.maxCommissionBasisPoints())
-                .add(settings.slashBasisPoints())
-                .add(settings.withdrawalDelaySeconds())
-                .beginArray(founders.size());
-        for (Founder founder : founders) {
-            call.add(founder.owner()).add(founder.signer()).add(founder.stakeWei());
-        }
-        return call.toBytes();
+        List<?> first = List.of(
+                settings.governor(),
+                settings.minSelfStakeWei(),
+                settings.maxValidators(),
+                settings.maxDelegationFactor(),
+                settings.maxCommissionBasisPoints(),
+                settings.slashBasisPoints(),
+                settings.withdrawalDelaySeconds());
+        return ABI.call(
+                "initialize",
+                first,
+                founders.stream()
+                        .map(each -> List.of(each.owner(), each.signer(), each.stakeWei()))
+                        .toList());
     }
 
     /**
@@ -78,40 +81,44 @@ public final class StakingCalls {
      * @param performances in any order; a validator that is missing did nothing; an offence of an earlier epoch may be named as well
      */
     public static Bytes sealEpoch(long epoch, long blocks, List<Performance> performances) {
-        CallData call = new CallData("sealEpoch(uint64,uint32,(uint32,uint32,bool)[])")
-                .add(epoch)
-                .add(blocks)
-                .beginArray(performances.size());
-        for (Performance each : performances) {
-            call.add(each.id()).add(each.activeBlocks()).add(each.doubleSigned());
-        }
-        return call.toBytes();
+        return ABI.call(
+                "sealEpoch",
+                epoch,
+                blocks,
+                performances.stream()
+                        .map(each -> List.of(each.id(), each.activeBlocks(), each.doubleSigned()))
+                        .toList());
+    }
+
+    /** Removes validators from the running set at once, to recover from a lost quorum. It needs version 2, and ignores other ids. */
+    public static Bytes deactivate(List<Long> ids) {
+        return StakeCalls.ABI.call("deactivate", ids);
     }
 
     /** A view; its output is for {@link #decodeElectedValidators}. */
     public static Bytes electedValidators() {
-        return new CallData("electedValidators()").toBytes();
+        return ABI.call("electedValidators");
     }
 
     /**
-     * The set of the running epoch, heaviest first.
+     * The set of the running epoch.
      *
      * @throws IllegalArgumentException when this is no output of {@link #electedValidators}
      */
     public static List<ElectedValidator> decodeElectedValidators(Bytes output) {
-        ReturnedWords words = new ReturnedWords(output);
-        List<Word> ids = words.array(0);
-        List<Word> signers = words.array(1);
-        List<Word> weights = words.array(2);
+        AbiValues set = ABI.view(_ -> output, "electedValidators");
+        List<AbiValues> ids = set.get("ids").items().toList();
+        List<AbiValues> signers = set.get("signers").items().toList();
+        List<AbiValues> weights = set.get("weights").items().toList();
         if (signers.size() != ids.size() || weights.size() != ids.size()) {
             throw new IllegalArgumentException("there are " + ids.size() + " ids, " + signers.size() + " signers and "
                     + weights.size() + " weights");
         }
         return IntStream.range(0, ids.size())
                 .mapToObj(i -> new ElectedValidator(
-                        ids.get(i).w0(),
-                        Address.of(signers.get(i)),
-                        Math.toIntExact(weights.get(i).w0())))
+                        ids.get(i).asLong(),
+                        signers.get(i).asAddress(),
+                        weights.get(i).asInt()))
                 .toList();
     }
 }

@@ -1,12 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.contracts;
 
+import com.esaulpaugh.headlong.abi.ABIJSON;
+import com.esaulpaugh.headlong.abi.ContractError;
+import com.esaulpaugh.headlong.abi.Function;
+import com.esaulpaugh.headlong.abi.Tuple;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.StringJoiner;
@@ -15,7 +20,7 @@ import net.statemesh.evm.type.Bytes;
 import net.statemesh.evm.type.Word;
 
 /**
- * A contract that is there from genesis on.
+ * One version of a contract that the chain itself installs.
  *
  * @param address the ASCII of its name
  * @param runtimeCode the account's code; there is no constructor
@@ -24,52 +29,33 @@ import net.statemesh.evm.type.Word;
 public record SystemContract(Address address, Bytes runtimeCode, String abi) {
     /** The name of the contract's error with which the output of a failed call begins. */
     public Optional<String> errorIn(Bytes output) {
-        return error(output).map(error -> error.path("name").asText());
+        return error(output).map(ContractError::getName);
     }
 
     /** That error with its arguments, for people: {@code BalanceTooLow: balance 3, least 5}. For output that the contract itself has made. */
     public Optional<String> explain(Bytes output) {
         return error(output).map(error -> {
-            ReturnedWords values = ReturnedWords.ofError(output);
-            StringJoiner text = new StringJoiner(", ", error.path("name").asText() + ": ", "")
-                    .setEmptyValue(error.path("name").asText());
-            JsonNode inputs = error.path("inputs");
-            for (int i = 0; i < inputs.size(); i++) {
-                String value = switch (inputs.get(i).path("type").asText()) {
-                    case "string" -> values.text(i);
-                    case "address" -> Address.of(values.word(i)).toString();
-                    default -> values.word(i).toBigInteger().toString();
-                };
-                text.add(inputs.get(i).path("name").asText() + " " + value);
+            AbiValues values = AbiValues.decode(
+                    error.getInputs(), Arrays.copyOfRange(output.shared(), Function.SELECTOR_LEN, output.size()));
+            StringJoiner text = new StringJoiner(", ", error.getName() + ": ", "").setEmptyValue(error.getName());
+            for (int i = 0; i < error.getInputs().size(); i++) {
+                text.add(
+                        error.getInputs().getElementName(i) + " " + values.at(i).asText());
             }
             return text.toString();
         });
     }
 
-    private Optional<JsonNode> error(Bytes output) {
-        try {
-            return JsonMapper.builder()
-                    .build()
-                    .readTree(abi)
-                    .valueStream()
-                    .filter(entry -> entry.path("type").asText().equals("error"))
-                    .filter(error ->
-                            output.toString().startsWith(selector(error).toString()))
-                    .findFirst();
-        } catch (IOException e) {
-            throw new UncheckedIOException("the ABI is no JSON", e);
-        }
+    private Optional<ContractError<Tuple>> error(Bytes output) {
+        String hex = output.toString();
+        return ABIJSON.parseErrors(abi).stream()
+                .filter(error -> hex.startsWith("0x" + error.function().selectorHex()))
+                .findFirst();
     }
 
-    private static Bytes selector(JsonNode entry) {
-        return new CallData(entry.path("name").asText() + "("
-                        + String.join(",", entry.path("inputs").findValuesAsText("type")) + ")")
-                .toBytes();
-    }
-
-    /** Reads what the compiler has made of it: a resource of this room, and so a constant. */
-    static SystemContract named(String name) {
-        String resource = name + ".json";
+    /** Reads the compiler's output, which is a resource of this module and therefore a constant. */
+    static SystemContract named(String name, int version) {
+        String resource = "v" + version + "/" + name + ".json";
         try (InputStream file =
                 Objects.requireNonNull(SystemContract.class.getResourceAsStream(resource), resource + " is missing")) {
             JsonNode artifact = JsonMapper.builder().build().readTree(file);

@@ -1,10 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.contracts;
 
-import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
-import net.statemesh.evm.crypto.Keccak256;
 import net.statemesh.evm.crypto.SigningKey;
 import net.statemesh.evm.type.Address;
 import net.statemesh.evm.type.Bytes;
@@ -13,85 +11,88 @@ import net.statemesh.vdf.Discriminant;
 
 /** Calls that change {@link SystemContracts#TIME_TOWERS}: those of operators, then those of the chain itself. */
 public final class TowerCalls {
-    private static final int FIRST_RECOVERY_ID = 27;
+    /** Version 2 keeps the functions of version 1, except for {@code initialize}. */
+    static final Abi ABI = new Abi(ContractsV2.TIME_TOWERS);
 
     private TowerCalls() {}
 
-    /** Begins the operator's tower; the node's key agrees by its signature. */
+    /** Begins the operator's tower; the node's key agrees by its signature. From version 2 on, the call's value is the bond. */
     public static Bytes register(long chainId, Address operator, String zone, String node, SigningKey nodeKey) {
-        List<Word> words = List.of(
-                Word.of(chainId),
-                SystemContracts.TIME_TOWERS.address().toWord(),
-                operator.toWord(),
-                CallData.hash(zone),
-                CallData.hash(node));
-        ByteBuffer binding = ByteBuffer.allocate(words.size() * Word.BYTES);
-        words.forEach(word -> binding.put(word.toBytes()));
-        SigningKey.Signature signature = nodeKey.sign(Keccak256.hash(binding.array()));
-        return new CallData("register(string,string,address,bytes)")
-                .add(zone)
-                .add(node)
-                .add(nodeKey.address())
-                .add(ByteBuffer.allocate(2 * Word.BYTES + 1)
-                        .put(signature.r().toBytes())
-                        .put(signature.s().toBytes())
-                        .put((byte) (FIRST_RECOVERY_ID + signature.yParity()))
-                        .array())
-                .toBytes();
+        Word binding = Abi.digest(
+                "(uint256,address,address,bytes32,bytes32)",
+                chainId,
+                ContractsV2.TIME_TOWERS.address(),
+                operator,
+                Abi.hash(zone),
+                Abi.hash(node));
+        return ABI.call("register", zone, node, nodeKey.address(), Signatures.ofDigest(nodeKey, binding));
     }
 
     public static Bytes submit(TowerTask task, byte[] proof) {
-        return new CallData("submit(uint32,bytes32,uint16,uint256,bytes)")
-                .add(task.height())
-                .add(task.tip())
-                .add(task.candidate())
-                .add(Word.of(task.statement().input().b()))
-                .add(proof)
-                .toBytes();
+        return ABI.call(
+                "submit",
+                task.height(),
+                task.tip(),
+                task.candidate(),
+                Word.of(task.statement().input().b()),
+                proof);
     }
 
     /** Ends the sender's tower; its height is lost. */
     public static Bytes deregister() {
-        return new CallData("deregister()").toBytes();
+        return ABI.call("deregister");
+    }
+
+    /** Ends a tower that the sender owns. */
+    public static Bytes retire(Address operator) {
+        return ABI.call("retire", operator);
+    }
+
+    /** Offers the rewards and the bond of a tower that the sender owns. */
+    public static Bytes offerTower(Address operator, Address to) {
+        return ABI.call("offerTower", operator, to);
+    }
+
+    public static Bytes acceptTower(Address operator) {
+        return ABI.call("acceptTower", operator);
     }
 
     /** Once, at genesis. The discriminant's bits are a multiple of 16. */
     public static Bytes initialize(TowerRules rules, Discriminant discriminant) {
         byte[] signed = discriminant.absolute().toByteArray();
-        return new CallData(
-                        "initialize((uint32,uint8,uint8,uint16,uint16,uint8,uint16,uint32,uint64,uint128,uint128),bytes)")
-                .add(rules.slotSeconds())
-                .add(rules.graceSlots())
-                .add(rules.minEpochSlots())
-                .add(rules.livenessBasisPoints())
-                .add(rules.proofsBasisPoints())
-                .add(rules.sentenceEpochs())
-                .add(rules.maxNodes())
-                .add(rules.restSlots())
-                .add(rules.squarings())
-                .add(rules.minBalanceWei())
-                .add(rules.maxRewardWei())
-                .add(Arrays.copyOfRange(signed, 1, signed.length))
-                .toBytes();
+        List<?> first = List.of(
+                rules.slotSeconds(),
+                rules.graceSlots(),
+                rules.minEpochSlots(),
+                rules.livenessBasisPoints(),
+                rules.proofsBasisPoints(),
+                rules.sentenceEpochs(),
+                rules.maxNodes(),
+                rules.restSlots(),
+                rules.squarings(),
+                rules.minBalanceWei(),
+                rules.maxRewardWei());
+        return new Abi(SystemContracts.TIME_TOWERS)
+                .call("initialize", first, Arrays.copyOfRange(signed, 1, signed.length));
     }
 
     /** In the first block of each slot; the call's value is what all towers together can earn in it. */
     public static Bytes beginSlot() {
-        return new CallData("beginSlot()").toBytes();
+        return ABI.call("beginSlot");
     }
 
     /** In the last block of this epoch. */
     public static Bytes sealEpoch(long epoch) {
-        return new CallData("sealEpoch(uint32)").add(epoch).toBytes();
+        return ABI.call("sealEpoch", epoch);
     }
 
     /** Names who may {@link #judge}; the call's value goes to that account. */
     public static Bytes appoint(Address clerk) {
-        return new CallData("appoint(address)").add(clerk).toBytes();
+        return ABI.call("appoint", clerk);
     }
 
     /** Goes on with the judgement as far as the gas reaches; the salt makes each such transaction another one. */
     public static Bytes judge(Word salt) {
-        return new CallData("judge(bytes32)").add(salt).toBytes();
+        return ABI.call("judge", salt);
     }
 }

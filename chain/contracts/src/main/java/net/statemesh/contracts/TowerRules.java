@@ -4,7 +4,7 @@ package net.statemesh.contracts;
 import net.statemesh.evm.type.Word;
 
 /**
- * What towers go by, from genesis on. {@code TimeTowers.sol} has the bounds.
+ * What towers go by, from genesis on. Version 1 of the contract checks the bounds at genesis.
  *
  * @param slotSeconds a tower grows by one proof in this time at most
  * @param graceSlots so many slots after its own a proof still counts
@@ -14,7 +14,7 @@ import net.statemesh.evm.type.Word;
  * @param maxNodes seats of a zone
  * @param restSlots a jailed tower without a proof for so long is not judged any more, until it has one again
  * @param squarings of one proof
- * @param minBalanceWei what an operator owns to register and to be a candidate
+ * @param minBalanceWei what an operator owns to register and to be a candidate; also the bond of a tower
  * @param maxRewardWei most that a proof earns
  */
 public record TowerRules(

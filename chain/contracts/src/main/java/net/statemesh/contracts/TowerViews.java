@@ -6,9 +6,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 import net.statemesh.evm.type.Address;
 import net.statemesh.evm.type.Bytes;
+import net.statemesh.evm.type.Word;
 import net.statemesh.vdf.Discriminant;
 
 /** Reads {@link SystemContracts#TIME_TOWERS} in one state of the chain. An answer of another form is an IllegalArgumentException. */
@@ -23,48 +23,67 @@ public final class TowerViews {
         this.contract = contract;
     }
 
+    /**
+     * The owner and the bond of a tower.
+     *
+     * @param owner receives the rewards and the bond
+     */
+    public record Holding(Address owner, Word bondWei) {}
+
     public TowerRules rules() {
-        ReturnedWords out = ask(new CallData("rules()"));
+        AbiValues out = view("rules").only();
         return new TowerRules(
-                out.count(0),
-                out.count(1),
-                out.count(2),
-                out.count(3),
-                out.count(4),
-                out.count(5),
-                out.count(6),
-                out.number(7),
-                out.number(8),
-                out.word(9),
-                out.word(10));
+                out.get("slotSeconds").asInt(),
+                out.get("graceSlots").asInt(),
+                out.get("minEpochSlots").asInt(),
+                out.get("livenessBasisPoints").asInt(),
+                out.get("proofsBasisPoints").asInt(),
+                out.get("sentenceEpochs").asInt(),
+                out.get("maxNodes").asInt(),
+                out.get("restSlots").asLong(),
+                out.get("squarings").asLong(),
+                out.get("minBalance").asWord(),
+                out.get("maxReward").asWord());
     }
 
     public Discriminant discriminant() {
-        return Discriminant.of(
-                new BigInteger(1, ask(new CallData("discriminant()")).bytes(0)));
+        return Discriminant.of(new BigInteger(1, view("discriminant").only().asBytes()));
     }
 
     public TowerClock clock() {
-        ReturnedWords out = ask(new CallData("clock()"));
+        AbiValues out = view("clock");
         return new TowerClock(
-                out.number(0), out.number(1), out.number(2), out.count(3), out.count(4) != 0, out.word(5));
+                out.get("slot").asLong(),
+                out.get("epoch").asLong(),
+                out.get("judgedSlot").asLong(),
+                out.get("judgedSlots").asInt(),
+                out.get("judging").asBoolean(),
+                out.get("reward").asWord());
     }
 
     /** How many towers the next judgement looks at. */
     public long listedTowers() {
-        return ask(new CallData("listedTowers()")).number(0);
+        return view("listedTowers").only().asLong();
     }
 
     public Election electionOf(String zone) {
-        ReturnedWords out = ask(new CallData("electionOf(string)").add(zone));
-        return new Election(out.number(0), out.count(1), out.number(2));
+        AbiValues out = view("electionOf", zone).only();
+        return new Election(
+                out.get("epoch").asLong(),
+                out.get("elected").asInt(),
+                out.get("lowestHeight").asLong());
     }
 
     /** The operator's latest tower, also when it has left. */
     public Optional<Tower> towerOf(Address operator) {
-        return Optional.of(tower(
-                        ask(new CallData("towerOf(address)").add(operator)).struct(0)))
+        return Optional.of(tower(view("towerOf", operator).only()))
                 .filter(tower -> !tower.zone().isEmpty());
+    }
+
+    /** This needs version 2 of the contract. */
+    public Holding holdingOf(Address operator) {
+        AbiValues out = view("holdingOf", operator).only();
+        return new Holding(out.get("owner").asAddress(), out.get("bond").asWord());
     }
 
     /** The towers that stand for these keys, in whatever zone. */
@@ -72,9 +91,7 @@ public final class TowerViews {
         List<Tower> towers = new ArrayList<>();
         for (int from = 0; from < nodeKeys.size(); from += PAGE) {
             List<Address> page = nodeKeys.subList(from, Math.min(from + PAGE, nodeKeys.size()));
-            CallData call = new CallData("towersOfNodes(address[])").beginArray(page.size());
-            page.forEach(call::add);
-            towers.addAll(standing(ask(call).structs(0)));
+            towers.addAll(standing(view("towersOfNodes", page).only().items().toList()));
         }
         return towers;
     }
@@ -83,11 +100,8 @@ public final class TowerViews {
     public List<Tower> towersIn(String zone) {
         List<Tower> towers = new ArrayList<>();
         for (long from = 0; ; from += PAGE) {
-            List<ReturnedWords> page = ask(new CallData("towersIn(string,uint256,uint256)")
-                            .add(zone)
-                            .add(from)
-                            .add(PAGE))
-                    .structs(0);
+            List<AbiValues> page =
+                    view("towersIn", zone, from, PAGE).only().items().toList();
             towers.addAll(standing(page));
             if (page.size() < PAGE) {
                 return towers;
@@ -95,36 +109,32 @@ public final class TowerViews {
         }
     }
 
-    private ReturnedWords ask(CallData call) {
-        return new ReturnedWords(contract.apply(call.toBytes()));
+    private AbiValues view(String function, Object... arguments) {
+        return TowerCalls.ABI.view(contract, function, arguments);
     }
 
-    private static List<Tower> standing(List<ReturnedWords> page) {
+    private static List<Tower> standing(List<AbiValues> page) {
         return page.stream().map(TowerViews::tower).filter(Tower::stands).toList();
     }
 
-    /** Fields as {@code TowerTypes.sol} has them. */
-    private static Tower tower(ReturnedWords out) {
-        Tower.Judgement judgement =
-                new Tower.Judgement(verdict(out.count(10)), out.number(7), out.count(8), out.count(9), out.count(11));
+    private static Tower tower(AbiValues out) {
+        Tower.Judgement judgement = new Tower.Judgement(
+                out.get("verdict").asEnum(Tower.Verdict.values()),
+                out.get("judgedHeight").asLong(),
+                out.get("proofs").asInt(),
+                out.get("run").asInt(),
+                out.get("sentence").asInt());
         return new Tower(
-                Address.of(out.word(0)),
-                Address.of(out.word(13)),
-                out.text(15),
-                out.text(16),
-                out.number(1),
-                out.word(12),
-                out.number(5),
-                out.number(2),
+                out.get("operator").asAddress(),
+                out.get("nodeKey").asAddress(),
+                out.get("zone").asText(),
+                out.get("node").asText(),
+                out.get("height").asLong(),
+                out.get("tip").asWord(),
+                out.get("registeredSlot").asLong(),
+                out.get("lastSlot").asLong(),
                 judgement,
-                out.number(6),
-                out.word(14));
-    }
-
-    private static Tower.Verdict verdict(int number) {
-        return Stream.of(Tower.Verdict.values())
-                .skip(number)
-                .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException(number + " is no verdict"));
+                out.get("electedAt").asLong(),
+                out.get("earned").asWord());
     }
 }

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import net.statemesh.contracts.StakingCalls.ElectedValidator;
 import net.statemesh.evm.crypto.Keccak256;
 import net.statemesh.evm.interpreter.BlockContext;
@@ -25,24 +27,50 @@ import net.statemesh.evm.type.Word;
 
 /** A world with the system contracts, and calls to them as a node makes them: each in a block of its own. */
 final class Network {
-    private static final long CHAIN_ID = 7;
+    static final long CHAIN_ID = 7;
     private static final long GAS = 1L << 40;
     private static final long CODE_CACHE_BYTES = 1 << 22;
 
     final InMemoryWorldState world = new InMemoryWorldState();
     private final CodeCache codes = new CodeCache(CODE_CACHE_BYTES);
     long timeSeconds = 1_700_000_000;
+    Word baseFee = Word.ZERO;
     Word randomness = Word.ONE;
     Precompiles precompiles = EthereumPrecompiles.cancun();
     long gasLimit = GAS;
     long gasUsed;
 
     Network(SystemContract... contracts) {
-        for (SystemContract contract : contracts) {
-            Word hash = Keccak256.hash(contract.runtimeCode().shared());
-            world.putCode(hash, contract.runtimeCode());
-            world.putAccount(contract.address(), new Account(1, Word.ZERO, hash));
+        Stream.of(contracts).forEach(this::install);
+    }
+
+    private void install(SystemContract contract) {
+        Word hash = Keccak256.hash(contract.runtimeCode().shared());
+        world.putCode(hash, contract.runtimeCode());
+        world.putAccount(contract.address(), new Account(1, balance(contract.address()), hash));
+    }
+
+    /** Installs version 2 as a node does. */
+    void upgrade(boolean hasTowers, Address founder, List<Address> foundingOperators) {
+        List<SystemContract> contracts = ContractsV2.contracts(hasTowers);
+        contracts.forEach(this::install);
+        for (ContractsV2.Call call : ContractsV2.migration(hasTowers, founder, foundingOperators)) {
+            SystemContract target = contracts.stream()
+                    .filter(each -> each.address().equals(call.to()))
+                    .findFirst()
+                    .orElseThrow();
+            succeed(SystemContracts.SYSTEM, target, Word.ZERO, call.input());
         }
+    }
+
+    /** The name of the contract's error, or an empty string if the call succeeds. */
+    String errorOf(Address sender, SystemContract contract, Word value, Bytes input) {
+        CallResult result = call(sender, contract, value, input);
+        return result.isSuccess() ? "" : contract.errorIn(result.output()).orElseThrow();
+    }
+
+    UnaryOperator<Bytes> views(SystemContract contract) {
+        return input -> succeed(Address.ZERO, contract, Word.ZERO, input).output();
     }
 
     /** Adds wei out of nothing, as genesis and the fees of a coinbase do. */
@@ -67,7 +95,7 @@ final class Network {
                 timeSeconds,
                 SystemContracts.STAKING.address(),
                 GAS,
-                Word.ZERO,
+                baseFee,
                 randomness,
                 Word.ONE,
                 CHAIN_ID,

@@ -22,10 +22,10 @@ class SolidityTest {
     void bytecodeIsThatOfTheSources(@TempDir Path fresh) throws Exception {
         run(ROOM.resolve("src/main/solidity/compile"), fresh.toString());
 
-        for (String contract : List.of("Staking.json", "Faucet.json", "TimeTowers.json")) {
+        for (String contract : List.of("v1/Faucet.json", "v2/Staking.json", "v2/TimeTowers.json", "v2/Registry.json")) {
             assertThat(Files.readString(ROOM.resolve("src/main/resources/net/statemesh/contracts")
                             .resolve(contract)))
-                    .as("what a network's genesis has. Make it anew with: ./build contracts")
+                    .as("the checked-in bytecode; regenerate it with: ./build contracts")
                     .isEqualTo(Files.readString(fresh.resolve(contract)));
         }
     }

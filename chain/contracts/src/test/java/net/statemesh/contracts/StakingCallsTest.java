@@ -59,7 +59,7 @@ class StakingCallsTest {
     void bytesThatAreNoAnswerAreRefused() {
         assertThatThrownBy(() -> StakingCalls.decodeElectedValidators(Bytes.ofHex("0x01")))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("no word at byte 0 of 1");
+                .hasMessageContaining("do not encode (uint32[],address[],uint32[])");
     }
 
     private void begin() {

@@ -158,7 +158,7 @@ class TowerCheatingTest {
                 TowerCalls.beginSlot(),
                 TowerCalls.sealEpoch(1),
                 TowerCalls.appoint(operator(1)),
-                TowerCalls.initialize(world.rules, DISCRIMINANT))) {
+                TowerCalls.ABI.call("migrate"))) {
             assertThat(world.send(1, call)).isEqualTo("OnlySystem");
         }
         assertThat(world.send(1, TowerCalls.judge(Word.ZERO))).isEqualTo("OnlyClerk");
@@ -173,8 +173,12 @@ class TowerCheatingTest {
         for (String name : List.of("", "Upper", "clear\033[2J", "x".repeat(64))) {
             assertThat(world.send(3, TowerWorld.registration(3, name))).isEqualTo("BadName");
         }
+        world.admit("z".repeat(63), "n".repeat(253), 3);
+        world.network.gasLimit = 1_400_000; // The Tower Service allows a little more.
         assertThat(world.send(
-                        3, TowerCalls.register(CHAIN_ID, operator(3), "z".repeat(63), "n".repeat(253), nodeKey(3))))
+                        3,
+                        TowerWorld.MIN_BALANCE,
+                        TowerCalls.register(CHAIN_ID, operator(3), "z".repeat(63), "n".repeat(253), nodeKey(3))))
                 .isEmpty();
         assertThat(world.tower(3).node()).isEqualTo("n".repeat(253));
     }

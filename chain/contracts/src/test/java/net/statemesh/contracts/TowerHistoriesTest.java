@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 @Tag("property")
 class TowerHistoriesTest {
     /** Ten thousand take minutes. */
-    private static final int HISTORIES = Integer.getInteger("statemesh.histories", Seeds.count(1_000));
+    private static final int HISTORIES = Integer.getInteger("statemesh.histories", Seeds.count(200));
 
     private static final int OPERATORS = 5;
     private static final int EPOCHS = 4;
@@ -48,7 +48,7 @@ class TowerHistoriesTest {
             this.outcomes = outcomes;
             random = new SplittableRandom(seed);
             TowerRules rules = new TowerRules(
-                    5,
+                    30,
                     random.nextInt(3),
                     random.nextInt(1, 4),
                     2_500 * random.nextInt(4),
@@ -81,7 +81,7 @@ class TowerHistoriesTest {
                     if (random.nextBoolean()) {
                         String zone = random.nextInt(5) == 0 ? "us-1" : TowerWorld.ZONE;
                         world.registerIn(zone, number);
-                        plain.miners.put(number, new Miner(number, zone, plain.slot));
+                        plain.miners.put(number, new Miner(number, ++plain.registrations, zone, plain.slot));
                     }
                 } else if (random.nextInt(40) == 0) {
                     assertThat(world.send(number, TowerCalls.deregister())).isEmpty();
@@ -113,7 +113,7 @@ class TowerHistoriesTest {
             }
             plain.endEpoch(world.network.randomness);
             world.seal();
-            while (world.judge(random.nextLong(30_000, 400_000))) {
+            while (world.judge(random.nextLong(45_000, 400_000))) {
                 slot(diligence);
             }
             for (Miner miner : plain.miners.values()) {

@@ -12,7 +12,6 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import net.statemesh.evm.crypto.Keccak256;
 import net.statemesh.evm.crypto.SigningKey;
-import net.statemesh.evm.interpreter.CallResult;
 import net.statemesh.evm.precompile.EthereumPrecompiles;
 import net.statemesh.evm.precompile.Precompile;
 import net.statemesh.evm.precompile.Precompiles;
@@ -28,7 +27,9 @@ import net.statemesh.vdf.Statement;
 
 /** The contract of towers in our own machine, with the chain's part played by hand. Operators are numbers from 1. */
 final class TowerWorld {
-    static final SystemContract TOWERS = SystemContracts.TIME_TOWERS;
+    static final SystemContract TOWERS = ContractsV2.TIME_TOWERS;
+    static final Address REGISTRAR = new Address(0, 2, 0);
+    static final String REGION = "europe";
     static final Discriminant DISCRIMINANT = Discriminant.fromSeed(new byte[] {1}, 512);
     static final String ZONE = "eu-1";
     static final long CHAIN_ID = 7;
@@ -39,14 +40,15 @@ final class TowerWorld {
     private static final Address CLERK = new Address(0, 1, 0);
     private static final Statement ANY = new Statement(DISCRIMINANT, DISCRIMINANT.generator(), 1, new byte[1]);
     private static final Map<String, Bytes> REGISTRATIONS = new ConcurrentHashMap<>();
+    private static final Map<Integer, SigningKey> NODE_KEYS = new ConcurrentHashMap<>();
     private static final Precompiles ETHEREUMS = EthereumPrecompiles.cancun();
     private static final Address RECOVERY = new Address(0, 0, 1);
     private static final Address POWER = new Address(0, 0, 5);
     private static final Map<Bytes, Optional<Bytes>> RECOVERED = new ConcurrentHashMap<>();
 
-    final Network network = new Network(TOWERS);
-    final TowerViews views = new TowerViews(
-            input -> network.succeed(Address.ZERO, TOWERS, Word.ZERO, input).output());
+    final Network network = new Network(SystemContracts.STAKING, SystemContracts.TIME_TOWERS);
+    final TowerViews views = new TowerViews(network.views(TOWERS));
+    final RegistryViews registry = new RegistryViews(network.views(ContractsV2.REGISTRY));
     final TowerRules rules;
 
     /** Of judgements. */
@@ -54,18 +56,44 @@ final class TowerWorld {
 
     long epoch;
     private boolean believes;
+    private boolean isUpgraded;
 
     TowerWorld(TowerRules rules) {
+        this(rules, 2);
+    }
+
+    TowerWorld(TowerRules rules, int version) {
         this.rules = rules;
         network.precompiles = ETHEREUMS.with(VdfVerification.ADDRESS, new VdfVerification(List.of(DISCRIMINANT)));
         system(0, TowerCalls.initialize(rules, DISCRIMINANT));
         system(0, TowerCalls.appoint(CLERK));
+        if (version == 2) {
+            upgrade();
+        }
     }
 
-    /** Half of the slots for liveness and candidates, two epochs of jail. */
+    void upgrade(Address... foundingOperators) {
+        network.upgrade(true, REGISTRAR, List.of(foundingOperators));
+        isUpgraded = true;
+        administer(RegistryCalls.createRegion(REGION));
+    }
+
+    void administer(Bytes... calls) {
+        network.succeed(REGISTRAR, ContractsV2.REGISTRY, Word.ZERO, RegistryCalls.multicall(List.of(calls)));
+    }
+
+    /** Creates the zone if it is missing. */
+    void admit(String zone, String node, int number) {
+        if (registry.find(RegistryEntry.Kind.ZONE, zone).isEmpty()) {
+            administer(RegistryCalls.createZone(zone, REGION), RegistryCalls.setLive(zone, true));
+        }
+        administer(RegistryCalls.admit(zone, node, nodeKey(number).address()));
+    }
+
+    /** Half of the slots for liveness and candidates, two epochs of jail. An outage also excuses one slot on each side. */
     static TowerRules rules(int graceSlots, int maxNodes) {
         return new TowerRules(
-                5, graceSlots, 2, 5_000, 5_000, 2, maxNodes, 64, 50, Word.of(MIN_BALANCE), Word.of(REWARD));
+                30, graceSlots, 2, 5_000, 5_000, 2, maxNodes, 64, 50, Word.of(MIN_BALANCE), Word.of(REWARD));
     }
 
     /** For tests of what comes after proofs, which need them by the hundred thousand: all are true from now on. */
@@ -98,7 +126,7 @@ final class TowerWorld {
     }
 
     static SigningKey nodeKey(int number) {
-        return SigningKey.of(Word.of(number));
+        return NODE_KEYS.computeIfAbsent(number, _ -> SigningKey.of(Word.of(number)));
     }
 
     static Bytes registration(int number, String zone) {
@@ -113,7 +141,11 @@ final class TowerWorld {
 
     void registerIn(String zone, int number) {
         setBalance(number, MIN_BALANCE);
-        assertThat(send(number, registration(number, zone))).isEmpty();
+        if (isUpgraded) {
+            admit(zone, "node-" + number, number);
+        }
+        assertThat(send(number, isUpgraded ? MIN_BALANCE : 0, registration(number, zone)))
+                .isEmpty();
     }
 
     void setBalance(int number, long wei) {
@@ -122,8 +154,11 @@ final class TowerWorld {
 
     /** The name of the error; empty when it is taken. */
     String send(int number, Bytes input) {
-        CallResult result = network.call(operator(number), TOWERS, Word.ZERO, input);
-        return result.isSuccess() ? "" : TOWERS.errorIn(result.output()).orElseThrow();
+        return send(number, 0, input);
+    }
+
+    String send(int number, long wei, Bytes input) {
+        return network.errorOf(operator(number), TOWERS, Word.of(wei), input);
     }
 
     Tower tower(int number) {
@@ -157,6 +192,7 @@ final class TowerWorld {
     void slots(int count, int... provers) {
         for (int i = 0; i < count; i++) {
             network.randomness = Keccak256.hash(network.randomness.toBytes());
+            network.timeSeconds += rules.slotSeconds();
             system(REWARD_PER_SLOT, TowerCalls.beginSlot());
             IntStream.of(provers).forEach(number -> assertThat(prove(number)).isEmpty());
         }
