@@ -4,6 +4,7 @@ package net.statemesh.lachesis;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** One epoch: its DAG, frames and election. Everything is dropped with it. */
@@ -162,6 +163,13 @@ final class Epoch {
             }
         }
         return cheaters;
+    }
+
+    void countObserved(int event, Map<Long, Integer> counts) {
+        for (int v = 0; v < validators.count(); v++) {
+            int last = ancestry.last(event, v);
+            counts.merge(validators.id(v), last == Dag.NONE || last == Ancestry.CHEATER ? 0 : dag.seq(last), Math::max);
+        }
     }
 
     boolean isForklessCause(int later, int earlier) {

@@ -2,7 +2,9 @@
 package net.statemesh.lachesis;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -157,6 +159,13 @@ public final class Lachesis {
     /** Whether the earlier event is a forkless cause of the later one. Both must be known. */
     public boolean isForklessCause(EventId later, EventId earlier) {
         return epoch.isForklessCause(known(later), known(earlier));
+    }
+
+    /** How many events of each validator these events observe together; 0 for one whose fork they all see. The events must be known. */
+    public Map<Long, Integer> eventsObservedBy(List<EventId> events) {
+        Map<Long, Integer> counts = new HashMap<>();
+        events.forEach(event -> epoch.countObserved(known(event), counts));
+        return counts;
     }
 
     private int known(EventId event) {

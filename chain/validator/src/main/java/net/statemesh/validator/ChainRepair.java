@@ -2,10 +2,12 @@
 package net.statemesh.validator;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.client.KeyFile;
+import net.statemesh.ledger.Ledger;
 import net.statemesh.ledger.RefusedGenesisException;
 import net.statemesh.ledger.WrongChainException;
 import net.statemesh.validator.core.ChainRecords;
@@ -13,6 +15,7 @@ import net.statemesh.validator.core.EpochRecord;
 import net.statemesh.validator.core.Network;
 import net.statemesh.validator.core.Rollback;
 import net.statemesh.validator.genesis.NetworkFile;
+import net.statemesh.validator.node.SigningLogFile;
 import net.statemesh.validator.node.Snapshots;
 import net.statemesh.validator.node.ValidatorNode;
 import net.statemesh.validator.store.RocksStore;
@@ -43,9 +46,14 @@ public final class ChainRepair {
     /** Goes back to the beginning of an epoch; answers the newest block that is left. */
     public static long rollBack(ValidatorConfig config, int epoch) {
         Network network = NetworkFile.read(config.network()).network();
+        boolean isAlone = isAlone(config);
         try (RocksStore store = RocksStore.open(config.folder().resolve(ValidatorNode.STORE))) {
             long newest = Rollback.toEpoch(store, ValidatorNode.engine(network), network, epoch);
             Snapshots.setAsideFrom(config.folder(), epoch);
+            if (isAlone) {
+                // No other validator can return the discarded events, so the record would block signing forever.
+                Files.deleteIfExists(SigningLogFile.beside(config.recordBeside(), Ledger.hash(store, 0)));
+            }
             return newest;
         } catch (RefusedGenesisException e) {
             throw NetworkFile.refused(config.network(), e);

@@ -34,6 +34,7 @@ import org.jspecify.annotations.Nullable;
  * @param statesKept so many blocks back the state can be read; absent: all
  * @param epochsKept so many epochs back others can follow from this node; absent: all
  * @param snapshotEpochs after how many epochs a copy of the store is made, for new nodes to begin with; absent: never
+ * @param blocksKept how many recent blocks are kept, with their transactions and receipts; absent: all
  */
 @JsonInclude(JsonInclude.Include.NON_DEFAULT)
 public record ValidatorConfig(
@@ -48,7 +49,8 @@ public record ValidatorConfig(
         @Nullable String statusListen,
         long statesKept,
         int epochsKept,
-        int snapshotEpochs) {
+        int snapshotEpochs,
+        long blocksKept) {
     /** Tracing runs blocks again, as often as somebody asks. */
     public static final String DEFAULT_METHODS = "eth,net,web3,rpc,txpool,statemesh";
 
@@ -69,12 +71,50 @@ public record ValidatorConfig(
                 throw wrong("peers: " + e.getMessage());
             }
         }
-        if (statesKept < 0 || epochsKept < 0 || snapshotEpochs < 0) {
-            throw wrong("statesKept, epochsKept and snapshotEpochs must be positive if they are set");
+        if (statesKept < 0 || epochsKept < 0 || snapshotEpochs < 0 || blocksKept < 0) {
+            throw wrong("blocksKept, statesKept, epochsKept and snapshotEpochs must be positive if they are set");
         }
         address("gossipListen", gossipListen, "127.0.0.1:0");
         rpc(rpcListen);
         address("statusListen", statusListen, "127.0.0.1:0");
+    }
+
+    /** A node that keeps all blocks. */
+    public ValidatorConfig(
+            Path folder,
+            Path network,
+            @Nullable Path validatorKey,
+            @Nullable String gossipListen,
+            @Nullable String advertisedHost,
+            List<String> peers,
+            @Nullable String rpcListen,
+            @Nullable String rpcMethods,
+            @Nullable String statusListen,
+            long statesKept,
+            int epochsKept,
+            int snapshotEpochs) {
+        this(
+                folder,
+                network,
+                validatorKey,
+                gossipListen,
+                advertisedHost,
+                peers,
+                rpcListen,
+                rpcMethods,
+                statusListen,
+                statesKept,
+                epochsKept,
+                snapshotEpochs,
+                0);
+    }
+
+    /** The slashing-protection record is beside the key. For a key in a read-only directory, such as a mounted secret, it is in the node's folder. */
+    Path recordBeside() {
+        return validatorKey != null
+                        && Files.isWritable(validatorKey.toAbsolutePath().resolveSibling("."))
+                ? validatorKey
+                : folder.resolve("validator.key");
     }
 
     InetSocketAddress gossip() {

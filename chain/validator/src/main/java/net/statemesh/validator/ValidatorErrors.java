@@ -21,5 +21,11 @@ public final class ValidatorErrors {
     /** Another version of StateMesh has written the chain's store. */
     public static final ErrorCode OTHER_FORMAT = new ErrorCode("SM-CHAIN-012", ErrorKind.USER);
 
+    /** A validator's slashing-protection record is damaged or in use. */
+    public static final ErrorCode BAD_SIGNING_RECORD = new ErrorCode("SM-CHAIN-060", ErrorKind.USER);
+
+    /** A recovery from a lost quorum was refused. */
+    public static final ErrorCode BAD_RECOVERY = new ErrorCode("SM-CHAIN-061", ErrorKind.USER);
+
     private ValidatorErrors() {}
 }

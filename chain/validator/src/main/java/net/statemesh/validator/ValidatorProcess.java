@@ -4,6 +4,7 @@ package net.statemesh.validator;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,7 +41,10 @@ public final class ValidatorProcess implements AutoCloseable {
     private final RpcServer rpc;
 
     private ValidatorProcess(ValidatorConfig config) throws IOException, WrongChainException {
-        Network network = NetworkFile.read(config.network()).network();
+        // A check that a later release adds must not lock an existing chain out.
+        boolean hasStore = Files.exists(config.folder().resolve(ValidatorNode.STORE));
+        Network network =
+                (hasStore ? NetworkFile.read(config.network()) : NetworkFile.readChecked(config.network())).network();
         try {
             node = parts.keep(ValidatorNode.start(new NodeSettings(
                     config.folder(),
@@ -52,7 +56,9 @@ public final class ValidatorProcess implements AutoCloseable {
                     Pace.DEFAULT,
                     config.statesKept() == 0 ? Long.MAX_VALUE : config.statesKept(),
                     config.epochsKept() == 0 ? Integer.MAX_VALUE : config.epochsKept(),
-                    config.snapshotEpochs())));
+                    config.snapshotEpochs(),
+                    config.blocksKept() == 0 ? Long.MAX_VALUE : config.blocksKept(),
+                    config.recordBeside())));
             NodeBackend backend = new NodeBackend(node);
             String methods = config.rpcMethods();
             Dispatcher dispatcher = new Dispatcher(

@@ -14,13 +14,21 @@ import net.statemesh.validator.event.SignedEvent;
 
 /** What the validators of an epoch have done so far, as the confirmed events tell it: the same for every node. */
 final class Activity {
+    /** How much later than an empty block a decision may come before the pause counts as downtime. */
+    private static final long LATE_MILLIS = 10_000;
+
     private final EpochRecord epoch;
+    private final long longestPauseMillis;
     private final Map<Long, Long> latestMillis = new HashMap<>();
     private final Map<Long, Integer> activeFrames = new HashMap<>();
     private int frames;
+    private long reachedMillis;
+    private long runningMillis;
 
-    Activity(EpochRecord epoch) {
+    Activity(EpochRecord epoch, ChainRules rules) {
         this.epoch = epoch;
+        longestPauseMillis = rules.emptyBlockMillis() + LATE_MILLIS;
+        reachedMillis = epoch.startMillis();
     }
 
     /** The events that a decision has confirmed. */
@@ -33,6 +41,16 @@ final class Activity {
             active.add(creator);
         }
         active.forEach(id -> activeFrames.merge(id, 1, Integer::sum));
+        long pauseMillis = Math.max(0, medianMillis() - reachedMillis);
+        reachedMillis += pauseMillis;
+        runningMillis += pauseMillis <= longestPauseMillis ? pauseMillis : 0;
+    }
+
+    /** The time for which the epoch mints rewards. Version 1 includes downtime. */
+    long rewardedMillis() {
+        return epoch.protocolVersion() == Protocol.V1
+                ? Math.max(0, medianMillis() - epoch.startMillis())
+                : runningMillis;
     }
 
     /** The time that half of the weight has reached: neither a third of liars nor a broken clock moves it far. */

@@ -25,7 +25,7 @@ final class CatchingUp {
     /** How long the first peer may keep this node waiting for the rest of an epoch, however it answers; each next one twice as long. */
     private static final long FIRST_TURN_MILLIS = 10_000;
 
-    private static final EventId BEGINNING = new EventId(0, 0, 0, 0);
+    static final EventId BEGINNING = new EventId(0, 0, 0, 0);
 
     private record Stream(long peer, Message.StreamRequest request) {}
 

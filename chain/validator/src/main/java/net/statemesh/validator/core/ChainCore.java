@@ -2,15 +2,15 @@
 package net.statemesh.validator.core;
 
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import net.statemesh.evm.type.Bytes;
+import java.util.stream.Stream;
 import net.statemesh.lachesis.EventId;
 import net.statemesh.ledger.Ledger;
 import net.statemesh.ledger.WrongChainException;
@@ -18,9 +18,6 @@ import net.statemesh.ledger.block.SignedTransaction;
 import net.statemesh.ledger.execution.Engine;
 import net.statemesh.ledger.execution.ExecutedBlock;
 import net.statemesh.ledger.store.KeyValueStore;
-import net.statemesh.ledger.store.KeyValueStore.Durability;
-import net.statemesh.ledger.store.Keys;
-import net.statemesh.ledger.store.Table;
 import net.statemesh.validator.event.EventCodec;
 import net.statemesh.validator.event.SignedEvent;
 import net.statemesh.validator.event.Signer;
@@ -35,11 +32,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ChainCore {
     private static final long STANDING_MILLIS = 500;
-    private static final int MAX_STREAM_BYTES = 1 << 20;
-    /** Most that is read for one part: more would keep this node from its own work. */
-    private static final int MAX_READ_BYTES = 16 << 20;
+    private static final long NO_PEER = -1;
 
-    private static final int MAX_IDS = 1_000;
+    private static final int MAX_IDS = EventArchive.MAX_IDS;
 
     /** What the core needs of the world around it. */
     public record Surroundings(
@@ -52,7 +47,7 @@ public final class ChainCore {
             Housekeeping housekeeping) {}
 
     private final KeyValueStore store;
-    private final EventCodec codec;
+    private final EventArchive archive;
     private final TransactionPool pool;
     private final Outbox outbox;
     private final Housekeeping housekeeping;
@@ -63,6 +58,10 @@ public final class ChainCore {
     private final Exchange exchange = new Exchange();
     private final CatchingUp catchingUp = new CatchingUp();
     private final Belief belief;
+    private final ChainClock clock;
+    private final Diagnosis diagnosis;
+    private final Certification certification;
+    private final EpochPruning pruning;
     private final Set<Long> connected = new HashSet<>();
     /** How far they are, as far as they have said so. */
     private final Map<Long, Message.Standing> peers = new HashMap<>();
@@ -73,21 +72,29 @@ public final class ChainCore {
     private long refusedEvents;
 
     /**
-     * Opens the chain in the store, or begins it there.
+     * Opens the chain in the store, or begins it there, without a slashing-protection record.
      *
      * @param signer null for a node that is no validator
      */
     public ChainCore(Surroundings around, Network network, @Nullable Signer signer, Pace pace, long nowMillis)
             throws WrongChainException {
+        this(around, network, new Participation(signer, SigningLog.NONE, pace, false, Protocol.LATEST), nowMillis);
+    }
+
+    /** Opens the chain in the store, or begins it there. */
+    public ChainCore(Surroundings around, Network network, Participation participation, long nowMillis)
+            throws WrongChainException {
         store = around.store;
-        codec = around.codec;
+        archive = new EventArchive(store, around.codec);
         pool = around.pool;
         outbox = around.outbox;
         housekeeping = around.housekeeping;
         rules = network.rules();
         Rollback.finish(store, around.engine, network);
         ledger = Ledger.open(store, around.engine, network.genesis());
-        EpochRecord epoch = FirstEpoch.of(store, ledger);
+        EpochRecord stored = FirstEpoch.of(store, ledger, network);
+        EpochRecord epoch = FirstEpoch.afterMissedUpgrade(
+                store, ledger.head(), stored, new UpgradeVote(archive, around.engine, stored));
         BlockListener both = new BlockListener() {
             @Override
             public void appended(ExecutedBlock block) {
@@ -101,16 +108,25 @@ public final class ChainCore {
                 around.listener.skipped(transactions);
             }
         };
-        FrameExecution execution = new FrameExecution(
-                ledger,
-                network.rules(),
-                new TowerDuties(ledger, around.engine, network),
-                ChainRecords.progress(store),
-                both);
-        consensus = Consensus.open(store, codec, execution, epoch);
-        consensus.unconfirmed().forEach(event -> pool.taken(event.transactions(), nowMillis));
+        FrameExecution execution = new FrameExecution(store, ledger, around.engine, network, both);
+        consensus = new Consensus(around, rules, execution, epoch, participation.supportedVersion());
+        consensus.unconfirmed().forEach(event -> taken(event, nowMillis));
         belief = new Belief(consensus.progress().blockMillis(), nowMillis);
-        emission = signer == null ? null : new Emission(signer, consensus, pool, network.rules(), pace, nowMillis);
+        clock = new ChainClock(nowMillis);
+        diagnosis = new Diagnosis(store, network, consensus, clock);
+        pruning = new EpochPruning(store);
+        Signer signer = participation.signer();
+        certification = new Certification(around, signer);
+        emission = signer == null ? null : new Emission(signer, participation, around, consensus, rules, clock);
+    }
+
+    private void taken(SignedEvent event, long nowMillis) {
+        pool.taken(consensus.vote().signal().strip(event), nowMillis);
+    }
+
+    /** Starts to collect the signatures of a block; {@link Certificate#of} has them once a quorum has answered. */
+    public void certify(long block) {
+        certification.request(block, Certification.CLIENTS, Certification.MAX_HOPS);
     }
 
     /** A peer is there. */
@@ -124,6 +140,7 @@ public final class ChainCore {
         connected.remove(peer);
         peers.remove(peer);
         catchingUp.left(peer);
+        certification.left(peer);
     }
 
     /** A client's transaction. */
@@ -139,13 +156,23 @@ public final class ChainCore {
             case Message.Known known ->
                 known.ids().forEach(id -> {
                     if (id.epoch() == consensus.epoch().number() && !consensus.knows(id)) {
-                        exchange.want(id, peer, nowMillis);
+                        exchange.want(id, peer, clock.uptimeMillis());
                     }
                 });
-            case Message.Wanted wanted -> answer(peer, wanted);
-            case Message.StreamRequest request -> outbox.send(peer, part(request));
+            case Message.Wanted wanted -> {
+                List<SignedEvent> found = archive.find(wanted);
+                if (!found.isEmpty()) {
+                    outbox.send(peer, new Message.Events(found));
+                }
+            }
+            case Message.SignaturesWanted wanted -> certification.answer(peer, wanted);
+            case Message.Signatures signatures -> certification.receive(peer, signatures);
+            case Message.StreamRequest request -> outbox.send(peer, archive.part(request, consensus));
             case Message.StreamPart part -> {
                 accept(peer, part.events(), nowMillis);
+                if (emission != null) {
+                    emission.sync().received(peer, part);
+                }
                 catchingUp
                         .goOn(peer, part, peers.get(peer), consensus.epoch(), consensus.known())
                         .ifPresent(next -> outbox.send(next.getKey(), next.getValue()));
@@ -170,15 +197,16 @@ public final class ChainCore {
 
     private void accept(long peer, List<SignedEvent> events, long nowMillis) {
         Deque<SignedEvent> next = new ArrayDeque<>(events);
+        Set<EventId> released = new HashSet<>();
         while (!next.isEmpty()) {
             SignedEvent event = next.removeFirst();
             if (exchange.isWaiting(event.id())) {
                 continue;
             }
             int epoch = consensus.epoch().number();
-            switch (consensus.accept(event)) {
+            switch (consensus.acceptAndKeep(event)) {
                 case Consensus.Verdict.Member member -> {
-                    consensus.keep(event, Durability.PROCESS);
+                    diagnosis.heard(event);
                     if (emission != null) {
                         emission.heard(event);
                     }
@@ -186,20 +214,27 @@ public final class ChainCore {
                         nextEpoch();
                     } else {
                         if (consensus.isUnconfirmed(event.id())) {
-                            pool.taken(event.transactions(), nowMillis);
+                            taken(event, nowMillis);
                         }
                         fresh.add(event.id());
-                        exchange.release(event.id()).forEach(next::addFirst);
+                        for (SignedEvent child : exchange.release(event.id())) {
+                            released.add(child.id());
+                            next.addFirst(child);
+                        }
                     }
                 }
                 case Consensus.Verdict.Incomplete incomplete ->
-                    exchange.await(event, incomplete.missing(), peer, nowMillis);
+                    exchange.await(event, incomplete.missing(), peer, clock.uptimeMillis());
                 case Consensus.Verdict.OfNoUse ofNoUse -> {
                     // it came twice, or late
                 }
                 case Consensus.Verdict.Refused refused -> {
                     disagreement = refused.why();
                     refusedEvents++;
+                    // An event that waited for its parents may have come from another peer.
+                    if (refused.isInvalid() && !released.contains(event.id())) {
+                        outbox.penalize(peer, refused.why());
+                    }
                 }
             }
         }
@@ -211,83 +246,14 @@ public final class ChainCore {
         pool.releaseAll();
     }
 
-    private void answer(long peer, Message.Wanted wanted) {
-        List<SignedEvent> found = new ArrayList<>();
-        long bytes = 0;
-        for (EventId id : wanted.ids()) {
-            SignedEvent event = stored(id);
-            if (event != null) {
-                found.add(event);
-                bytes += event.encoded().size();
-            }
-            if (bytes > MAX_STREAM_BYTES || found.size() >= MAX_IDS) {
-                break;
-            }
-        }
-        if (!found.isEmpty()) {
-            outbox.send(peer, new Message.Events(found));
-        }
-    }
-
-    private @Nullable SignedEvent stored(EventId id) {
-        byte[] encoded = store.get(Table.EVENTS, id.bytes());
-        return encoded == null ? null : codec.readHead(Bytes.wrap(encoded));
-    }
-
-    private Message.StreamPart part(Message.StreamRequest request) {
-        return request.epoch() == consensus.epoch().number() ? runningPart(request) : endedPart(request);
-    }
-
-    private Message.StreamPart runningPart(Message.StreamRequest request) {
-        List<EventId> missing = consensus.beyond(request.known());
-        List<SignedEvent> events = new ArrayList<>();
-        long bytes = 0;
-        for (EventId id : missing) {
-            SignedEvent event = stored(id);
-            if (event == null || bytes > MAX_STREAM_BYTES) {
-                break; // a parent that is missing would make the rest useless
-            }
-            events.add(event);
-            bytes += event.encoded().size();
-        }
-        return new Message.StreamPart(request.epoch(), events, events.size() == missing.size());
-    }
-
-    /** Without what the other one has already: who was away for a moment at the end of an epoch lacks little of it. */
-    private Message.StreamPart endedPart(Message.StreamRequest request) {
-        List<SignedEvent> events = new ArrayList<>();
-        long[] bytes = {0};
-        long[] readBytes = {0};
-        boolean isFromBeginning = request.after().epoch() != request.epoch();
-        store.scan(
-                Table.EVENTS,
-                isFromBeginning
-                        ? Keys.prefix(request.epoch())
-                        : Keys.next(request.after().bytes()),
-                Keys.prefix(request.epoch() + 1),
-                (key, value) -> {
-                    SignedEvent event = codec.readHead(Bytes.wrap(value));
-                    readBytes[0] += value.length;
-                    boolean isLast = readBytes[0] >= MAX_READ_BYTES;
-                    // the last one in any case: the next part begins behind it
-                    if (isLast
-                            || event.event().seq()
-                                    > request.known().getOrDefault(event.event().creator(), 0)) {
-                        events.add(event);
-                        bytes[0] += value.length;
-                    }
-                    return !isLast && bytes[0] < MAX_STREAM_BYTES;
-                });
-        return new Message.StreamPart(
-                request.epoch(), events, readBytes[0] < MAX_READ_BYTES && bytes[0] < MAX_STREAM_BYTES);
-    }
-
     /** To be called every few milliseconds. */
     public void tick(long nowMillis) {
+        clock.advance(nowMillis, consensus.progress());
+        diagnosis.look(ledger.head().number());
         boolean isClaimed = isAnyPeerAhead();
         belief.look(isClaimed, consensus.progress().blockMillis(), nowMillis);
         if (!isClaimed || !belief.holds()) {
-            speak(nowMillis);
+            speak();
         }
         if (nowMillis - toldMillis >= STANDING_MILLIS || nowMillis < toldMillis) {
             toldMillis = nowMillis;
@@ -295,8 +261,17 @@ public final class ChainCore {
             pool.tidy(nowMillis, BaseFee.of(rules, consensus.progress().excessGas()));
             tell();
             housekeeping.run(store, ledger, consensus.epoch().number());
+            pruning.run();
+            if (emission != null) {
+                accept(NO_PEER, emission.protection().missing(), nowMillis);
+            }
+            certification.request(consensus.epoch().anchorBlock(), Certification.EPOCH_ENDS, Certification.MAX_HOPS);
+            certification.round(peers);
         }
-        exchange.questions(connected, nowMillis)
+        if (consensus.isOutdated()) {
+            return;
+        }
+        exchange.questions(connected, clock.uptimeMillis())
                 .forEach((peer, ids) ->
                         outbox.send(peer, new Message.Wanted(ids.subList(0, Math.min(MAX_IDS, ids.size())))));
         catchingUp
@@ -310,12 +285,13 @@ public final class ChainCore {
                 .ifPresent(question -> outbox.send(question.getKey(), question.getValue()));
     }
 
-    private void speak(long nowMillis) {
-        if (emission == null) {
+    private void speak() {
+        if (emission == null || diagnosis.stop() != null) {
             return;
         }
         int epoch = consensus.epoch().number();
-        Optional<SignedEvent> event = emission.speak(nowMillis);
+        Optional<SignedEvent> event = emission.speak(peers);
+        event.ifPresent(diagnosis::heard);
         event.ifPresent(own -> connected.forEach(peer -> outbox.send(peer, new Message.Events(List.of(own)))));
         if (consensus.epoch().number() != epoch) {
             nextEpoch();
@@ -358,15 +334,23 @@ public final class ChainCore {
 
     /** What keeps this node from its work, in words for people; null as long as all is well. */
     public @Nullable String trouble() {
-        if (consensus.halt() != null) {
-            return consensus.halt();
-        }
-        String restraint = emission == null ? null : emission.restraint();
-        if (restraint != null) {
-            return restraint;
-        }
-        String split = consensus.split();
-        return split == null && isBehind() ? catchingUp.trouble(consensus.epoch()) : split;
+        boolean isBehind = isBehind();
+        boolean isStarting = isBehind || clock.uptimeMillis() <= InitialSync.PATIENCE_MILLIS + STANDING_MILLIS;
+        String obstacle = emission == null || isStarting ? null : emission.obstacle();
+        return Stream.of(
+                        diagnosis.stop(),
+                        emission == null ? null : emission.restraint(),
+                        consensus.split(),
+                        isBehind ? catchingUp.trouble(consensus.epoch()) : null,
+                        obstacle == null ? null : "this validator does not sign, because " + obstacle,
+                        diagnosis.halt(connected.size()))
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElse(null);
+    }
+
+    public Condition condition() {
+        return diagnosis.condition();
     }
 
     /** The latest event that was refused, and why; null if there was none. */

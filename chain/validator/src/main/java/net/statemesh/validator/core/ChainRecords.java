@@ -2,6 +2,8 @@
 package net.statemesh.validator.core;
 
 import java.nio.ByteBuffer;
+import net.statemesh.lachesis.EventId;
+import net.statemesh.ledger.block.Header;
 import net.statemesh.ledger.store.Keys;
 import net.statemesh.ledger.store.Reading;
 import net.statemesh.ledger.store.Table;
@@ -25,6 +27,26 @@ public final class ChainRecords {
     public static @Nullable EpochRecord epoch(Reading reading, long number) {
         byte[] encoded = reading.get(Table.META, epochKey(number));
         return encoded == null ? null : EpochRecord.decode(encoded);
+    }
+
+    /** The event that decided a block after genesis. A block that needs no decision has its epoch and Lamport time 0 here. */
+    static EventId atropos(Header header) {
+        return EventId.read(ByteBuffer.wrap(header.extraData().shared()));
+    }
+
+    /** Removes the record of an epoch whose blocks are pruned. */
+    static void forget(long epoch, Writes writes) {
+        writes.remove(Table.META, epochKey(epoch));
+    }
+
+    /** The number of the oldest epoch that has a record. */
+    static long oldestEpoch(Reading reading) {
+        long[] oldest = {1};
+        reading.scan(Table.META, epochKey(0), epochKey(Integer.MAX_VALUE), (key, value) -> {
+            oldest[0] = Keys.number(key, EPOCH.length);
+            return false;
+        });
+        return oldest[0];
     }
 
     private static byte[] epochKey(long number) {

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import net.statemesh.contracts.StakingCalls.ElectedValidator;
 import net.statemesh.evm.type.Bytes;
+import net.statemesh.evm.type.Fork;
 import net.statemesh.lachesis.Accepted;
 import net.statemesh.lachesis.Block;
 import net.statemesh.lachesis.Built;
@@ -21,6 +22,7 @@ import net.statemesh.lachesis.Processed;
 import net.statemesh.lachesis.Rejected;
 import net.statemesh.lachesis.Rule;
 import net.statemesh.lachesis.Validators;
+import net.statemesh.ledger.execution.Engine;
 import net.statemesh.ledger.store.KeyValueStore;
 import net.statemesh.ledger.store.KeyValueStore.Durability;
 import net.statemesh.ledger.store.Keys;
@@ -43,17 +45,27 @@ final class Consensus {
         /** Known already, or of another epoch. */
         record OfNoUse() implements Verdict {}
 
-        record Refused(String why) implements Verdict {}
+        /** It is invalid if no honest node relays it; otherwise its sender may just have other blocks. */
+        record Refused(String why, boolean isInvalid) implements Verdict {}
     }
 
     private final KeyValueStore store;
     private final EventCodec codec;
     private final FrameExecution execution;
 
+    private final Engine engine;
+    private final ChainRules rules;
+    private final int supportedVersion;
     private EpochRecord epoch;
     private Validators weights;
     private Activity activity;
     private Lachesis lachesis;
+    private UpgradeVote vote;
+    private EventQuota quota;
+
+    /** The event that is being accepted. It is stored before the blocks that it decides, so that other nodes can always replay them. */
+    private @Nullable SignedEvent unstored;
+
     private final Map<EventId, SignedEvent> unconfirmed = new HashMap<>();
     /** Read again at a start: their transactions are read when a block needs them. */
     private final Set<EventId> withoutPayload = new HashSet<>();
@@ -69,21 +81,23 @@ final class Consensus {
     private int payloadsUnconfirmed;
     private @Nullable String halt;
 
-    private Consensus(KeyValueStore store, EventCodec codec, FrameExecution execution, EpochRecord epoch) {
-        this.store = store;
-        this.codec = codec;
+    /** Continues after the last event on disk. */
+    Consensus(
+            ChainCore.Surroundings around,
+            ChainRules rules,
+            FrameExecution execution,
+            EpochRecord stored,
+            int supportedVersion) {
+        store = around.store();
+        codec = around.codec();
+        engine = around.engine();
+        this.rules = rules;
         this.execution = execution;
-        this.epoch = epoch;
-        activity = new Activity(epoch);
-        weights = epoch.weights();
-        lachesis = Lachesis.at(epoch.number(), weights, epoch.start().frame(), this::validatorsAfter);
-    }
-
-    /** Goes on behind the last event on disk. */
-    static Consensus open(KeyValueStore store, EventCodec codec, FrameExecution execution, EpochRecord epoch) {
-        Consensus consensus = new Consensus(store, codec, execution, epoch);
-        consensus.replay();
-        return consensus;
+        this.supportedVersion = supportedVersion;
+        begin(stored);
+        if (!isOutdated()) {
+            replay();
+        }
     }
 
     private void replay() {
@@ -126,20 +140,54 @@ final class Consensus {
         return Bytes.wrap(encoded);
     }
 
+    /** Checks an event, and enters and stores it if it is valid; blocks may follow. */
+    Verdict acceptAndKeep(SignedEvent event) {
+        unstored = event;
+        Verdict verdict = accept(event);
+        if (verdict instanceof Verdict.Member) {
+            keepUnstored();
+        }
+        unstored = null;
+        return verdict;
+    }
+
+    private void keepUnstored() {
+        if (unstored != null) {
+            keep(unstored, Durability.PROCESS);
+            unstored = null;
+        }
+    }
+
     /** Checks an event and enters it; blocks may follow. */
     Verdict accept(SignedEvent event) {
-        if (event.event().epoch() != epoch.number() || lachesis.knows(event.id())) {
+        if (isOutdated()
+                || event.protocolVersion() != epoch.protocolVersion()
+                || event.event().epoch() != epoch.number()
+                || lachesis.knows(event.id())) {
             return new Verdict.OfNoUse();
         }
         ElectedValidator creator = epoch.validator(event.event().creator());
         if (creator == null || !creator.signer().equals(event.signer())) {
-            return new Verdict.Refused("event " + event.id() + " is signed by " + event.signer()
-                    + ", who does not sign for validator " + event.event().creator());
+            return new Verdict.Refused(
+                    "event " + event.id() + " is signed by " + event.signer() + ", who does not sign for validator "
+                            + event.event().creator(),
+                    event.anchor().equals(epoch.anchor()));
         }
         if (!event.anchor().equals(epoch.anchor())) {
             elsewhere.add(creator.id());
-            return new Verdict.Refused("validator " + creator.id() + " says that epoch " + epoch.number()
-                    + " began behind block " + event.anchor() + "; here it is " + epoch.anchor());
+            return new Verdict.Refused(
+                    "validator " + creator.id() + " says that epoch " + epoch.number() + " began behind block "
+                            + event.anchor() + "; here it is " + epoch.anchor(),
+                    false);
+        }
+        Fork fork = Protocol.fork(epoch.protocolVersion());
+        if (!event.transactions().stream()
+                .allMatch(each -> each.transaction().type().isPartOf(fork))) {
+            return new Verdict.Refused(
+                    "event " + event.id() + " has a transaction type of a later protocol version", true);
+        }
+        if (quota.isExceededBy(event)) {
+            return new Verdict.Refused("event " + event.id() + " exceeds the quota of validator " + creator.id(), true);
         }
         return add(event);
     }
@@ -159,18 +207,20 @@ final class Consensus {
                 unconfirmed.remove(event.id());
                 yield rejected.rule() == Rule.PARENTS_KNOWN
                         ? new Verdict.Incomplete(rejected.events())
-                        : new Verdict.Refused(rejected.rule().sentence() + ": " + rejected.detail());
+                        : new Verdict.Refused(rejected.rule().sentence() + ": " + rejected.detail(), true);
             }
             case Halted halted -> {
                 halt = "validators with weight " + halted.cheatersWeight()
                         + " have signed twice, which is more than the " + halted.toleratedWeight()
                         + " that agreement bears: " + halted.cheaters();
-                yield new Verdict.Refused("the chain has stopped: " + halt);
+                yield new Verdict.Refused("the chain has stopped: " + halt, false);
             }
         };
     }
 
     private void remember(SignedEvent event) {
+        vote.observe(event);
+        quota.charge(event);
         latest.merge(
                 event.event().creator(),
                 event,
@@ -212,7 +262,8 @@ final class Consensus {
         if (!isNew) {
             return Optional.empty();
         }
-        Optional<EpochRecord> next = execution.execute(frame, confirmed, epoch, activity);
+        keepUnstored();
+        Optional<EpochRecord> next = execution.execute(frame, confirmed, epoch, activity, vote);
         next.ifPresent(this::begin);
         return next.map(begun -> weights);
     }
@@ -228,7 +279,10 @@ final class Consensus {
     private void begin(EpochRecord next) {
         epoch = next;
         weights = next.weights();
-        activity = new Activity(next);
+        activity = new Activity(next, rules);
+        lachesis = Lachesis.at(next.number(), weights, next.start().frame(), this::validatorsAfter);
+        vote = new UpgradeVote(new EventArchive(store, codec), engine, next);
+        quota = new EventQuota(next, lachesis);
         unconfirmed.clear();
         withoutPayload.clear();
         latest.clear();
@@ -236,6 +290,27 @@ final class Consensus {
         elsewhere.clear();
         highestLamport = 0;
         payloadsUnconfirmed = 0;
+        if (!isOutdated()) {
+            execution.open(next);
+            execution.recover(next).ifPresent(this::begin);
+        }
+    }
+
+    /** Whether the epoch has rules that this node does not implement. It then neither accepts nor signs events. */
+    boolean isOutdated() {
+        return epoch.protocolVersion() > supportedVersion;
+    }
+
+    int supportedVersion() {
+        return supportedVersion;
+    }
+
+    UpgradeVote vote() {
+        return vote;
+    }
+
+    EventQuota quota() {
+        return quota;
     }
 
     EpochRecord epoch() {

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import net.statemesh.contracts.StakingCalls.ElectedValidator;
@@ -14,10 +15,10 @@ import net.statemesh.evm.type.Word;
 import net.statemesh.lachesis.Claim;
 import net.statemesh.lachesis.EventId;
 import net.statemesh.ledger.block.SignedTransaction;
-import net.statemesh.ledger.store.KeyValueStore.Durability;
 import net.statemesh.validator.event.EventCodec;
 import net.statemesh.validator.event.SignedEvent;
 import net.statemesh.validator.event.Signer;
+import net.statemesh.validator.pool.PoolLimits;
 import net.statemesh.validator.pool.TransactionPool;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +28,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class Emission {
     private static final int MAX_PARENTS = 16;
+    private static final int MAX_LATE_PARENTS = 2;
+
+    /** Enough for the upgrade signal and the lengths of two transactions. */
+    private static final int SPARE_BYTES = 256;
     /** Own events without a decision after which it waits for its patience each time. */
     private static final int MAX_UNDECIDED = 32;
 
@@ -39,7 +44,9 @@ final class Emission {
     private final TransactionPool pool;
     private final ChainRules rules;
     private final Pace pace;
-    private final long quietUntilMillis;
+    private final ChainClock clock;
+    private final SlashingProtection protection;
+    private final InitialSync sync;
 
     private final Set<EventId> own = new HashSet<>();
     private int ownEpoch;
@@ -48,13 +55,39 @@ final class Emission {
     private long framesSeen;
     private @Nullable String restraint;
 
-    Emission(Signer signer, Consensus consensus, TransactionPool pool, ChainRules rules, Pace pace, long nowMillis) {
+    Emission(
+            Signer signer,
+            Participation participation,
+            ChainCore.Surroundings around,
+            Consensus consensus,
+            ChainRules rules,
+            ChainClock clock) {
         this.signer = signer;
         this.consensus = consensus;
-        this.pool = pool;
         this.rules = rules;
-        this.pace = pace;
-        quietUntilMillis = isAlone() ? nowMillis : nowMillis + pace.quietMillis();
+        this.clock = clock;
+        pool = around.pool();
+        pace = participation.pace();
+        protection = new SlashingProtection(participation.log(), signer.address(), consensus, around.codec());
+        sync = new InitialSync(consensus, participation, signer.address(), around.outbox());
+    }
+
+    SlashingProtection protection() {
+        return protection;
+    }
+
+    InitialSync sync() {
+        return sync;
+    }
+
+    /** Why this validator has not begun to sign; null if it has, or if it is not elected. */
+    @Nullable
+    String obstacle() {
+        if (self() == null) {
+            return null;
+        }
+        String missing = protection.obstacle();
+        return missing != null ? missing : sync.obstacle();
     }
 
     /** This node's place among the validators of the epoch; null when it has none. */
@@ -78,9 +111,12 @@ final class Emission {
     }
 
     /** The next event, if it is time for one. It is kept and accepted already. */
-    Optional<SignedEvent> speak(long nowMillis) {
+    Optional<SignedEvent> speak(Map<Long, Message.Standing> peers) {
         ElectedValidator self = self();
-        if (self == null || restraint != null || consensus.halt() != null || nowMillis < quietUntilMillis) {
+        if (self == null || restraint != null || consensus.halt() != null || consensus.isOutdated()) {
+            return Optional.empty();
+        }
+        if (!protection.missing().isEmpty() || !sync.advance(peers, clock.uptimeMillis())) {
             return Optional.empty();
         }
         if (ownEpoch != consensus.epoch().number()) {
@@ -92,10 +128,10 @@ final class Emission {
             framesSeen = consensus.progress().frame();
             undecided = 0;
         }
-        if (!isReasonToSpeak(nowMillis) || !isTime(self, nowMillis)) {
+        if (!isReasonToSpeak(clock.chainMillis()) || !isTime(self, clock.machineMillis())) {
             return Optional.empty();
         }
-        return Optional.of(create(self, nowMillis));
+        return create(self);
     }
 
     private boolean isReasonToSpeak(long nowMillis) {
@@ -110,10 +146,10 @@ final class Emission {
         if (sinceMillis < 0) {
             return true; // the clock was set back
         }
-        return sinceMillis >= pace.patienceMillis(undecided)
-                || (undecided < MAX_UNDECIDED
-                        && sinceMillis >= (isAlone() ? ALONE_MILLIS : pace.leastMillis())
-                        && hasHeardQuorum(self));
+        // A validator that has backed off during a halt must answer promptly when the quorum returns.
+        long leastMillis =
+                undecided >= MAX_UNDECIDED ? pace.patienceMillis() : isAlone() ? ALONE_MILLIS : pace.leastMillis();
+        return sinceMillis >= pace.patienceMillis(undecided) || (sinceMillis >= leastMillis && hasHeardQuorum(self));
     }
 
     private boolean isAlone() {
@@ -137,24 +173,45 @@ final class Emission {
         return weight >= consensus.quorum();
     }
 
-    private SignedEvent create(ElectedValidator self, long nowMillis) {
+    private Optional<SignedEvent> create(ElectedValidator self) {
         if (!(consensus.build(self.id(), parents(self)) instanceof Claim claim)) {
             throw new IllegalStateException("the consensus refuses this node's own next event");
         }
-        Word baseFee = BaseFee.of(rules, consensus.progress().excessGas());
-        List<SignedTransaction> payload = pool.take(
-                new TransactionPool.Room(rules.blockGasLimit(), EventCodec.MAX_PAYLOAD_BYTES, baseFee),
-                turn -> isTurn(self, turn, nowMillis));
-        SignedEvent event = EventCodec.sign(claim, consensus.epoch().anchor(), nowMillis, payload, signer);
-        // before anybody can see it: after a power cut another event in its place would be a fork
-        consensus.keep(event, Durability.POWER);
+        lastMillis = clock.machineMillis();
+        int quotaBytes = consensus.quota().payloadBytes(claim);
+        if (quotaBytes < 0) {
+            return Optional.empty();
+        }
+        EpochRecord epoch = consensus.epoch();
+        SignedEvent event = EventCodec.sign(
+                epoch.protocolVersion(), claim, epoch.anchor(), clock.chainMillis(), payload(self, quotaBytes), signer);
+        protection.keep(event);
         own.add(event.id());
-        lastMillis = nowMillis;
         undecided++;
         if (!(consensus.accept(event) instanceof Consensus.Verdict.Member)) {
             throw new IllegalStateException("the consensus refuses this node's own event " + event.id());
         }
-        return event;
+        return Optional.of(event);
+    }
+
+    private List<SignedTransaction> payload(ElectedValidator self, int quotaBytes) {
+        List<SignedTransaction> payload = new ArrayList<>();
+        int bytes = quotaBytes;
+        // The pool drops a transaction that does not fit an empty event.
+        if (bytes < PoolLimits.MAX_TRANSACTION_BYTES + SPARE_BYTES) {
+            return payload;
+        }
+        UpgradeVote vote = consensus.vote();
+        if (consensus.supportedVersion() > consensus.epoch().protocolVersion()
+                && !vote.supporters().contains(self.id())) {
+            payload.add(vote.signal().transaction());
+            bytes -= Integer.BYTES + payload.getFirst().encoded().size();
+        }
+        Word baseFee = BaseFee.of(rules, consensus.progress().excessGas());
+        payload.addAll(pool.take(
+                new TransactionPool.Room(rules.blockGasLimit(), bytes, baseFee),
+                turn -> isTurn(self, turn, clock.machineMillis())));
+        return payload;
     }
 
     /** The own last event, and the newest ones of others that are not known through it already. */
@@ -166,11 +223,18 @@ final class Emission {
             parents.add(last.id());
             named.addAll(last.event().parents());
         }
-        consensus.latest().values().stream()
+        List<EventId> newestFirst = consensus.latest().values().stream()
                 .filter(event -> event.event().creator() != self.id() && !named.contains(event.id()))
-                .sorted(Comparator.comparing(SignedEvent::id).reversed())
-                .limit(MAX_PARENTS - 1)
-                .forEach(event -> parents.add(event.id()));
+                .map(SignedEvent::id)
+                .sorted(Comparator.reverseOrder())
+                .toList();
+        int newest = Math.min(newestFirst.size(), MAX_PARENTS - 1);
+        parents.addAll(newestFirst.subList(0, newest));
+        // In a large network, a slow validator would otherwise never be confirmed, and would count as silent.
+        newestFirst.subList(newest, newestFirst.size()).reversed().stream()
+                .filter(consensus::isUnconfirmed)
+                .limit(MAX_LATE_PARENTS)
+                .forEach(parents::add);
         return parents;
     }
 
@@ -179,7 +243,9 @@ final class Emission {
         long waitedTurns = (nowMillis - turn.arrivedMillis()) / TURN_MILLIS;
         Word own = rank(turn.sender(), self.id());
         long before = consensus.epoch().validators().stream()
-                .filter(other -> rank(turn.sender(), other.id()).compareTo(own) < 0)
+                // A validator with weight 1 is new or silent, so nobody waits for it.
+                .filter(other ->
+                        other.weight() > 1 && rank(turn.sender(), other.id()).compareTo(own) < 0)
                 .count();
         return before <= waitedTurns;
     }

@@ -3,6 +3,7 @@ package net.statemesh.validator.core;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import net.statemesh.contracts.StakingCalls.ElectedValidator;
 import net.statemesh.evm.type.Address;
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param anchor hash of the block before its first one
  * @param anchorBlock number of that block
  * @param start how far the consensus was then
+ * @param protocolVersion see {@link Protocol}
  */
 public record EpochRecord(
         int number,
@@ -24,11 +26,48 @@ public record EpochRecord(
         Word anchor,
         long anchorBlock,
         Progress start,
-        List<ElectedValidator> validators) {
+        List<ElectedValidator> validators,
+        int protocolVersion) {
     private static final int VALIDATOR_BYTES = 2 * Integer.BYTES + Address.BYTES;
 
     public EpochRecord {
         validators = List.copyOf(validators);
+    }
+
+    /** An epoch of protocol version 1. */
+    public EpochRecord(
+            int number,
+            long startMillis,
+            Word anchor,
+            long anchorBlock,
+            Progress start,
+            List<ElectedValidator> validators) {
+        this(number, startMillis, anchor, anchorBlock, start, validators, Protocol.V1);
+    }
+
+    EpochRecord with(List<ElectedValidator> otherValidators, int otherVersion) {
+        return new EpochRecord(number, startMillis, anchor, anchorBlock, start, otherValidators, otherVersion);
+    }
+
+    EpochRecord upgraded() {
+        return with(validators, protocolVersion + 1);
+    }
+
+    /** Whether these validators have more than two thirds of the weight. */
+    boolean isQuorum(Collection<Long> ids) {
+        return weightOf(ids) >= weights().quorum();
+    }
+
+    /** Their share of the weight, rounded down. */
+    int percentOf(Collection<Long> ids) {
+        return (int) (100 * weightOf(ids) / weights().totalWeight());
+    }
+
+    private long weightOf(Collection<Long> ids) {
+        return validators.stream()
+                .filter(each -> ids.contains(each.id()))
+                .mapToLong(ElectedValidator::weight)
+                .sum();
     }
 
     Validators weights() {
@@ -61,14 +100,14 @@ public record EpochRecord(
 
     byte[] encode() {
         ByteBuffer out = ByteBuffer.allocate(
-                2 * Integer.BYTES + 2 * Long.BYTES + Word.BYTES + Progress.BYTES + VALIDATOR_BYTES * validators.size());
+                3 * Integer.BYTES + 2 * Long.BYTES + Word.BYTES + Progress.BYTES + VALIDATOR_BYTES * validators.size());
         out.putInt(number).putLong(startMillis).put(anchor.toBytes()).putLong(anchorBlock);
         start.write(out);
         out.putInt(validators.size());
         for (ElectedValidator each : validators) {
             out.putInt((int) each.id()).put(each.signer().toBytes()).putInt(each.weight());
         }
-        return out.array();
+        return out.putInt(protocolVersion).array();
     }
 
     static EpochRecord decode(byte[] encoded) {
@@ -85,6 +124,7 @@ public record EpochRecord(
             in.get(signer);
             validators.add(new ElectedValidator(id, Address.read(signer, 0), in.getInt()));
         }
-        return new EpochRecord(number, startMillis, anchor, anchorBlock, start, validators);
+        int version = in.hasRemaining() ? in.getInt() : Protocol.V1;
+        return new EpochRecord(number, startMillis, anchor, anchorBlock, start, validators, version);
     }
 }

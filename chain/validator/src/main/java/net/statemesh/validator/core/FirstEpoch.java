@@ -14,7 +14,7 @@ final class FirstEpoch {
 
     private FirstEpoch() {}
 
-    static EpochRecord of(KeyValueStore store, Ledger ledger) {
+    static EpochRecord of(KeyValueStore store, Ledger ledger, Network network) {
         EpochRecord known = ChainRecords.epoch(store);
         if (known != null) {
             return known;
@@ -28,10 +28,29 @@ final class FirstEpoch {
                 head.number(),
                 new Progress(0, 0, startMillis, 0, 0, false),
                 StakingCalls.decodeElectedValidators(
-                        ledger.ask(SystemContracts.STAKING.address(), StakingCalls.electedValidators())));
+                        ledger.ask(SystemContracts.STAKING.address(), StakingCalls.electedValidators())),
+                network.protocolVersion());
         Writes writes = new Writes();
         ChainRecords.begin(first, writes);
         store.write(writes, Durability.POWER);
         return first;
+    }
+
+    /**
+     * Corrects the record of a node that missed the upgrade to version 2. Its earlier release began the epoch as version 1, and may have signed
+     * events in it that no upgraded node accepts.
+     */
+    static EpochRecord afterMissedUpgrade(KeyValueStore store, Header head, EpochRecord epoch, UpgradeVote vote) {
+        if (epoch.protocolVersion() != Protocol.V1
+                || epoch.number() == 1
+                || head.number() != epoch.anchorBlock()
+                || !vote.recount(ChainRecords.atropos(head), epoch)) {
+            return epoch;
+        }
+        Rollback.removeEventsFrom(store, epoch.number());
+        Writes writes = new Writes();
+        ChainRecords.begin(epoch.upgraded(), writes);
+        store.write(writes, Durability.POWER);
+        return epoch.upgraded();
     }
 }

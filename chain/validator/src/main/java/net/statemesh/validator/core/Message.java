@@ -3,6 +3,7 @@ package net.statemesh.validator.core;
 
 import java.util.List;
 import java.util.Map;
+import net.statemesh.evm.crypto.SigningKey;
 import net.statemesh.evm.type.Word;
 import net.statemesh.lachesis.EventId;
 import net.statemesh.ledger.block.SignedTransaction;
@@ -34,4 +35,14 @@ public sealed interface Message {
 
     /** Transactions for validators to take. */
     record Transactions(List<SignedTransaction> transactions) implements Message {}
+
+    /**
+     * Asks for signatures of a block's {@link Certificate}. Only peers that have this block of version 2 or later are asked.
+     *
+     * @param hops how many more times the request may be passed on
+     */
+    record SignaturesWanted(long block, int hops) implements Message {}
+
+    /** The signatures of a block that the sender has, by validator id. */
+    record Signatures(long block, Map<Long, SigningKey.Signature> signatures) implements Message {}
 }

@@ -1,8 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.validator.core;
 
+import java.util.Collection;
+import java.util.List;
+import net.statemesh.contracts.ContractsV2;
+import net.statemesh.evm.type.Address;
 import net.statemesh.evm.type.Word;
 import net.statemesh.ledger.Genesis;
+import net.statemesh.ledger.block.SystemCall;
 import net.statemesh.vdf.Discriminant;
 import org.jspecify.annotations.Nullable;
 
@@ -10,12 +15,35 @@ import org.jspecify.annotations.Nullable;
  * A chain: what it begins with, and what it goes by.
  *
  * @param towers null for a chain that began without Time Towers
+ * @param protocolVersion that of the first epoch
+ * @param migration the calls that set up the system contracts of version 2
  */
 public record Network(
         String name,
         Genesis genesis,
         ChainRules rules,
-        @Nullable Towers towers) {
+        @Nullable Towers towers,
+        int protocolVersion,
+        List<SystemCall> migration,
+        List<Recovery> recoveries) {
+    public Network {
+        migration = List.copyOf(migration);
+        recoveries = List.copyOf(recoveries);
+    }
+
+    /** A network that began at protocol version 1 and has never lost its quorum. */
+    public Network(String name, Genesis genesis, ChainRules rules, @Nullable Towers towers) {
+        this(name, genesis, rules, towers, Protocol.V1, migration(towers != null, Address.ZERO, List.of()), List.of());
+    }
+
+    /** The calls of {@link ContractsV2#migration} as the ledger takes them. */
+    public static List<SystemCall> migration(
+            boolean hasTowers, Address firstOwner, Collection<Address> foundingOperators) {
+        return ContractsV2.migration(hasTowers, firstOwner, foundingOperators).stream()
+                .map(call -> new SystemCall(call.to(), Word.ZERO, call.input()))
+                .toList();
+    }
+
     /** One without Time Towers. */
     public Network(String name, Genesis genesis, ChainRules rules) {
         this(name, genesis, rules, null);

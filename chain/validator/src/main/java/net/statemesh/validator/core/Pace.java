@@ -15,7 +15,7 @@ public record Pace(long leastMillis, long patienceMillis, long quietMillis) {
     private static final int UNDECIDED_EVENTS = 64;
 
     private static final int DOUBLED_AFTER = 16;
-    private static final long LONGEST_MILLIS = 60_000;
+    static final long LONGEST_MILLIS = 60_000;
 
     long patienceMillis(int undecidedEvents) {
         int doublings = Math.max(0, undecidedEvents - UNDECIDED_EVENTS) / DOUBLED_AFTER;

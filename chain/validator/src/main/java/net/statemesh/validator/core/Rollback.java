@@ -46,7 +46,8 @@ public final class Rollback {
             ledger.removeHead(new Writes());
         }
         removeEventsFrom(store, number + 1);
-        Writes records = new Writes().remove(Table.META, UNDER_WAY);
+        Writes records = Certificate.removing(store, target.anchorBlock() + 1, Long.MAX_VALUE)
+                .remove(Table.META, UNDER_WAY);
         ChainRecords.goBackTo(target, last, records);
         store.write(records, Durability.POWER);
         return ledger.head().number();
@@ -59,7 +60,7 @@ public final class Rollback {
         }
     }
 
-    private static void removeEventsFrom(KeyValueStore store, int epoch) {
+    static void removeEventsFrom(KeyValueStore store, int epoch) {
         for (Writes writes = events(store, epoch); !writes.isEmpty(); writes = events(store, epoch)) {
             store.write(writes, Durability.POWER);
         }

@@ -6,6 +6,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import net.statemesh.evm.crypto.Keccak256;
 import net.statemesh.evm.crypto.SignatureRecovery;
 import net.statemesh.evm.crypto.SigningKey;
@@ -23,7 +24,7 @@ import net.statemesh.ledger.block.SignedTransaction;
  * the same hash.
  *
  * <pre>
- *  head:      u8 version, u32 epoch, seq, frame, creator, lamport, u64 milliseconds, 32 bytes anchor, u8 parents: { 32 bytes }, 32 bytes hash of the payload
+ *  head:      u8 protocol version, u32 epoch, seq, frame, creator, lamport, u64 milliseconds, 32 bytes anchor, u8 parents: { 32 bytes }, 32 bytes hash of the payload
  *  signature: u8 parity, 32 bytes r, 32 bytes s
  *  payload:   { u32 length, a transaction }
  * </pre>
@@ -35,7 +36,7 @@ public final class EventCodec {
     /** Most bytes of an event. */
     public static final int MAX_EVENT_BYTES = MAX_PAYLOAD_BYTES + (1 << 14);
 
-    private static final int VERSION = 1;
+    private static final int FIRST_VERSION = 1;
     private static final int FIXED_HEAD_BYTES = 1 + 5 * Integer.BYTES + Long.BYTES + Word.BYTES + 1 + Word.BYTES;
     private static final int SIGNATURE_BYTES = 1 + 2 * Word.BYTES;
 
@@ -47,9 +48,15 @@ public final class EventCodec {
         this.recovery = recovery;
     }
 
-    /** Signs what the consensus says of a new event. */
+    /** Signs a new event of protocol version 1. */
     public static SignedEvent sign(
             Claim claim, Word anchor, long createdMillis, List<SignedTransaction> payload, Signer signer) {
+        return sign(FIRST_VERSION, claim, anchor, createdMillis, payload, signer);
+    }
+
+    /** Signs a new event of an epoch with this protocol version. */
+    public static SignedEvent sign(
+            int version, Claim claim, Word anchor, long createdMillis, List<SignedTransaction> payload, Signer signer) {
         int payloadBytes = payload.stream()
                 .mapToInt(each -> Integer.BYTES + each.encoded().size())
                 .sum();
@@ -59,7 +66,7 @@ public final class EventCodec {
         payload.forEach(
                 each -> tail.putInt(each.encoded().size()).put(each.encoded().shared()));
         ByteBuffer head = ByteBuffer.wrap(bytes)
-                .put((byte) VERSION)
+                .put((byte) version)
                 .putInt(claim.epoch())
                 .putInt(claim.seq())
                 .putInt(claim.frame())
@@ -111,13 +118,24 @@ public final class EventCodec {
         }
     }
 
+    /** Checks a validator's signature of something other than an event. */
+    public boolean isSignedBy(Address signer, Word hash, SigningKey.Signature signature) {
+        return recovery.recover(hash, signature.yParity(), signature.r(), signature.s())
+                .equals(Optional.of(signer));
+    }
+
+    static int payloadOffset(Event event) {
+        return FIXED_HEAD_BYTES + EventId.SIZE_BYTES * event.parents().size() + SIGNATURE_BYTES;
+    }
+
     private record Head(
             Event event, Word anchor, long createdMillis, Word payloadHash, Word hash, int parity, Word r, Word s) {}
 
     private static Head head(Bytes encoded, ByteBuffer in) throws MalformedEventException {
         int version = in.get();
-        if (version != VERSION) {
-            throw new MalformedEventException("an event has version " + version + "; this node reads " + VERSION);
+        if (version < FIRST_VERSION) {
+            throw new MalformedEventException(
+                    "an event has version " + version + "; versions begin at " + FIRST_VERSION);
         }
         int epoch = in.getInt();
         int seq = in.getInt();

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.validator.event;
 
+import java.util.Arrays;
 import java.util.List;
 import net.statemesh.evm.type.Address;
 import net.statemesh.evm.type.Bytes;
@@ -30,5 +31,23 @@ public record SignedEvent(
 
     public EventId id() {
         return event.id();
+    }
+
+    /** The protocol version that its creator applies in this epoch. */
+    public int protocolVersion() {
+        return encoded.at(0);
+    }
+
+    /** The size of its encoded transactions, even if only the head was decoded. */
+    public int payloadBytes() {
+        return encoded.size() - EventCodec.payloadOffset(event);
+    }
+
+    /** Whether this is its first transaction, even if only the head was decoded. */
+    public boolean startsWith(Bytes transaction) {
+        int start = EventCodec.payloadOffset(event) + Integer.BYTES;
+        int end = start + transaction.size();
+        return end <= encoded.size()
+                && Arrays.equals(encoded.shared(), start, end, transaction.shared(), 0, transaction.size());
     }
 }

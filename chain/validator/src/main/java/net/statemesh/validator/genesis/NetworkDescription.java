@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import net.statemesh.contracts.FaucetCalls;
 import net.statemesh.contracts.StakingCalls;
 import net.statemesh.contracts.StakingCalls.Founder;
@@ -21,6 +22,8 @@ import net.statemesh.ledger.Genesis;
 import net.statemesh.ledger.block.SystemCall;
 import net.statemesh.validator.core.ChainRules;
 import net.statemesh.validator.core.Network;
+import net.statemesh.validator.core.Protocol;
+import net.statemesh.validator.core.Recovery;
 import net.statemesh.vdf.Discriminant;
 import net.statemesh.vdf.HashedForm;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +34,8 @@ import org.jspecify.annotations.Nullable;
  * @param balances in wei
  * @param faucet null for networks whose money is worth something
  * @param towers null for networks without Time Towers
+ * @param protocolVersion that of the first epoch; the genesis block itself always has the contracts of version 1
+ * @param recoveries the only part that may be added to later, because the genesis does not depend on it
  */
 public record NetworkDescription(
         String name,
@@ -41,7 +46,9 @@ public record NetworkDescription(
         List<Founder> founders,
         Map<Address, Word> balances,
         @Nullable Faucet faucet,
-        @Nullable Towers towers) {
+        @Nullable Towers towers,
+        int protocolVersion,
+        List<Recovery> recoveries) {
     /** A deployer that gives contracts the same address on every chain; tools expect it there. */
     private static final Address DEPLOYER = Address.ofHex("4e59b44847b379578588920ca78fbf26c0b4956c");
 
@@ -52,6 +59,21 @@ public record NetworkDescription(
     public NetworkDescription {
         founders = List.copyOf(founders);
         balances = Map.copyOf(balances);
+        recoveries = List.copyOf(recoveries);
+    }
+
+    /** A network that begins at protocol version 1. */
+    public NetworkDescription(
+            String name,
+            long chainId,
+            long startSeconds,
+            ChainRules rules,
+            StakingCalls.Settings staking,
+            List<Founder> founders,
+            Map<Address, Word> balances,
+            @Nullable Faucet faucet,
+            @Nullable Towers towers) {
+        this(name, chainId, startSeconds, rules, staking, founders, balances, faucet, towers, Protocol.V1, List.of());
     }
 
     /** One without Time Towers. */
@@ -87,7 +109,39 @@ public record NetworkDescription(
     /** The same network with other rules of time. */
     public NetworkDescription with(ChainRules otherRules, @Nullable Towers otherTowers) {
         return new NetworkDescription(
-                name, chainId, startSeconds, otherRules, staking, founders, balances, faucet, otherTowers);
+                name,
+                chainId,
+                startSeconds,
+                otherRules,
+                staking,
+                founders,
+                balances,
+                faucet,
+                otherTowers,
+                protocolVersion,
+                recoveries);
+    }
+
+    /** Another network, which begins at this protocol version. */
+    public NetworkDescription startingAt(int version) {
+        return new NetworkDescription(
+                name, chainId, startSeconds, rules, staking, founders, balances, faucet, towers, version, recoveries);
+    }
+
+    /** The same network with one more recovery. */
+    public NetworkDescription with(Recovery recovery) {
+        return new NetworkDescription(
+                name,
+                chainId,
+                startSeconds,
+                rules,
+                staking,
+                founders,
+                balances,
+                faucet,
+                towers,
+                protocolVersion,
+                Stream.concat(recoveries.stream(), Stream.of(recovery)).toList());
     }
 
     /**
@@ -125,7 +179,12 @@ public record NetworkDescription(
         }
         Genesis genesis = new Genesis(
                 chainId, startSeconds, rules.blockGasLimit(), rules.minBaseFee(), seal(), 0, accounts, calls);
-        return new Network(name, genesis, rules, begun);
+        // On a development network, the accounts of the genesis need no admission for their towers.
+        List<SystemCall> migration = Network.migration(
+                towers != null,
+                founders.isEmpty() ? Address.ZERO : founders.getFirst().owner(),
+                faucet == null ? List.of() : balances.keySet());
+        return new Network(name, genesis, rules, begun, protocolVersion, migration, recoveries);
     }
 
     /**
@@ -140,6 +199,9 @@ public record NetworkDescription(
         out.number(rules.targetGasPerSecond()).number(rules.minBaseFee()).number(rules.rewardPerSecond());
         if (towers != null) {
             out.number(towers.rewardPerSlot());
+        }
+        if (protocolVersion != Protocol.V1) {
+            out.list(new RlpWriter().number(protocolVersion));
         }
         return Bytes.wrap(Keccak256.hash(out.toList()).toBytes());
     }

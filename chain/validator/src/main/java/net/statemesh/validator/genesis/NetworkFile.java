@@ -6,9 +6,11 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.KeyDeserializer;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.deser.std.StdDeserializer;
 import com.fasterxml.jackson.databind.json.JsonMapper;
@@ -32,6 +34,7 @@ import net.statemesh.evm.type.Address;
 import net.statemesh.evm.type.Word;
 import net.statemesh.ledger.RefusedGenesisException;
 import net.statemesh.validator.ValidatorErrors;
+import net.statemesh.validator.core.Protocol;
 
 /** A {@link NetworkDescription} as JSON with the same names. Amounts are decimal numbers of wei, as strings, since JSON's own are too short. */
 public final class NetworkFile {
@@ -73,15 +76,58 @@ public final class NetworkFile {
 
     private NetworkFile() {}
 
-    /** Reads a file; the error names what is wrong in it. */
+    /** Reads the file of an existing chain; the error names what is wrong in it. */
     public static NetworkDescription read(Path file) {
+        return read(file, JSON.reader());
+    }
+
+    /** Reads a file from which a store is to be created. It also rejects duplicate fields, fractions and rules that cannot work. */
+    public static NetworkDescription readChecked(Path file) {
+        return checked(
+                file,
+                read(
+                        file,
+                        JSON.reader()
+                                .with(JsonParser.Feature.STRICT_DUPLICATE_DETECTION)
+                                .without(DeserializationFeature.ACCEPT_FLOAT_AS_INT)));
+    }
+
+    /** Returns the network if its rules can work. */
+    public static NetworkDescription checked(Path file, NetworkDescription network) {
+        List<String> problems = NetworkChecks.problems(network);
+        if (!problems.isEmpty()) {
+            throw wrong(file, problems);
+        }
+        return network;
+    }
+
+    private static NetworkDescription read(Path file, ObjectReader reader) {
         try {
-            if (!(JSON.readTree(Files.readAllBytes(file)) instanceof ObjectNode fields)) {
+            if (!(reader.readTree(Files.readAllBytes(file)) instanceof ObjectNode fields)) {
                 throw wrong(file, "it is not a JSON object");
             }
             requireInRange(file, "", fields);
             fields.putIfAbsent("towers", fields.nullNode()); // version 1 had none
-            return JSON.treeToValue(fields, NetworkDescription.class);
+            fields.putIfAbsent("protocolVersion", fields.numberNode(Protocol.V1));
+            fields.putIfAbsent("recoveries", fields.arrayNode());
+            int version = fields.path("protocolVersion").asInt();
+            if (version < Protocol.V1 || version > Protocol.LATEST) {
+                throw wrong(
+                        file,
+                        "/protocolVersion is " + fields.path("protocolVersion") + "; this release supports 1 to "
+                                + Protocol.LATEST);
+            }
+            return reader.treeToValue(fields, NetworkDescription.class);
+        } catch (JsonMappingException e) {
+            String pointer = e.getPath().stream()
+                    .map(step -> "/" + (step.getFieldName() == null ? step.getIndex() : step.getFieldName()))
+                    .collect(Collectors.joining());
+            throw wrong(
+                    file,
+                    pointer + ": "
+                            + (e.getCause() instanceof IllegalArgumentException cause
+                                    ? cause.getMessage()
+                                    : e.getOriginalMessage()));
         } catch (JacksonException e) {
             throw wrong(file, e.getOriginalMessage());
         } catch (IOException e) {
@@ -90,6 +136,9 @@ public final class NetworkFile {
     }
 
     private static void requireInRange(Path file, String pointer, JsonNode value) {
+        if (value.isNull() && !pointer.equals("/faucet") && !pointer.equals("/towers")) {
+            throw wrong(file, pointer + " is null; only /faucet and /towers may be");
+        }
         if (value.isNumber() && value.doubleValue() < 0) {
             throw wrong(file, pointer + " is " + value + "; it must not be negative");
         }
@@ -112,16 +161,30 @@ public final class NetworkFile {
     }
 
     private static StateMeshException wrong(Path file, String problem) {
+        return wrong(file, List.of(problem));
+    }
+
+    private static StateMeshException wrong(Path file, List<String> problems) {
         return new StateMeshException(
                 ValidatorErrors.BAD_NETWORK,
                 "The network '" + file + "' cannot be used.",
-                List.of(problem),
-                List.of("copy the file from a node of the network, because all nodes need the same one"));
+                problems,
+                List.of(
+                        "copy the file from a node of the network, because all nodes need the same one",
+                        "for a new network, correct the value: docs/chain/founding.md lists all fields"));
     }
 
     public static String toJson(NetworkDescription network) {
         try {
-            return JSON.writerWithDefaultPrettyPrinter().writeValueAsString(network);
+            ObjectNode fields = JSON.valueToTree(network);
+            // Releases that know only protocol version 1 reject these fields.
+            if (network.protocolVersion() == Protocol.V1) {
+                fields.remove("protocolVersion");
+            }
+            if (network.recoveries().isEmpty()) {
+                fields.remove("recoveries");
+            }
+            return JSON.writerWithDefaultPrettyPrinter().writeValueAsString(fields);
         } catch (JacksonException e) {
             throw new IllegalStateException("a record of plain values is always written", e);
         }

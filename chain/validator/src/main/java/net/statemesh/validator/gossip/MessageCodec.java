@@ -16,6 +16,7 @@ import net.statemesh.ledger.block.SignedTransaction;
 import net.statemesh.validator.core.Message;
 import net.statemesh.validator.event.EventCodec;
 import net.statemesh.validator.event.MalformedEventException;
+import net.statemesh.validator.event.SignatureCodec;
 import net.statemesh.validator.event.SignedEvent;
 import net.statemesh.validator.event.TransactionReading;
 
@@ -34,6 +35,8 @@ final class MessageCodec {
     private static final byte STREAM_REQUEST = 5;
     private static final byte STREAM_PART = 6;
     private static final byte TRANSACTIONS = 7;
+    private static final byte SIGNATURES_WANTED = 8;
+    private static final byte SIGNATURES = 9;
 
     private final RecentEvents events;
     private final TransactionReading transactions;
@@ -72,6 +75,18 @@ final class MessageCodec {
                                 .putInt(part.epoch())
                                 .put((byte) (part.isEnd() ? 1 : 0)),
                         part.events());
+            case Message.SignaturesWanted wanted ->
+                start(SIGNATURES_WANTED, Long.BYTES + 1)
+                        .putLong(wanted.block())
+                        .put((byte) wanted.hops())
+                        .array();
+            case Message.Signatures all -> {
+                byte[] encoded = SignatureCodec.encode(all.signatures());
+                yield start(SIGNATURES, Long.BYTES + encoded.length)
+                        .putLong(all.block())
+                        .put(encoded)
+                        .array();
+            }
             case Message.Transactions all -> {
                 ToIntFunction<SignedTransaction> size = each -> each.encoded().size();
                 ByteBuffer out = start(TRANSACTIONS, size(all.transactions(), size))
@@ -145,6 +160,8 @@ final class MessageCodec {
                     }
                     yield new Message.Transactions(all);
                 }
+                case SIGNATURES_WANTED -> new Message.SignaturesWanted(in.getLong(), in.get());
+                case SIGNATURES -> new Message.Signatures(in.getLong(), SignatureCodec.decode(in));
                 default -> throw new MalformedEventException("no message has type " + type);
             };
         } catch (BufferUnderflowException e) {

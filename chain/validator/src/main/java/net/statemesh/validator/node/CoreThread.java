@@ -77,6 +77,13 @@ final class CoreThread implements AutoCloseable {
         waiting.put(work);
     }
 
+    /** Drops the work if the queue is half full, so that clients cannot crowd out peers. */
+    void offer(Work work) {
+        if (waiting.size() < MAX_WAITING / 2) {
+            waiting.offer(work);
+        }
+    }
+
     /** Returns when the work is done, or the core has ended. */
     void putAndWait(Work work) throws InterruptedException {
         CountDownLatch done = new CountDownLatch(1);

@@ -14,11 +14,14 @@ import net.statemesh.ledger.block.Header;
 import net.statemesh.ledger.execution.Engine;
 import net.statemesh.ledger.store.KeyValueStore;
 import net.statemesh.validator.core.BlockListener;
+import net.statemesh.validator.core.Certificate;
 import net.statemesh.validator.core.Fees;
+import net.statemesh.validator.core.Protocol;
 import net.statemesh.validator.gossip.PeerAddress;
 import net.statemesh.validator.pool.RefusedTransactionException;
 import net.statemesh.validator.pool.TransactionPool;
 import net.statemesh.validator.rpc.Backend;
+import org.jspecify.annotations.Nullable;
 
 /** A running node as the RPC sees it. */
 public final class NodeBackend implements Backend {
@@ -102,6 +105,11 @@ public final class NodeBackend implements Backend {
         out.put("epochMillis", node.settings().network().rules().epochMillis());
         out.put("behind", status.isBehind());
         out.put("trouble", status.trouble());
+        out.put("halted", status.condition().isHalted());
+        out.put("warning", status.condition().warning());
+        out.put("protocolVersion", status.epoch().protocolVersion());
+        out.put("supportedProtocolVersion", Protocol.LATEST);
+        out.put("upgradeSupportPercent", status.condition().upgradeSupportPercent());
         out.put("disagreement", status.disagreement());
         PeerAddress address = node.peers().own();
         out.put("node", address == null ? node.peers().id() : address.toString());
@@ -109,12 +117,45 @@ public final class NodeBackend implements Backend {
         out.put("waitingTransactions", node.pool().size());
         var key = node.settings().signingKey();
         out.put("validator", key == null ? null : key.address().toString());
-        out.put("validators", validators(status));
+        out.put("validators", validators(status.epoch().validators()));
         return out;
     }
 
-    private static List<Map<String, Object>> validators(NodeStatus status) {
-        return status.epoch().validators().stream().map(NodeBackend::validator).toList();
+    @Override
+    public @Nullable Map<String, Object> certificate(long block) {
+        Certificate certificate =
+                Certificate.of(node.store(), node.settings().network().genesis().chainId(), block);
+        if (certificate == null) {
+            return null;
+        }
+        if (certificate.signatures().isEmpty()) {
+            node.certify(block);
+            return null;
+        }
+        Map<String, String> signatures = new LinkedHashMap<>();
+        certificate
+                .signatures()
+                .forEach((id, each) -> signatures.put(
+                        id.toString(),
+                        "0x%064x%064x%02x"
+                                .formatted(each.r().toBigInteger(), each.s().toBigInteger(), 27 + each.yParity())));
+        Map<String, Object> out = new LinkedHashMap<>();
+        out.put("chainId", certificate.chainId());
+        out.put("genesis", certificate.genesis().toString());
+        out.put("epoch", certificate.epoch().number());
+        out.put("number", block);
+        out.put("blockHash", certificate.block().hash().toString());
+        out.put("previousEpochEnd", certificate.epoch().anchorBlock());
+        out.put("validators", validators(certificate.epoch().validators()));
+        out.put("nextEpoch", certificate.next().number());
+        out.put("nextValidators", validators(certificate.next().validators()));
+        out.put("digest", certificate.digest().toString());
+        out.put("signatures", signatures);
+        return out;
+    }
+
+    private static List<Map<String, Object>> validators(List<ElectedValidator> validators) {
+        return validators.stream().map(NodeBackend::validator).toList();
     }
 
     private static Map<String, Object> validator(ElectedValidator each) {

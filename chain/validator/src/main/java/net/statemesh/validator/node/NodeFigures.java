@@ -49,6 +49,14 @@ public final class NodeFigures implements MeterBinder, BlockListener {
         Gauge.builder("statemesh.chain.epoch", () -> node.status().epoch().number())
                 .description("the running epoch")
                 .register(registry);
+        Gauge.builder(
+                        "statemesh.chain.protocol.version",
+                        () -> node.status().epoch().protocolVersion())
+                .description("protocol version of the running epoch")
+                .register(registry);
+        Gauge.builder("statemesh.chain.halted", () -> node.status().condition().isHalted() ? 1 : 0)
+                .description("1 while blocks are long overdue")
+                .register(registry);
         Gauge.builder("statemesh.chain.peers", () -> node.peers().count())
                 .description("connected nodes")
                 .register(registry);

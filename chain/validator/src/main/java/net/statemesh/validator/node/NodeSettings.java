@@ -20,6 +20,8 @@ import org.jspecify.annotations.Nullable;
  * @param statesKept how many blocks back the state can be read
  * @param epochsKept how many epochs back other nodes can follow the events
  * @param snapshotEpochs after how many epochs a copy of the store is made; 0 for never
+ * @param blocksKept how many recent blocks are kept, with their transactions and receipts
+ * @param recordBeside the path beside which a validator keeps its slashing-protection record
  */
 public record NodeSettings(
         Path folder,
@@ -31,8 +33,37 @@ public record NodeSettings(
         Pace pace,
         long statesKept,
         int epochsKept,
-        int snapshotEpochs) {
+        int snapshotEpochs,
+        long blocksKept,
+        Path recordBeside) {
     public NodeSettings {
         peers = List.copyOf(peers);
+    }
+
+    /** A node that keeps all blocks, and has its slashing-protection record in its folder. */
+    public NodeSettings(
+            Path folder,
+            Network network,
+            @Nullable SigningKey signingKey,
+            InetSocketAddress gossip,
+            @Nullable String advertised,
+            List<PeerAddress> peers,
+            Pace pace,
+            long statesKept,
+            int epochsKept,
+            int snapshotEpochs) {
+        this(
+                folder,
+                network,
+                signingKey,
+                gossip,
+                advertised,
+                peers,
+                pace,
+                statesKept,
+                epochsKept,
+                snapshotEpochs,
+                Long.MAX_VALUE,
+                folder.resolve("validator.key"));
     }
 }

@@ -2,6 +2,7 @@
 package net.statemesh.validator.node;
 
 import net.statemesh.validator.core.ChainCore;
+import net.statemesh.validator.core.Condition;
 import net.statemesh.validator.core.EpochRecord;
 import net.statemesh.validator.core.Message;
 import org.jspecify.annotations.Nullable;
@@ -21,13 +22,31 @@ public record NodeStatus(
         boolean isBehind,
         @Nullable String trouble,
         @Nullable String disagreement,
-        long refusedEvents) {
+        long refusedEvents,
+        Condition condition) {
+    /** The status of a node in a normal condition. */
+    public NodeStatus(
+            EpochRecord epoch,
+            long highestBlock,
+            boolean isBehind,
+            @Nullable String trouble,
+            @Nullable String disagreement,
+            long refusedEvents) {
+        this(epoch, highestBlock, isBehind, trouble, disagreement, refusedEvents, Condition.NORMAL);
+    }
+
     static NodeStatus of(ChainCore core) {
         long highest = core.peers().values().stream()
                 .mapToLong(Message.Standing::block)
                 .max()
                 .orElse(0);
         return new NodeStatus(
-                core.epoch(), highest, core.isBehind(), core.trouble(), core.disagreement(), core.refusedEvents());
+                core.epoch(),
+                highest,
+                core.isBehind(),
+                core.trouble(),
+                core.disagreement(),
+                core.refusedEvents(),
+                core.condition());
     }
 }

@@ -16,6 +16,8 @@ import net.statemesh.evm.transaction.InvalidTransactionException;
 import net.statemesh.evm.transaction.SenderChecks;
 import net.statemesh.evm.transaction.Transaction;
 import net.statemesh.evm.type.Bytes;
+import net.statemesh.evm.type.Word;
+import net.statemesh.ledger.Ledger;
 import net.statemesh.ledger.WrongChainException;
 import net.statemesh.ledger.block.SignedTransaction;
 import net.statemesh.ledger.execution.Engine;
@@ -27,6 +29,10 @@ import net.statemesh.validator.core.ChainCore;
 import net.statemesh.validator.core.Housekeeping;
 import net.statemesh.validator.core.Message;
 import net.statemesh.validator.core.Network;
+import net.statemesh.validator.core.Outbox;
+import net.statemesh.validator.core.Participation;
+import net.statemesh.validator.core.Protocol;
+import net.statemesh.validator.core.SigningLog;
 import net.statemesh.validator.event.EventCodec;
 import net.statemesh.validator.event.Signer;
 import net.statemesh.validator.event.TransactionReading;
@@ -50,7 +56,7 @@ public final class ValidatorNode implements AutoCloseable {
     private static final long CODE_CACHE_BYTES = 64L << 20;
     private static final int LARGE_MESSAGE_BYTES = 256 << 10;
 
-    private final Parts parts = new Parts();
+    private final Parts parts;
     private final NodeSettings settings;
     private final SignatureRecovery recovery = SignatureRecovery.fastest();
     private final SenderChecks checks;
@@ -61,7 +67,8 @@ public final class ValidatorNode implements AutoCloseable {
     private final PeerNetwork peers;
     private volatile NodeStatus status;
 
-    private ValidatorNode(NodeSettings settings) throws IOException, WrongChainException {
+    private ValidatorNode(NodeSettings settings, Parts parts) throws IOException, WrongChainException {
+        this.parts = parts;
         this.settings = settings;
         checks = new SenderChecks(settings.network().genesis().chainId(), false, recovery);
         store = parts.keep(RocksStore.open(settings.folder().resolve(STORE)));
@@ -70,26 +77,32 @@ public final class ValidatorNode implements AutoCloseable {
         TransactionReading reading = this::read;
         EventCodec codec = new EventCodec(reading, recovery);
         SigningKey signingKey = settings.signingKey();
-        PeerNetwork[] network = new PeerNetwork[1];
+
         Translator translator = parts.keep(new Translator());
         translator.train();
         Engine engine = engine(settings.network(), translator.codes(CODE_CACHE_BYTES));
+        Ledger.open(store, engine, settings.network().genesis());
+        Word genesis = Ledger.hash(store, 0);
+        SigningLog log = signingKey == null
+                ? SigningLog.NONE
+                : parts.keep(SigningLogFile.open(SigningLogFile.beside(settings.recordBeside(), genesis)));
+        boolean hasPeers = settings.peers().stream().anyMatch(peer -> !peer.id().equals(key.id()));
         ChainCore state = new ChainCore(
                 new ChainCore.Surroundings(
                         store,
                         engine,
                         codec,
                         pool,
-                        (peer, message) -> {
-                            if (network[0] != null) {
-                                network[0].send(peer, message);
-                            }
-                        },
+                        new ToPeers(),
                         new Announcement(),
-                        new Housekeeping(settings.statesKept(), settings.epochsKept())),
+                        new Housekeeping(settings.statesKept(), settings.epochsKept(), settings.blocksKept())),
                 settings.network(),
-                signingKey == null ? null : Signer.of(signingKey),
-                settings.pace(),
+                new Participation(
+                        signingKey == null ? null : Signer.of(signingKey),
+                        log,
+                        settings.pace(),
+                        hasPeers,
+                        Protocol.LATEST),
                 System.currentTimeMillis());
         status = NodeStatus.of(state);
         Snapshots snapshots = new Snapshots(
@@ -97,20 +110,23 @@ public final class ValidatorNode implements AutoCloseable {
                 settings.folder().resolve(Snapshots.FOLDER),
                 settings.snapshotEpochs(),
                 state.epoch().number());
+        StatusLog statusLog = new StatusLog();
         core = parts.keep(new CoreThread(state, chain -> {
             status = NodeStatus.of(chain);
+            statusLog.look(status);
             snapshots.look(chain.epoch().number());
         }));
         peers = parts.keep(new PeerNetwork(
                 key,
                 codec,
                 reading,
-                net.statemesh.ledger.Ledger.hash(store, 0),
+                genesis,
                 settings.gossip(),
                 settings.advertised(),
                 settings.peers(),
-                new ToCore()));
-        network[0] = peers;
+                new ToCore(),
+                settings.folder().resolve(PeerNetwork.SAVED_ADDRESSES)));
+
         core.start();
         LOG.info(
                 "event=chain-node-started head={} epoch={}",
@@ -120,7 +136,13 @@ public final class ValidatorNode implements AutoCloseable {
 
     /** Opens the chain in the folder, or begins it there, and takes part from now on. */
     public static ValidatorNode start(NodeSettings settings) throws IOException, WrongChainException {
-        return new ValidatorNode(settings);
+        Parts parts = new Parts();
+        try {
+            return new ValidatorNode(settings, parts);
+        } catch (IOException | WrongChainException | RuntimeException e) {
+            parts.close();
+            throw e;
+        }
     }
 
     /** For one thread; blocks of this chain are executed with it. */
@@ -191,6 +213,24 @@ public final class ValidatorNode implements AutoCloseable {
         return core.failure();
     }
 
+    /** Starts to collect the signatures of a block's certificate, unless the core is overloaded. */
+    void certify(long block) {
+        core.offer((chain, now) -> chain.certify(block));
+    }
+
+    /** The core sends nothing before its thread starts, and the peers are set by then. */
+    private final class ToPeers implements Outbox {
+        @Override
+        public void send(long peer, Message message) {
+            peers.send(peer, message);
+        }
+
+        @Override
+        public void penalize(long peer, String reason) {
+            peers.penalize(peer, reason);
+        }
+    }
+
     private final class Announcement implements BlockListener {
         @Override
         public void appended(ExecutedBlock block) {
@@ -219,7 +259,8 @@ public final class ValidatorNode implements AutoCloseable {
         public void received(long peer, Message message, int bytes) throws InterruptedException {
             if (bytes > LARGE_MESSAGE_BYTES
                     || message instanceof Message.StreamRequest
-                    || message instanceof Message.Wanted) {
+                    || message instanceof Message.Wanted
+                    || message instanceof Message.SignaturesWanted) {
                 core.putAndWait((chain, now) -> chain.receive(peer, message, now));
             } else {
                 received(peer, message);

@@ -151,6 +151,10 @@ class ChainCoreTest {
             other.joined(0);
             for (long now = START; now < START + 6_000; now += 100) {
                 other.tick(now);
+                for (long synced = 8; synced <= 9; synced++) {
+                    other.receive(synced, new Message.Standing(1, 0, 0, Word.ZERO), now);
+                    other.receive(synced, new Message.StreamPart(1, List.of(), true), now);
+                }
             }
             said.stream()
                     .filter(message -> message instanceof Message.Events)

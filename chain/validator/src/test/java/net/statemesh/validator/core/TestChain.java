@@ -18,6 +18,8 @@ import net.statemesh.ledger.execution.ExecutedBlock;
 import net.statemesh.ledger.state.StoredWorld;
 import net.statemesh.ledger.store.KeyValueStore;
 import net.statemesh.validator.event.EventCodec;
+import net.statemesh.validator.event.MalformedEventException;
+import net.statemesh.validator.event.SignedEvent;
 import net.statemesh.validator.event.Signer;
 import net.statemesh.validator.genesis.DevNetwork;
 import net.statemesh.validator.genesis.NetworkDescription;
@@ -33,9 +35,11 @@ final class TestChain {
     private static final SignatureRecovery RECOVERY = SignatureRecovery.fastest();
 
     final List<SigningKey> keys = new ArrayList<>();
+    final NetworkDescription description;
     final Network network;
     final List<ExecutedBlock> blocks = new ArrayList<>();
     boolean diesAfterEachBlock;
+    Housekeeping housekeeping = Housekeeping.KEEP_ALL;
 
     TestChain(int validators) {
         this(validators, "test");
@@ -49,16 +53,21 @@ final class TestChain {
         for (int i = 1; i <= validators; i++) {
             keys.add(SigningKey.of(Word.of(i)));
         }
-        network = change.apply(DevNetwork.of(
-                        name,
-                        START_MILLIS / 1000,
-                        keys.stream().map(SigningKey::address).toList(),
-                        List.of(CLIENT.address()),
-                        operators))
-                .network();
+        description = change.apply(DevNetwork.of(
+                name,
+                START_MILLIS / 1000,
+                keys.stream().map(SigningKey::address).toList(),
+                List.of(CLIENT.address()),
+                operators));
+        network = description.network();
     }
 
     ChainCore core(KeyValueStore store, int validator, Outbox outbox, long nowMillis) throws Exception {
+        return new ChainCore(
+                surroundings(store, outbox), network, Signer.of(keys.get(validator)), Pace.DEFAULT, nowMillis);
+    }
+
+    ChainCore.Surroundings surroundings(KeyValueStore store, Outbox outbox) {
         Engine engine = engine();
         SenderChecks checks = engine.checks();
         TransactionPool pool = new TransactionPool(PoolLimits.DEFAULT, address -> {
@@ -78,12 +87,7 @@ final class TestChain {
             public void skipped(List<ExecutedBlock.Skipped> transactions) {}
         };
         EventCodec codec = new EventCodec(encoded -> SignedTransaction.read(encoded, checks), RECOVERY);
-        return new ChainCore(
-                new ChainCore.Surroundings(store, engine, codec, pool, outbox, listener, Housekeeping.KEEP_ALL),
-                network,
-                Signer.of(keys.get(validator)),
-                Pace.DEFAULT,
-                nowMillis);
+        return new ChainCore.Surroundings(store, engine, codec, pool, outbox, listener, housekeeping);
     }
 
     Engine engine() {
@@ -102,5 +106,14 @@ final class TestChain {
                         Bytes.EMPTY)
                 .sign(CLIENT);
         return SignedTransaction.read(encoded, new SenderChecks(DevNetwork.CHAIN_ID, false, RECOVERY));
+    }
+
+    static SignedEvent decode(Bytes event) {
+        SenderChecks checks = new SenderChecks(DevNetwork.CHAIN_ID, false, RECOVERY);
+        try {
+            return new EventCodec(encoded -> SignedTransaction.read(encoded, checks), RECOVERY).read(event);
+        } catch (MalformedEventException e) {
+            throw new AssertionError(e);
+        }
     }
 }

@@ -1,0 +1,102 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.validator;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import net.statemesh.api.error.StateMeshException;
+import net.statemesh.evm.type.Address;
+import net.statemesh.evm.type.Word;
+import net.statemesh.validator.core.Protocol;
+import net.statemesh.validator.genesis.DevNetwork;
+import net.statemesh.validator.genesis.NetworkDescription;
+import net.statemesh.validator.genesis.NetworkFile;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class NetworkFilesTest {
+    private static final List<Address> FOUNDERS = List.of(new Address(0, 0, 7), new Address(0, 0, 8));
+    private static final NetworkDescription NETWORK =
+            DevNetwork.of("test", 1, FOUNDERS, FOUNDERS).startingAt(Protocol.V2);
+
+    private final Path file;
+
+    NetworkFilesTest(@TempDir Path folder) {
+        file = folder.resolve("network.json");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "targetGasPerSecond | 0 | /rules/targetGasPerSecond is 0; it must be from 1000",
+                "blockGasLimit | 20000 | /rules/blockGasLimit is 20000",
+                "epochMillis | 0 | /rules/epochMillis is 0",
+                "epochMillis | 4000.5 | /rules/epochMillis: ",
+                "epochMillis | 4000, \"epochMillis\": 5000 | Duplicate field",
+                "minBaseFee | null | /rules/minBaseFee is null",
+                "startSeconds | 1800000000000 | /startSeconds is 1800000000000",
+                "signer | \"0x12z\" | /founders/0/signer: ",
+                "maxValidators | 1 | the number of /founders is 2",
+                "protocolVersion | 3 | /protocolVersion is 3; this release supports 1 to 2"
+            })
+    void unusableValueIsNamed(String field, String value, String words) throws IOException {
+        Files.writeString(
+                file, NetworkFile.toJson(NETWORK).replaceFirst("(\"" + field + "\" : )[^,\\n]+", "$1" + value));
+
+        assertThatExceptionOfType(StateMeshException.class)
+                .isThrownBy(() -> NetworkFile.readChecked(file))
+                .satisfies(refusal -> assertThat(refusal.evidence().getFirst()).contains(words));
+    }
+
+    @Test
+    void recoveryKeepsTheGenesisAndTheFirstVersionDoesNot() {
+        NetworkDescription recovered = NETWORK.with(NetworkFiles.recovery(file, NETWORK, halted(), List.of(2L)));
+        NetworkFiles.write(file, recovered);
+
+        assertThat(NetworkFile.readChecked(file)).isEqualTo(recovered);
+        assertThat(NetworkFiles.genesisHash(file, recovered))
+                .isEqualTo(NetworkFiles.genesisHash(file, NETWORK))
+                .isNotEqualTo(NetworkFiles.genesisHash(file, NETWORK.startingAt(Protocol.V1)));
+    }
+
+    @Test
+    void recoveryNeedsAHaltOfThisChainAndSomeOfItsValidators() {
+        assertRefused(halted().put("halted", false), List.of(2L), "does not report a halt");
+        assertRefused(halted().put("behind", true), List.of(2L), "longer chain");
+        assertRefused(halted().put("genesis", "0x00"), List.of(2L), "another chain");
+        assertRefused(halted(), List.of(3L), "of the validators [1, 2]");
+        assertRefused(halted(), List.of(1L, 2L), "but not all");
+    }
+
+    private void assertRefused(JsonNode status, List<Long> removed, String words) {
+        assertThatExceptionOfType(StateMeshException.class)
+                .isThrownBy(() -> NetworkFiles.recovery(file, NETWORK, status, removed))
+                .satisfies(refusal -> assertThat(refusal.evidence().getFirst()).contains(words));
+    }
+
+    private ObjectNode halted() {
+        return new ObjectMapper()
+                .valueToTree(Map.of(
+                        "genesis",
+                        NetworkFiles.genesisHash(file, NETWORK).toString(),
+                        "halted",
+                        true,
+                        "block",
+                        9,
+                        "blockHash",
+                        Word.ONE.toString(),
+                        "validators",
+                        List.of(Map.of("id", 1), Map.of("id", 2))));
+    }
+}

@@ -1,0 +1,112 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.validator.core;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Arrays;
+import java.util.List;
+import net.statemesh.evm.type.Fork;
+import net.statemesh.lachesis.Claim;
+import net.statemesh.ledger.block.Header;
+import net.statemesh.ledger.block.SignedTransaction;
+import net.statemesh.ledger.block.Upgrades;
+import net.statemesh.ledger.execution.ExecutedBlock;
+import net.statemesh.ledger.store.KeyValueStore.Durability;
+import net.statemesh.ledger.store.Keys;
+import net.statemesh.ledger.store.Table;
+import net.statemesh.ledger.store.Writes;
+import net.statemesh.validator.core.TestCluster.Node;
+import net.statemesh.validator.event.EventCodec;
+import net.statemesh.validator.event.SignedEvent;
+import net.statemesh.validator.event.Signer;
+import org.junit.jupiter.api.Test;
+
+class UpgradeTest {
+    @Test
+    void exactlyTwoThirdsDoNotActivateAnUpgrade() {
+        TestCluster cluster = new TestCluster(3, Protocol.V1);
+        Node old = cluster.nodes.getLast();
+        old.release = Protocol.V1;
+        cluster.startAll().assertContinue(cluster.nodes);
+        cluster.run(3_000);
+
+        assertThat(cluster.nodes).extracting(Node::version).containsOnly(Protocol.V1);
+        assertThat(old.core.condition().warning()).contains("66% of the weight support protocol version 2");
+    }
+
+    @Test
+    void outdatedNodeStopsAtTheUpgradeAndContinuesWithANewRelease() {
+        TestCluster cluster = new TestCluster(4, Protocol.V1);
+        Node old = cluster.nodes.getLast();
+        old.release = Protocol.V1;
+        cluster.startAll().runUntil(() -> cluster.nodes.getFirst().epoch() == 3);
+
+        assertThat(old.core.trouble()).contains("protocol version 2 since epoch 2", "install a newer StateMesh");
+        assertThat(old.head().hash()).isEqualTo(old.core.epoch().anchor());
+
+        old.release = Protocol.LATEST;
+        old.start();
+        cluster.follower();
+        cluster.assertContinue(cluster.nodes);
+        assertThat(cluster.chain.blocks)
+                .flatMap(ExecutedBlock::calls)
+                .allMatch(call -> call.halt().isEmpty());
+    }
+
+    @Test
+    void releaseWithoutVersionsMayHaveBegunTheUpgradedEpoch() {
+        TestCluster cluster = new TestCluster(4, Protocol.V1);
+        Node old = cluster.nodes.getLast();
+        old.release = Protocol.V1;
+        cluster.startAll().runUntil(() -> old.epoch() == 2);
+        // That release stores the epoch without a version, and signs events of version 1 in it.
+        byte[] record = old.core.epoch().encode();
+        SignedEvent stale = EventCodec.sign(
+                new Claim(2, 1, 4, 1, List.of(), 1),
+                old.core.epoch().anchor(),
+                cluster.now,
+                List.of(),
+                Signer.of(cluster.chain.keys.getLast()));
+        old.store.write(
+                new Writes()
+                        .put(
+                                Table.META,
+                                Keys.join(Keys.of("epoch"), Keys.of(2)),
+                                Arrays.copyOf(record, record.length - Integer.BYTES))
+                        .put(Table.EVENTS, stale.id().bytes(), stale.encoded().shared()),
+                Durability.POWER);
+        cluster.nodes.getFirst().core.receive(3, new Message.Events(List.of(stale)), cluster.now);
+
+        old.release = Protocol.LATEST;
+        assertThat(old.start().version()).isEqualTo(Protocol.V2);
+        cluster.assertContinue(cluster.nodes);
+        assertThat(old.core.epoch().validators()).hasSize(4).allMatch(each -> each.weight() > 1);
+    }
+
+    @Test
+    void rollbackAcrossTheUpgradeReachesTheSameUpgradeBlock() throws Exception {
+        TestCluster cluster = new TestCluster(1, Protocol.V1).startAll();
+        Node node = cluster.nodes.getFirst();
+        cluster.runUntil(() -> node.version() == Protocol.V2);
+        Header upgrade = node.head();
+        assertThat(Upgrades.forkAt(node.store, upgrade.number() - 1)).isEqualTo(Fork.CANCUN);
+        assertThat(Upgrades.forkAt(node.store, upgrade.number())).isEqualTo(Fork.OSAKA);
+
+        Rollback.toEpoch(node.store, cluster.chain.engine(), cluster.network, 1);
+
+        assertThat(node.start().head().hash()).isEqualTo(upgrade.hash());
+    }
+
+    @Test
+    void nobodyCanSignalThroughAnotherValidatorsPool() {
+        TestCluster cluster = new TestCluster(1, Protocol.V1);
+        Node node = cluster.nodes.getFirst();
+        node.release = Protocol.V1;
+        SignedTransaction signal =
+                UpgradeSignal.of(Protocol.V2, cluster.chain.engine()).transaction();
+        node.start().core.receive(1, new Message.Transactions(List.of(signal)), cluster.now);
+
+        cluster.assertContinue(cluster.nodes);
+        assertThat(node.version()).isEqualTo(Protocol.V1);
+    }
+}
