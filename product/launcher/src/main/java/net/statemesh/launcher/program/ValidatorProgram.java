@@ -30,6 +30,7 @@ import net.statemesh.launcher.supervisor.ComponentSpec;
 import net.statemesh.launcher.supervisor.Listening;
 import net.statemesh.validator.ValidatorConfig;
 import net.statemesh.validator.ValidatorProcess;
+import net.statemesh.validator.core.Protocol;
 import net.statemesh.validator.genesis.DevNetwork;
 import net.statemesh.validator.genesis.NetworkFile;
 import net.statemesh.validator.gossip.NodeKey;
@@ -142,6 +143,7 @@ public final class ValidatorProgram implements Program {
                             .map(each -> NodeKey.in(folder.chain().resolve(each.name()))
                                             .id() + "@127.0.0.1:" + each.gossipPort())
                             .toList();
+            ChainRetention retention = ChainRetention.of(config());
             PrivateFile.write(
                     config(),
                     new ValidatorConfig(
@@ -154,9 +156,10 @@ public final class ValidatorProgram implements Program {
                                     rpcListen(),
                                     METHODS,
                                     "127.0.0.1:" + validator.statusPort(),
-                                    0,
-                                    0,
-                                    0)
+                                    retention.statesKept(),
+                                    retention.epochsKept(),
+                                    retention.snapshotEpochs(),
+                                    retention.blocksKept())
                             .toJson());
         }
 
@@ -179,14 +182,15 @@ public final class ValidatorProgram implements Program {
             PrivateFile.write(
                     folder.network(),
                     NetworkFile.toJson(DevNetwork.of(
-                            site.zone().name(),
-                            Clock.systemUTC().instant().getEpochSecond(),
-                            signers,
-                            List.of(account),
-                            site.zone().nodes().stream()
-                                    .map(node ->
-                                            TowerProgram.operator(site, node).address())
-                                    .toList())));
+                                    site.zone().name(),
+                                    Clock.systemUTC().instant().getEpochSecond(),
+                                    signers,
+                                    List.of(account),
+                                    site.zone().nodes().stream()
+                                            .map(node -> TowerProgram.operator(site, node)
+                                                    .address())
+                                            .toList())
+                            .startingAt(Protocol.LATEST)));
         }
 
         /** The chain counts slots from its first block on, so it starts after the towers, which would otherwise miss some and be jailed. */
