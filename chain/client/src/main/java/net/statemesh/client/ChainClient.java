@@ -17,9 +17,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import net.statemesh.api.error.StateMeshException;
-import net.statemesh.contracts.SystemContracts;
 import net.statemesh.evm.type.Address;
-import net.statemesh.evm.type.Bytes;
 
 /** Asks a node of the chain by JSON-RPC. */
 public final class ChainClient {
@@ -49,21 +47,9 @@ public final class ChainClient {
         request.set("params", JSON.valueToTree(params));
         JsonNode answer = post(request);
         if (answer.hasNonNull("error")) {
-            throw new StateMeshException(
-                    ChainClientErrors.REFUSED,
-                    "The chain refuses: " + words(answer.get("error")) + ".",
-                    List.of(method + " at " + url),
-                    List.of());
+            throw Refusals.of(answer.get("error"), method + " at " + url);
         }
         return answer.path("result");
-    }
-
-    private static String words(JsonNode error) {
-        String data = error.path("data").asText();
-        Optional<String> name = data.matches("0x[0-9a-f]{8,}")
-                ? SystemContracts.TIME_TOWERS.errorIn(Bytes.ofHex(data.substring(0, 10)))
-                : Optional.empty();
-        return error.path("message").asText() + name.map(known -> ": " + known).orElse("");
     }
 
     /** Waits until a transaction is final; {@link ChainClientErrors#NOT_IN_TIME} after a minute. */

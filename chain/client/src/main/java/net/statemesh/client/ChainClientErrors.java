@@ -24,5 +24,11 @@ public final class ChainClientErrors {
     /** The chain began without Time Towers. */
     public static final ErrorCode NO_TOWERS = new ErrorCode("SM-TOWER-001", ErrorKind.USER);
 
+    /** The chain still runs version 1 of the system contracts. */
+    public static final ErrorCode NOT_UPGRADED = new ErrorCode("SM-CHAIN-080", ErrorKind.USER);
+
+    /** The registry does not let this node build a tower in its zone. */
+    public static final ErrorCode NOT_ADMITTED = new ErrorCode("SM-TOWER-008", ErrorKind.USER);
+
     private ChainClientErrors() {}
 }

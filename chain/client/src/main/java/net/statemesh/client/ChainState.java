@@ -8,10 +8,14 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import net.statemesh.api.error.StateMeshException;
-import net.statemesh.contracts.SystemContracts;
+import net.statemesh.contracts.ContractsV2;
+import net.statemesh.contracts.RegistryViews;
+import net.statemesh.contracts.StakeViews;
+import net.statemesh.contracts.SystemContract;
 import net.statemesh.contracts.TowerViews;
 import net.statemesh.evm.type.Address;
 import net.statemesh.evm.type.Bytes;
+import net.statemesh.evm.type.Word;
 
 /**
  * The chain after one block, as one node has it. Whatever is asked of it fits together, however many blocks come meanwhile.
@@ -72,11 +76,50 @@ public record ChainState(
 
     /** What the towers' contract would answer a sender; {@link ChainClientErrors#REFUSED} with its error. */
     public Bytes tryOut(Address sender, Bytes input) {
+        return tryOut(sender, Word.ZERO, input);
+    }
+
+    /** The same for a call with a value. */
+    public Bytes tryOut(Address sender, Word valueWei, Bytes input) {
+        return call(sender, ContractsV2.TIME_TOWERS, valueWei, input);
+    }
+
+    /** Whether version 2 of the system contracts is installed. The account of a contract has a nonce of at least 1. */
+    public boolean hasRegistry() {
+        return nonce(ContractsV2.REGISTRY.address()) > 0;
+    }
+
+    /** This state, or {@link ChainClientErrors#NOT_UPGRADED}. */
+    public ChainState requireRegistry() {
+        if (!hasRegistry()) {
+            throw new StateMeshException(
+                    ChainClientErrors.NOT_UPGRADED,
+                    "The chain at '" + node.url() + "' still runs version 1 of the system contracts.",
+                    List.of(
+                            "it upgrades at the end of an epoch, once validators with two thirds of the stake run this release"),
+                    List.of("statemesh chain status"));
+        }
+        return this;
+    }
+
+    /** This needs {@link #hasRegistry}. */
+    public RegistryViews registry() {
+        return new RegistryViews(input -> call(Address.ZERO, ContractsV2.REGISTRY, Word.ZERO, input));
+    }
+
+    /** This needs {@link #hasRegistry}. */
+    public StakeViews stakes() {
+        return new StakeViews(input -> call(Address.ZERO, ContractsV2.STAKING, Word.ZERO, input));
+    }
+
+    private Bytes call(Address sender, SystemContract contract, Word valueWei, Bytes input) {
         Map<String, String> call = Map.of(
                 "from",
                 sender.toString(),
                 "to",
-                SystemContracts.TIME_TOWERS.address().toString(),
+                contract.address().toString(),
+                "value",
+                "0x" + valueWei.toBigInteger().toString(16),
                 "input",
                 input.toString());
         return Bytes.ofHex(node.call("eth_call", call, tag()).asText());

@@ -2,12 +2,18 @@
 package net.statemesh.client;
 
 import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import net.statemesh.client.Standing.State;
 import net.statemesh.contracts.Election;
+import net.statemesh.contracts.ElectionOdds;
 import net.statemesh.contracts.Tower;
 import net.statemesh.contracts.TowerClock;
 import net.statemesh.contracts.TowerRules;
 import net.statemesh.contracts.TowerViews;
+import net.statemesh.evm.type.Address;
 
 /** A zone's latest election, with all that explains it. */
 public record ZoneElection(Election election, TowerClock clock, TowerRules rules) {
@@ -38,7 +44,7 @@ public record ZoneElection(Election election, TowerClock clock, TowerRules rules
             case NONE -> new Standing(State.NEW, "its first election is still to come");
             case CANDIDATE ->
                 election.hasElected(tower)
-                        ? new Standing(State.ELECTED, "height " + found.height() + ", " + proofs)
+                        ? new Standing(State.ELECTED, "height " + found.height() + ", " + proofs + excuse(found, slots))
                         : new Standing(State.OUTRANKED, outranked(found.height()));
             case TOO_FEW_PROOFS ->
                 new Standing(State.TOO_FEW_PROOFS, proofs + "; a candidate has " + rules.proofsToStand(slots));
@@ -52,12 +58,39 @@ public record ZoneElection(Election election, TowerClock clock, TowerRules rules
         };
     }
 
+    private String excuse(Tower.Judgement found, int slots) {
+        return found.proofs() < rules.proofsToStand(slots) ? "; an outage of the zone or the chain is excused" : "";
+    }
+
+    /**
+     * The probability that each of the zone's towers wins the next election, by operator. It assumes that towers keep submitting proofs or keep
+     * missing them, and omits those that will not be candidates.
+     */
+    public Map<Address, Double> odds(List<Tower> towers) {
+        List<Tower> candidates = towers.stream()
+                .filter(tower -> !missesSlots(tower)
+                        && tower.judgement().sentenceEpochs() <= 1
+                        && tower.judgement().verdict() != Tower.Verdict.BALANCE_TOO_LOW)
+                .toList();
+        List<Double> odds = ElectionOdds.of(
+                candidates.stream()
+                        .map(tower -> new ElectionOdds.Candidate(tower.height(), election.hasElected(tower)))
+                        .toList(),
+                towers.stream()
+                        .mapToLong(tower -> tower.judgement().height())
+                        .max()
+                        .orElse(0),
+                rules.maxNodes());
+        return IntStream.range(0, candidates.size())
+                .boxed()
+                .collect(Collectors.toMap(i -> candidates.get(i).operator(), odds::get));
+    }
+
     private String outranked(long height) {
         if (isUnderWay()) {
             return "height " + height + "; the election of epoch " + clock.epoch() + " is under way";
         }
-        return "height " + height + "; the last of " + rules.maxNodes() + " seats went to height "
-                + election.lowestHeight() + (height == election.lowestHeight() ? ", by lot" : "");
+        return "height " + height + "; other candidates won the election of epoch " + clock.epoch();
     }
 
     private String jailed(Tower.Judgement found, int slots) {

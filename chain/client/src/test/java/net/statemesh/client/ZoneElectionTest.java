@@ -31,8 +31,8 @@ class ZoneElectionTest {
     @CsvSource(delimiter = '|', textBlock = """
             NONE            | 0  | 0  | 0  | 0 | 0 | NEW             | its first election is still to come
             CANDIDATE       | 90 | 24 | 24 | 0 | 7 | ELECTED         | height 90, 24 of 24 proofs in epoch 7
-            CANDIDATE       | 70 | 24 | 24 | 0 | 6 | OUTRANKED       | height 70; the last of 50 seats went to height 80
-            CANDIDATE       | 80 | 24 | 24 | 0 | 6 | OUTRANKED       | height 80; the last of 50 seats went to height 80, by lot
+            CANDIDATE       | 70 | 24 | 24 | 0 | 6 | OUTRANKED       | height 70; other candidates won the election of epoch 7
+            CANDIDATE       | 80 | 5  | 3  | 0 | 7 | ELECTED         | height 80, 5 of 24 proofs in epoch 7; an outage of the zone or the chain is excused
             TOO_FEW_PROOFS  | 12 | 12 | 12 | 0 | 0 | TOO_FEW_PROOFS  | 12 of 24 proofs in epoch 7; a candidate has 13
             BALANCE_TOO_LOW | 90 | 24 | 24 | 0 | 6 | BALANCE_TOO_LOW | its operator had less than 1 MESH at the end of epoch 7
             JAILED          | 90 | 23 | 12 | 6 | 6 | JAILED          | 23 of 24 proofs in epoch 7, 12 in a row where 13 are needed; free after 6 epochs in a row with 12 of 24

@@ -11,6 +11,7 @@ import net.statemesh.client.Amounts;
 import net.statemesh.client.ChainClientErrors;
 import net.statemesh.client.ChainState;
 import net.statemesh.client.KeyFile;
+import net.statemesh.client.MissingAdmission;
 import net.statemesh.contracts.SystemContracts;
 import net.statemesh.contracts.Tower;
 import net.statemesh.contracts.TowerCalls;
@@ -33,7 +34,7 @@ public final class Operator {
     /** In the tower's folder: the key by which the zone knows the machine. */
     public static final String NODE_KEY = "node.key";
 
-    /** Enough for a proof over the longest discriminant; only what is used is paid. */
+    /** Enough for the longest names, and for a proof over the longest discriminant; only what is used is paid. */
     private static final long GAS_LIMIT = 1_500_000;
 
     private static final Duration STUCK_AFTER = Duration.ofSeconds(5);
@@ -101,21 +102,44 @@ public final class Operator {
     /** Begins a tower unless one stands, also after one has left, and waits until that is final. */
     public void register(ChainState chain) {
         if (tower(chain).filter(Tower::stands).isEmpty()) {
-            transact(chain, registration(chain));
+            transact(chain, registration(chain), bondWei(chain));
         }
     }
 
     /** Ends the tower if one stands, and waits until that is final. Its service has to be stopped before. */
     public void leave(ChainState chain) {
         if (tower(chain).filter(Tower::stands).isPresent()) {
-            transact(chain, TowerCalls.deregister());
+            transact(chain, TowerCalls.deregister(), Word.ZERO);
         }
     }
 
-    /** What the account has to own for {@link #register}: the minimum balance, and the gas that is taken from it meanwhile. */
+    /** What the account has to own for {@link #register}: the minimum balance, the bond, and the gas that is taken from it meanwhile. */
     public static BigInteger neededWei(ChainState chain) {
         BigInteger gas = maxFee(chain).multiply(BigInteger.valueOf(GAS_LIMIT));
-        return chain.towers().rules().minBalanceWei().toBigInteger().add(gas);
+        return chain.towers()
+                .rules()
+                .minBalanceWei()
+                .toBigInteger()
+                .add(bondWei(chain).toBigInteger())
+                .add(gas);
+    }
+
+    /** What has to happen before the node may build its tower, as one line. It is empty if the node is admitted. */
+    public Optional<String> missingAdmission(ChainState chain) {
+        return tower(chain)
+                .filter(Tower::stands)
+                .map(tower -> MissingAdmission.of(chain, tower))
+                .orElseGet(() -> missingForRegistration(chain))
+                .map(missing -> String.join("; ", missing.steps()));
+    }
+
+    private Optional<MissingAdmission> missingForRegistration(ChainState chain) {
+        return MissingAdmission.of(chain, config.zone(), config.node(), nodeKey(), address());
+    }
+
+    /** Version 1 of the contract takes no bond. */
+    static Word bondWei(ChainState chain) {
+        return chain.hasRegistry() ? chain.towers().rules().minBalanceWei() : Word.ZERO;
     }
 
     Bytes registration(ChainState chain) {
@@ -129,13 +153,16 @@ public final class Operator {
                     List.of(),
                     List.of("send it " + Amounts.text(needed.subtract(balance)) + " or more"));
         }
+        missingForRegistration(chain).ifPresent(missing -> {
+            throw missing.toException();
+        });
         return TowerCalls.register(chain.chainId(), address(), config.zone(), config.node(), nodeKey);
     }
 
     /** Hands in what the contract takes in this state; it may be called again and again. */
-    void offer(ChainState chain, Bytes input, Bid bid) {
+    void offer(ChainState chain, Bytes input, Word valueWei, Bid bid) {
         try {
-            send(chain, input, chain.nonce(address()), bid);
+            send(chain, input, valueWei, chain.nonce(address()), bid);
         } catch (StateMeshException e) {
             // the words that all of Ethereum's nodes have for "one with this nonce is ahead of it"
             if (Stream.of("already known", "replacement transaction underpriced", "nonce too low")
@@ -146,10 +173,10 @@ public final class Operator {
     }
 
     /** Behind whatever the service has sent last, or in the place of what no block takes. */
-    private void transact(ChainState chain, Bytes input) {
+    private void transact(ChainState chain, Bytes input, Word valueWei) {
         Bid bid = chain.node().awaitNonePending(address(), STUCK_AFTER) ? Bid.USUAL : Bid.URGENT;
         ChainState now = ChainState.at(chain.node());
-        String hash = send(now, input, now.nonce(address()), bid);
+        String hash = send(now, input, valueWei, now.nonce(address()), bid);
         if (!chain.node().awaitReceipt(hash).path("status").asText().equals("0x1")) {
             throw new StateMeshException(
                     ChainClientErrors.REFUSED,
@@ -159,8 +186,8 @@ public final class Operator {
         }
     }
 
-    private String send(ChainState chain, Bytes input, long nonce, Bid bid) {
-        chain.tryOut(address(), input); // what would fail in a block costs gas
+    private String send(ChainState chain, Bytes input, Word valueWei, long nonce, Bid bid) {
+        chain.tryOut(address(), valueWei, input); // what would fail in a block costs gas
         BigInteger maxFee = maxFee(chain);
         Bytes signed = new TransactionDraft(
                         chain.chainId(),
@@ -169,7 +196,7 @@ public final class Operator {
                         Word.of(maxFee),
                         GAS_LIMIT,
                         Optional.of(SystemContracts.TIME_TOWERS.address()),
-                        Word.ZERO,
+                        valueWei,
                         input)
                 .sign(key);
         return chain.node().call("eth_sendRawTransaction", signed.toString()).asText();

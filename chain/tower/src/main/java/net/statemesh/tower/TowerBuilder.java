@@ -10,12 +10,14 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.client.ChainState;
+import net.statemesh.client.MissingAdmission;
 import net.statemesh.client.ZoneElection;
 import net.statemesh.contracts.Tower;
 import net.statemesh.contracts.TowerCalls;
 import net.statemesh.contracts.TowerRules;
 import net.statemesh.contracts.TowerTask;
 import net.statemesh.contracts.TowerViews;
+import net.statemesh.evm.type.Word;
 import net.statemesh.vdf.Discriminant;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -69,7 +71,7 @@ final class TowerBuilder {
             throws InterruptedException, ExecutionException, TimeoutException {
         Tower tower = operator.tower(chain).orElse(null);
         if (tower == null) {
-            operator.offer(chain, operator.registration(chain), Operator.Bid.USUAL);
+            operator.offer(chain, operator.registration(chain), Operator.bondWei(chain), Operator.Bid.USUAL);
             return;
         }
         if (!tower.stands()) {
@@ -86,7 +88,13 @@ final class TowerBuilder {
         long openSlots = zone.slotsSinceProof(tower);
         if (openSlots > 0) {
             Operator.Bid bid = openSlots > 1 ? Operator.Bid.URGENT : Operator.Bid.USUAL;
-            operator.offer(chain, TowerCalls.submit(next.task, proof(next, patienceMillis)), bid);
+            try {
+                operator.offer(chain, TowerCalls.submit(next.task, proof(next, patienceMillis)), Word.ZERO, bid);
+            } catch (StateMeshException e) {
+                throw MissingAdmission.of(chain, tower)
+                        .map(MissingAdmission::toException)
+                        .orElse(e);
+            }
         }
     }
 

@@ -1,14 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.chain;
 
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.BiFunction;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.Session;
+import net.statemesh.client.ChainClientErrors;
 import net.statemesh.evm.crypto.SigningKey;
+import net.statemesh.evm.type.Address;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Mixin: {@code --key}. Keys are read from files only: arguments can be seen by all users of a machine. */
@@ -18,24 +20,42 @@ final class AccountKey {
     @Option(
             names = "--key",
             paramLabel = "FILE",
-            description = "File with a private key of 64 hexadecimal digits (default: the current zone's account key).")
+            description =
+                    "Ethereum keystore, or file with an unencrypted private key (default: the current zone's account key).")
     @Nullable
     private Path file;
 
+    @Mixin
+    final KeyPassword password = new KeyPassword();
+
     SigningKey read(Session session) {
-        Path chosen = file;
-        Path path = chosen == null ? session.context().zoneFolder().resolve(FILE) : chosen;
-        try {
-            return SigningKey.ofText(Files.readString(path));
-        } catch (IOException e) {
-            throw unusable(path, "" + e);
-        } catch (IllegalArgumentException e) {
-            throw unusable(path, "" + e.getMessage());
-        }
+        return open(session, password::unlock);
     }
 
-    private static StateMeshException unusable(Path path, String problem) {
-        return new StateMeshException(
-                ChainErrors.NO_KEY, "There is no key in '" + path + "'.", List.of(problem), List.of("--key FILE"));
+    Address address(Session session) {
+        return open(session, password::address);
+    }
+
+    private <T> T open(Session session, BiFunction<Session, Path, T> reader) {
+        if (file == null && session.context().data().isEmpty()) {
+            throw new StateMeshException(
+                    ChainErrors.NO_KEY,
+                    "No key was given.",
+                    List.of(),
+                    List.of("--key FILE", "create one: statemesh chain keys new FILE"));
+        }
+        try {
+            return reader.apply(
+                    session, file == null ? session.context().zoneFolder().resolve(FILE) : file);
+        } catch (StateMeshException e) {
+            throw e.code().equals(ChainClientErrors.BAD_KEY)
+                    ? new StateMeshException(
+                            ChainErrors.NO_KEY,
+                            e.sentence(),
+                            e.evidence(),
+                            e.next().isEmpty() ? List.of("--key FILE") : e.next(),
+                            e)
+                    : e;
+        }
     }
 }

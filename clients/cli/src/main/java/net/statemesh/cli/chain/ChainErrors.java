@@ -16,17 +16,24 @@ public final class ChainErrors {
     public static final ErrorCode REFUSED = ChainClientErrors.REFUSED;
     /** An address, an amount, a hash or a number of a block is malformed. */
     public static final ErrorCode BAD_VALUE = ChainClientErrors.BAD_VALUE;
-    /** There is no such block or transaction. */
+    /** There is no such block, transaction or admitted node. */
     public static final ErrorCode NOT_FOUND = new ErrorCode("SM-CHAIN-008", ErrorKind.USER);
     /** A transaction is in no block after the time given. */
     public static final ErrorCode NOT_IN_TIME = ChainClientErrors.NOT_IN_TIME;
     /** No key to sign with. */
     public static final ErrorCode NO_KEY = new ErrorCode("SM-CHAIN-010", ErrorKind.USER);
+    /** The password of a keystore is missing, too short, or was not repeated correctly. */
+    public static final ErrorCode BAD_PASSWORD = new ErrorCode("SM-CHAIN-081", ErrorKind.USER);
 
     /** No tower stands for that node. */
     public static final ErrorCode NO_TOWER = new ErrorCode("SM-TOWER-002", ErrorKind.USER);
 
     private ChainErrors() {}
+
+    static StateMeshException badValue(String field, String value, String accepted) {
+        return new StateMeshException(
+                BAD_VALUE, field + " '" + value + "' is not accepted.", List.of("accepted: " + accepted), List.of());
+    }
 
     static StateMeshException noElections(String zone) {
         return new StateMeshException(

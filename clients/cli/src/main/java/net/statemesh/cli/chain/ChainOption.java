@@ -10,6 +10,7 @@ import java.util.List;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.Session;
 import net.statemesh.client.ChainClient;
+import net.statemesh.client.TowerRegistry;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -36,7 +37,25 @@ final class ChainOption {
             return chosen;
         }
         String variable = session.environment().variables().getOrDefault(VARIABLE, "");
-        return variable.isEmpty() ? ofZone(session.context().zoneFolder()) : variable;
+        if (!variable.isEmpty()) {
+            return variable;
+        }
+        if (session.context().isLoggedIn() || TowerOptions.isOperatorMachine(session)) {
+            TowerOptions.Place place = TowerOptions.usual(session);
+            if (!place.rpc().isEmpty()) {
+                return place.read(new TowerRegistry(place.rpc()), "--rpc URL")
+                        .node()
+                        .url();
+            }
+            if (session.context().data().isEmpty()) {
+                throw new StateMeshException(
+                        ChainErrors.NO_CHAIN,
+                        "The zone " + place.zone() + " does not publish the address of a chain.",
+                        List.of(),
+                        List.of("--rpc URL"));
+            }
+        }
+        return ofZone(session.context().zoneFolder());
     }
 
     private static String ofZone(Path folder) {

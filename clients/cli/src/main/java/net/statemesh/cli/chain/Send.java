@@ -3,20 +3,14 @@ package net.statemesh.cli.chain;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.math.BigInteger;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.Callable;
-import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.output.OutputOption;
 import net.statemesh.client.Amounts;
 import net.statemesh.client.ChainClient;
 import net.statemesh.evm.crypto.SigningKey;
-import net.statemesh.evm.transaction.TransactionDraft;
 import net.statemesh.evm.type.Address;
 import net.statemesh.evm.type.Bytes;
-import net.statemesh.evm.type.Word;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -62,32 +56,11 @@ final class Send implements Callable<Integer> {
         BigInteger wei = Amounts.parse(amount);
         Address recipient = Address.ofHex(ShowAccount.checked(to));
         if (!input.matches("0x([0-9a-fA-F]{2})*")) {
-            throw new StateMeshException(
-                    ChainErrors.BAD_VALUE,
-                    "--input '" + input + "' is not accepted.",
-                    List.of("accepted: 0x and an even number of hexadecimal digits"),
-                    List.of());
+            throw ChainErrors.badValue("--input", input, "0x and an even number of hexadecimal digits");
         }
         SigningKey signer = key.read(session);
         ChainClient client = chain.client(session);
-        String from = signer.address().toString();
-        BigInteger gas = client.number(
-                "eth_estimateGas",
-                Map.of("from", from, "to", recipient.toString(), "value", "0x" + wei.toString(16), "input", input));
-        BigInteger price = client.number("eth_gasPrice");
-        Bytes signed = new TransactionDraft(
-                        client.number("eth_chainId").longValue(),
-                        client.number("eth_getTransactionCount", from, "pending")
-                                .longValue(),
-                        Word.ZERO,
-                        Word.of(price.shiftLeft(1)), // it may rise until the next block; only the price then is paid
-                        gas.longValue(),
-                        Optional.of(recipient),
-                        Word.of(wei),
-                        Bytes.ofHex(input))
-                .sign(signer);
-        String hash = client.call("eth_sendRawTransaction", signed.toString()).asText();
-        session.console().progress("sent " + hash);
+        String hash = new Sender(session, client, signer).submit(recipient, wei, Bytes.ofHex(input), 0);
         return finish(client, hash);
     }
 

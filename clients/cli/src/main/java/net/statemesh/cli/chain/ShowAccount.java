@@ -13,6 +13,7 @@ import net.statemesh.cli.output.Facts;
 import net.statemesh.cli.output.OutputOption;
 import net.statemesh.client.Amounts;
 import net.statemesh.client.ChainClient;
+import net.statemesh.evm.type.Address;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -45,7 +46,7 @@ final class ShowAccount implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        String chosen = address == null ? key.read(session).address().toString() : checked(address);
+        String chosen = address == null ? key.address(session).toString() : checked(address);
         ChainClient client = chain.client(session);
         BigInteger wei = client.number("eth_getBalance", chosen, "latest");
         BigInteger nonce = client.number("eth_getTransactionCount", chosen, "latest");
@@ -65,6 +66,10 @@ final class ShowAccount implements Callable<Integer> {
             facts.say("Contract", codeBytes + " bytes of code");
         }
         return 0;
+    }
+
+    static Address parse(String address) {
+        return Address.ofHex(checked(address));
     }
 
     static String checked(String address) {

@@ -39,7 +39,7 @@ final class Status implements Callable<Integer> {
         status.properties().forEach(field -> document.set(field.getKey(), field.getValue()));
         if (output.format().isDocument()) {
             session.console().result(Documents.text(document, output.format()));
-            return 0;
+            return status.path("halted").asBoolean() ? 2 : 0;
         }
         Instant now = Instant.now();
         Facts facts = new Facts(session.console());
@@ -48,6 +48,9 @@ final class Status implements Callable<Integer> {
                 status.path("network").asText() + " · chain id "
                         + status.path("chainId").asLong());
         facts.say("RPC", client.url());
+        if (status.hasNonNull("protocolVersion")) {
+            facts.say("Protocol", protocol(status));
+        }
         facts.say(
                 "Block",
                 status.path("block").asLong() + " · "
@@ -80,9 +83,20 @@ final class Status implements Callable<Integer> {
         if (status.hasNonNull("disagreement")) {
             facts.say("Refused", status.get("disagreement").asText());
         }
+        if (status.hasNonNull("warning")) {
+            facts.say("Warning", status.get("warning").asText());
+        }
         if (status.hasNonNull("trouble")) {
             facts.say("Trouble", status.get("trouble").asText());
         }
         return status.hasNonNull("trouble") ? 2 : 0;
+    }
+
+    private static String protocol(JsonNode status) {
+        return "version " + status.path("protocolVersion").asText() + " · this node supports "
+                + status.path("supportedProtocolVersion").asText()
+                + (status.hasNonNull("upgradeSupportPercent")
+                        ? " · " + status.get("upgradeSupportPercent").asText() + "% of the stake signals an upgrade"
+                        : "");
     }
 }

@@ -21,7 +21,7 @@ public final class TowerEarnings extends TowerVerb {
     @Override
     ObjectNode document(TowerView view) {
         Tower tower = view.tower();
-        return JsonNodeFactory.instance
+        ObjectNode document = JsonNodeFactory.instance
                 .objectNode()
                 .put("node", tower.node())
                 .put("operator", tower.operator().toString())
@@ -30,6 +30,7 @@ public final class TowerEarnings extends TowerVerb {
                 .put("perProofWei", perProofWei(view).toString())
                 .put("perDayWei", perDayWei(view).toString())
                 .put("balanceWei", view.chain().balanceWei(tower.operator()).toString());
+        return view.withHolding(document);
     }
 
     @Override
@@ -42,6 +43,7 @@ public final class TowerEarnings extends TowerVerb {
                         + " proofs, before gas; paid with each proof");
         facts.say("Rate", Amounts.text(perProofWei(view)) + " a proof · " + Amounts.text(perDayWei(view)) + " a day");
         facts.say("Balance", Amounts.text(view.chain().balanceWei(tower.operator())) + " of " + tower.operator());
+        view.sayHolding(facts);
     }
 
     private static BigInteger perProofWei(TowerView view) {

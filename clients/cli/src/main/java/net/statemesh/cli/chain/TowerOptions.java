@@ -44,6 +44,11 @@ final class TowerOptions {
             String zone, List<String> rpc, Optional<Address> operator, boolean lacksElections, boolean isPublished) {
         /** Reads the chain's newest state. */
         ChainState read(TowerRegistry registry) {
+            return read(registry, "--zone " + zone + " --rpc URL");
+        }
+
+        /** {@code options} are those with which the command takes another address. */
+        ChainState read(TowerRegistry registry, String options) {
             try {
                 return registry.now();
             } catch (StateMeshException e) {
@@ -54,8 +59,7 @@ final class TowerOptions {
                         ChainErrors.NO_CHAIN,
                         "The chain of the zone " + zone + " cannot be reached from this machine.",
                         List.of("the zone's settings give its address as " + String.join(", ", rpc), e.sentence()),
-                        List.of("ask the zone's administrator for a reachable address, and pass --zone " + zone
-                                + " --rpc URL"),
+                        List.of("ask the zone's administrator for a reachable address, and pass " + options),
                         e);
             }
         }
@@ -65,7 +69,7 @@ final class TowerOptions {
         if (zone != null && rpc != null) {
             return new Place(zone, List.of(rpc), Optional.empty(), false, false);
         }
-        Place usual = session.context().data().isEmpty() && Files.exists(MEMBERSHIP) ? joined() : current(session);
+        Place usual = usual(session);
         if (rpc == null && usual.rpc.isEmpty()) {
             if (session.context().isLoggedIn()) {
                 throw ChainErrors.noElections(usual.zone);
@@ -84,6 +88,15 @@ final class TowerOptions {
                 usual.operator.filter(_ -> zone == null),
                 usual.lacksElections && (zone == null || zone.equals(usual.zone)),
                 usual.isPublished && rpc == null);
+    }
+
+    static boolean isOperatorMachine(Session session) {
+        return session.context().data().isEmpty() && Files.exists(MEMBERSHIP);
+    }
+
+    /** The zone that is meant when no option names one. */
+    static Place usual(Session session) {
+        return isOperatorMachine(session) ? joined() : current(session);
     }
 
     private static Place joined() {

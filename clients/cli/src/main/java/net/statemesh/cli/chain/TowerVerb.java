@@ -76,12 +76,7 @@ abstract class TowerVerb implements Callable<Integer> {
 
     private static TowerView find(String word, TowerOptions.Place place, ChainState chain) {
         if (word.matches("0x[0-9a-fA-F]{40}")) {
-            return TowerView.of(Address.ofHex(word), chain)
-                    .orElseThrow(() -> new StateMeshException(
-                            ChainErrors.NO_TOWER,
-                            "The account " + word + " has no tower.",
-                            List.of("it has not registered yet, or has left"),
-                            List.of("statemesh node join ZONE")));
+            return TowerView.require(Address.ofHex(word), chain);
         }
         String zone = place.zone();
         List<TowerView> all = TowerView.in(zone, chain);

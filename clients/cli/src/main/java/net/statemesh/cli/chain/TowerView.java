@@ -9,12 +9,17 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import net.statemesh.api.ApiWord;
+import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.output.Ages;
+import net.statemesh.cli.output.Facts;
+import net.statemesh.client.Amounts;
 import net.statemesh.client.ChainState;
 import net.statemesh.client.Standing;
 import net.statemesh.client.ZoneElection;
 import net.statemesh.contracts.Tower;
+import net.statemesh.contracts.TowerViews;
 import net.statemesh.evm.type.Address;
+import net.statemesh.evm.type.Word;
 
 /** What people see of a tower. */
 record TowerView(Tower tower, ZoneElection zone, ChainState chain) {
@@ -28,11 +33,40 @@ record TowerView(Tower tower, ZoneElection zone, ChainState chain) {
     }
 
     /** That of an operator, also when it rests. */
-    static Optional<TowerView> of(Address operator, ChainState chain) {
+    static TowerView require(Address operator, ChainState chain) {
         return chain.towers()
                 .towerOf(operator)
                 .filter(Tower::stands)
-                .map(tower -> new TowerView(tower, ZoneElection.of(chain.towers(), tower.zone()), chain));
+                .map(tower -> new TowerView(tower, ZoneElection.of(chain.towers(), tower.zone()), chain))
+                .orElseThrow(() -> new StateMeshException(
+                        ChainErrors.NO_TOWER,
+                        "The account " + operator + " has no tower.",
+                        List.of("it has not registered yet, or has left"),
+                        List.of("statemesh node join ZONE")));
+    }
+
+    /** Empty on a chain that has not been upgraded. */
+    Optional<TowerViews.Holding> holding() {
+        return chain.hasRegistry() ? Optional.of(chain.towers().holdingOf(tower.operator())) : Optional.empty();
+    }
+
+    ObjectNode withHolding(ObjectNode document) {
+        holding()
+                .ifPresent(holding -> document.put("owner", holding.owner().toString())
+                        .put("bondWei", holding.bondWei().toBigInteger().toString()));
+        return document;
+    }
+
+    void sayHolding(Facts facts) {
+        Word full = zone.rules().minBalanceWei();
+        holding()
+                .ifPresent(holding -> facts.say(
+                        "Owner",
+                        holding.owner() + " · bond "
+                                + Amounts.text(holding.bondWei().toBigInteger())
+                                + (holding.bondWei().equals(full)
+                                        ? ""
+                                        : "; rewards go into it until it is " + Amounts.text(full.toBigInteger()))));
     }
 
     static String noneIn(String zone) {

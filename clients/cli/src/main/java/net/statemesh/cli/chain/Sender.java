@@ -1,0 +1,82 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.cli.chain;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.math.BigInteger;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import net.statemesh.api.error.StateMeshException;
+import net.statemesh.cli.Session;
+import net.statemesh.client.ChainClient;
+import net.statemesh.client.ChainState;
+import net.statemesh.contracts.SystemContract;
+import net.statemesh.evm.crypto.SigningKey;
+import net.statemesh.evm.transaction.TransactionDraft;
+import net.statemesh.evm.type.Address;
+import net.statemesh.evm.type.Bytes;
+import net.statemesh.evm.type.Word;
+
+/** Signs and sends the transactions of one account. A call that would fail is refused by the estimate, before it costs gas. */
+record Sender(Session session, ChainClient client, SigningKey signer) {
+    /** The end of an epoch may come between the estimate and the block, and make a call write more. Unused gas costs nothing. */
+    private static final long SYSTEM_CONTRACT_MARGIN_GAS = 150_000;
+
+    Address address() {
+        return signer.address();
+    }
+
+    /** Returns the hash of the transaction, without waiting for it. */
+    String submit(Address recipient, BigInteger wei, Bytes input, long marginGas) {
+        String from = signer.address().toString();
+        BigInteger gas = client.number(
+                "eth_estimateGas",
+                Map.of(
+                        "from",
+                        from,
+                        "to",
+                        recipient.toString(),
+                        "value",
+                        "0x" + wei.toString(16),
+                        "input",
+                        input.toString()));
+        BigInteger price = client.number("eth_gasPrice");
+        Bytes signed = new TransactionDraft(
+                        client.number("eth_chainId").longValue(),
+                        client.number("eth_getTransactionCount", from, "pending")
+                                .longValue(),
+                        Word.ZERO,
+                        Word.of(price.shiftLeft(1)), // it may rise until the next block; only the price then is paid
+                        gas.longValue() + marginGas,
+                        Optional.of(recipient),
+                        Word.of(wei),
+                        input)
+                .sign(signer);
+        String hash = client.call("eth_sendRawTransaction", signed.toString()).asText();
+        session.console().progress("sent " + hash);
+        return hash;
+    }
+
+    ObjectNode call(SystemContract contract, Bytes input) {
+        return call(contract, BigInteger.ZERO, input);
+    }
+
+    /** Waits until the call has succeeded, and returns a result document that names the transaction. */
+    ObjectNode call(SystemContract contract, BigInteger wei, Bytes input) {
+        String hash = submit(contract.address(), wei, input, SYSTEM_CONTRACT_MARGIN_GAS);
+        if (!client.awaitReceipt(hash).path("status").asText().equals("0x1")) {
+            throw new StateMeshException(
+                    ChainErrors.REFUSED,
+                    "The transaction failed, because the chain's state changed after it was checked.",
+                    List.of(hash),
+                    List.of("run the command again"));
+        }
+        return JsonNodeFactory.instance.objectNode().put("transaction", hash);
+    }
+
+    /** The latest state, which includes the calls so far. */
+    ChainState state() {
+        return ChainState.at(client);
+    }
+}
