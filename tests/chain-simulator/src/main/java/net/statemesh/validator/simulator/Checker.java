@@ -29,7 +29,9 @@ final class Checker {
             violated("machine " + host + " appended block " + number + " behind " + (expected - 1));
         } else if (number == agreed.size()) {
             agreed.add(block.hash());
-            transactions += block.transactions().size();
+            transactions += (int) block.transactions().stream()
+                    .filter(each -> !each.isSystem())
+                    .count();
         } else if (!agreed.get((int) number).equals(block.hash())) {
             violated("machine " + host + " has another block " + number + " than the first machine that had one");
         }
@@ -49,6 +51,11 @@ final class Checker {
             violated("machine " + host + " came back with another block " + head);
         }
         heads.put(host, head);
+    }
+
+    /** An operator has replaced the machine's store with an older one. */
+    void restored(int host) {
+        heads.remove(host);
     }
 
     void violated(String what) {

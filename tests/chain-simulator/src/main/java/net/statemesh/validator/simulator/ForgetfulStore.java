@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import net.statemesh.ledger.store.InMemoryStore;
 import net.statemesh.ledger.store.KeyValueStore;
+import net.statemesh.ledger.store.KeyValueStore.Durability;
 import net.statemesh.ledger.store.Pinned;
 import net.statemesh.ledger.store.Table;
 import net.statemesh.ledger.store.Writes;
@@ -21,7 +22,7 @@ final class ForgetfulStore implements KeyValueStore {
     }
 
     private InMemoryStore now;
-    private final InMemoryStore durable;
+    private InMemoryStore durable;
     private final List<Writes> atRisk = new ArrayList<>();
     private int writesToLive = Integer.MAX_VALUE;
     private boolean isLastWriteDone;
@@ -35,6 +36,16 @@ final class ForgetfulStore implements KeyValueStore {
     void dieAt(int write, boolean isDone) {
         writesToLive = write;
         isLastWriteDone = isDone;
+    }
+
+    InMemoryStore backup() {
+        return now.copy();
+    }
+
+    void restore(InMemoryStore backup) {
+        atRisk.clear();
+        durable = backup.copy();
+        now = backup.copy();
     }
 
     void liveOn() {

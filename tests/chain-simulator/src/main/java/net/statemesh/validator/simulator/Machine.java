@@ -8,6 +8,7 @@ import net.statemesh.evm.precompile.Precompiles;
 import net.statemesh.evm.state.Account;
 import net.statemesh.evm.type.Address;
 import net.statemesh.ledger.WrongChainException;
+import net.statemesh.ledger.block.SignedTransaction;
 import net.statemesh.ledger.execution.Engine;
 import net.statemesh.ledger.execution.ExecutedBlock;
 import net.statemesh.ledger.state.StoredWorld;
@@ -18,6 +19,9 @@ import net.statemesh.validator.core.Message;
 import net.statemesh.validator.core.Network;
 import net.statemesh.validator.core.Outbox;
 import net.statemesh.validator.core.Pace;
+import net.statemesh.validator.core.Participation;
+import net.statemesh.validator.core.Protocol;
+import net.statemesh.validator.core.SigningLog;
 import net.statemesh.validator.event.EventCodec;
 import net.statemesh.validator.event.MalformedEventException;
 import net.statemesh.validator.event.SignedEvent;
@@ -43,6 +47,12 @@ final class Machine {
     /** Whether another machine signs with the same key. */
     final boolean isTwin;
 
+    /** The newest protocol version of the installed release, from the next start on. */
+    int release = Protocol.LATEST;
+
+    long clockErrorMillis;
+
+    private final SigningLog log;
     private final Network network;
     private final ForgetfulStore store;
     private final Outbox outbox;
@@ -65,6 +75,7 @@ final class Machine {
         this.store = store;
         this.outbox = outbox;
         this.checker = checker;
+        log = isTwin ? SigningLog.NONE : new WatchedLog(CODEC, checker::violated);
         pool = pool();
     }
 
@@ -106,9 +117,8 @@ final class Machine {
                 core = new ChainCore(
                         new ChainCore.Surroundings(store, engine, CODEC, pool, outbox, listener, housekeeping()),
                         network,
-                        signer,
-                        PACE,
-                        nowMillis);
+                        new Participation(signer, log, PACE, true, release),
+                        nowMillis + clockErrorMillis);
             } catch (WrongChainException e) {
                 throw new IllegalStateException("the genesis differs from start to start", e);
             }
@@ -131,14 +141,14 @@ final class Machine {
     void tick(long nowMillis) {
         ChainCore running = core;
         if (running != null) {
-            guarded(() -> running.tick(nowMillis));
+            guarded(() -> running.tick(nowMillis + clockErrorMillis));
         }
     }
 
     void receive(long peer, Message message, long nowMillis) {
         ChainCore running = core;
         if (running != null) {
-            guarded(() -> running.receive(peer, asRead(message), nowMillis));
+            guarded(() -> running.receive(peer, asRead(message), nowMillis + clockErrorMillis));
         }
     }
 
@@ -185,11 +195,11 @@ final class Machine {
     }
 
     /** A client's next payment, or the same one again. */
-    void submit(int client, int nonce, long nowMillis) {
+    void submit(SignedTransaction transaction, long nowMillis) {
         ChainCore running = core;
         if (running != null) {
             try {
-                running.submit(Payments.of(client, nonce), nowMillis);
+                running.submit(transaction, nowMillis + clockErrorMillis);
             } catch (RefusedTransactionException e) {
                 // it is known already, or done
             }
@@ -204,6 +214,11 @@ final class Machine {
     int epoch() {
         ChainCore running = core;
         return running == null ? 0 : running.epoch().number();
+    }
+
+    int protocolVersion() {
+        ChainCore running = core;
+        return running == null ? 0 : running.epoch().protocolVersion();
     }
 
     String trouble() {

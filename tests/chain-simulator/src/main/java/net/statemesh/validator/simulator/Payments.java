@@ -1,12 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.validator.simulator;
 
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import net.statemesh.contracts.SystemContracts;
+import net.statemesh.evm.crypto.Keccak256;
 import net.statemesh.evm.crypto.SignatureRecovery;
 import net.statemesh.evm.crypto.SigningKey;
 import net.statemesh.evm.transaction.InvalidTransactionException;
@@ -16,12 +19,13 @@ import net.statemesh.evm.type.Address;
 import net.statemesh.evm.type.Bytes;
 import net.statemesh.evm.type.Word;
 import net.statemesh.ledger.block.SignedTransaction;
+import net.statemesh.ledger.store.Keys;
 import net.statemesh.validator.genesis.DevNetwork;
 
 /** Payments that clients make in every world, signed once for all. */
 final class Payments {
     static final int CLIENTS = 4;
-    static final int EACH = 60;
+    static final int EACH = 100;
     static final SenderChecks CHECKS = new SenderChecks(DevNetwork.CHAIN_ID, false, SignatureRecovery.fastest());
 
     private static final Word MAX_FEE = Word.of(50_000_000_000L);
@@ -41,6 +45,26 @@ final class Payments {
     private static final Map<Bytes, SignedTransaction> BY_BYTES = ALL.stream()
             .flatMap(List::stream)
             .collect(Collectors.toMap(SignedTransaction::encoded, Function.identity()));
+
+    static final SigningKey ABSENT_SIGNER = SigningKey.of(Word.of(600));
+
+    /** Stakes more than all founders together, for a signer whose node never runs. */
+    static final SignedTransaction ABSENT_STAKE = signed(
+            ABSENT_SIGNER,
+            new TransactionDraft(
+                    DevNetwork.CHAIN_ID,
+                    0,
+                    Word.ZERO,
+                    MAX_FEE,
+                    300_000,
+                    Optional.of(SystemContracts.STAKING.address()),
+                    DevNetwork.coins(1_000),
+                    Bytes.wrap(Keys.join(
+                            Arrays.copyOf(
+                                    Keccak256.hash(Keys.of("createValidator(address)"))
+                                            .toBytes(),
+                                    4),
+                            ABSENT_SIGNER.address().toWord().toBytes()))));
 
     private Payments() {}
 
@@ -63,6 +87,10 @@ final class Payments {
                 Optional.of(new Address(0, 0, 0xbeef)),
                 Word.ONE,
                 Bytes.EMPTY);
+        return signed(key, draft);
+    }
+
+    private static SignedTransaction signed(SigningKey key, TransactionDraft draft) {
         try {
             return SignedTransaction.read(draft.sign(key), CHECKS);
         } catch (InvalidTransactionException e) {

@@ -24,6 +24,7 @@ import net.statemesh.simulator.Randomness;
 import net.statemesh.simulator.Weather;
 import net.statemesh.validator.core.ChainRules;
 import net.statemesh.validator.core.Network;
+import net.statemesh.validator.core.Protocol;
 import net.statemesh.validator.genesis.DevNetwork;
 import net.statemesh.validator.genesis.NetworkDescription;
 
@@ -45,8 +46,10 @@ public final class World {
             Word.of(1_000_000_000),
             DevNetwork.coins(1));
 
-    /** What a chain begins with, by number of validators: the same in every world. */
-    private static final Map<Integer, Beginning> BEGINNINGS = new ConcurrentHashMap<>();
+    /** What a chain begins with, by its shape: the same in every world. */
+    private static final Map<Shape, Beginning> BEGINNINGS = new ConcurrentHashMap<>();
+
+    private record Shape(int validators, int protocolVersion) {}
 
     private record Beginning(Network network, InMemoryStore store) {}
 
@@ -66,6 +69,7 @@ public final class World {
     private final Set<Integer> awaited = new HashSet<>();
 
     private final Checker checker;
+    private final Operators operators;
     private final int validators;
     private int deaths;
     private int cuts;
@@ -78,7 +82,8 @@ public final class World {
         clients = randomness.of("clients");
         validators = shape.nextInt(MIN_VALIDATORS, MAX_VALIDATORS + 1);
         wires = new net.statemesh.simulator.Network(agenda, randomness.of("wires"), turbulent(shape));
-        Beginning beginning = BEGINNINGS.computeIfAbsent(validators, World::begin);
+        Beginning beginning = BEGINNINGS.computeIfAbsent(
+                new Shape(validators, shape.nextInt(3) == 0 ? Protocol.V2 : Protocol.V1), World::begin);
         checker = new Checker(Ledger.hash(beginning.store, 0));
         int twins = shape.nextInt(0, (validators - 1) / 3 + 1);
         for (int i = 0; i < validators + twins; i++) {
@@ -94,6 +99,8 @@ public final class World {
                             host, (int) peer, () -> machines.get((int) peer).receive(host, message, now())),
                     checker));
         }
+        operators = new Operators(
+                randomness.of("operators"), machines, checker, beginning.store, machine -> end(machine, false));
     }
 
     private static Weather turbulent(SplittableRandom random) {
@@ -107,21 +114,23 @@ public final class World {
         return new Address(0, 0, 0xa000 + validator);
     }
 
-    private static Beginning begin(int validators) {
+    private static Beginning begin(Shape shape) {
         Map<Address, Word> balances = Payments.KEYS.stream()
                 .map(SigningKey::address)
                 .collect(java.util.stream.Collectors.toMap(Function.identity(), any -> DevNetwork.coins(100)));
+        balances.put(Payments.ABSENT_SIGNER.address(), DevNetwork.coins(2_000));
         Network network = new NetworkDescription(
                         "simulated",
                         DevNetwork.CHAIN_ID,
                         START_MILLIS / 1000,
                         RULES,
                         new StakingCalls.Settings(Address.ZERO, DevNetwork.coins(1), 100, 15, 2_000, 1_000, 300),
-                        IntStream.range(0, validators)
+                        IntStream.range(0, shape.validators)
                                 .mapToObj(i -> new Founder(address(i), address(i), DevNetwork.coins(100)))
                                 .toList(),
                         balances,
                         null)
+                .startingAt(shape.protocolVersion)
                 .network();
         InMemoryStore store = new InMemoryStore();
         Engine engine = new Engine(
@@ -166,7 +175,9 @@ public final class World {
                 violation == null ? "" : violation,
                 validators + " validators, " + (machines.size() - validators) + " twins, " + checker.blocks()
                         + " blocks, " + checker.transactions() + " payments, epoch "
-                        + machines.getLast().epoch() + ", " + deaths + " deaths, " + cuts + " cuts",
+                        + machines.getLast().epoch() + ", " + deaths + " deaths, " + cuts + " cuts"
+                        + operators.summary() + ", protocol version "
+                        + machines.getLast().protocolVersion(),
                 agenda.fingerprint() ^ checker.blocks());
     }
 
@@ -210,7 +221,7 @@ public final class World {
         long nonce = machine.nonce(client) + clients.nextInt(3);
         if (nonce < Payments.EACH) {
             for (long each = machine.nonce(client); each <= nonce; each++) {
-                machine.submit(client, (int) each, now());
+                machine.submit(Payments.of(client, (int) each), now());
             }
         }
         agenda.in(PAYMENT_MILLIS, this::pay);
@@ -221,13 +232,14 @@ public final class World {
             return;
         }
         Machine victim = machines.get(faults.nextInt(machines.size()));
-        switch (faults.nextInt(4)) {
+        switch (faults.nextInt(7)) {
             case 0 -> end(victim, false);
             case 1 -> end(victim, true);
             case 2 -> {
                 cuts++;
                 wires.setSide(victim.host, faults.nextInt(2));
             }
+            case 3, 4, 5 -> operators.act(now());
             default -> victim.store().dieAt(faults.nextInt(1, 40), faults.nextBoolean());
         }
         agenda.in(faults.nextInt(100, 900), this::fault);
@@ -255,6 +267,7 @@ public final class World {
 
     private void heal() {
         isCalm = true;
+        operators.repair();
         wires.repair();
         wires.setWeather(Weather.delays(1, 10));
         for (Machine machine : machines) {

@@ -3,6 +3,7 @@ package net.statemesh.validator.simulator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import net.statemesh.simulator.Seeds;
 import org.junit.jupiter.api.Tag;
@@ -29,5 +30,15 @@ class WorldTest {
         for (long seed = 1; seed <= 5; seed++) {
             assertThat(World.run(seed)).isEqualTo(World.run(seed));
         }
+    }
+
+    @Test
+    void seedsCoverTheMistakesOfOperators() {
+        String summaries = LongStream.rangeClosed(1, 5)
+                .mapToObj(seed -> World.run(seed).summary())
+                .collect(Collectors.joining());
+
+        assertThat(summaries)
+                .contains("restored backups", "empty stores", "absent signers", "wrong clocks", "late upgrades");
     }
 }
