@@ -12,6 +12,8 @@ import net.statemesh.cli.CommandEntry;
 import net.statemesh.cli.Commands;
 import net.statemesh.cli.Environment;
 import net.statemesh.cli.output.ErrorPage;
+import net.statemesh.launcher.command.ChainGenesisCommand;
+import net.statemesh.launcher.command.ChainRecoverCommand;
 import net.statemesh.launcher.command.ChainRollbackCommand;
 import net.statemesh.launcher.command.ComponentLogsCommand;
 import net.statemesh.launcher.command.DevNodeIsolate;
@@ -107,6 +109,10 @@ public final class Main {
                 CommandEntry.group(
                         "chain",
                         "",
+                        CommandEntry.leaf(
+                                "genesis", "Create or check the file of a new network.", ChainGenesisCommand::new),
+                        CommandEntry.leaf(
+                                "recover", "Continue a chain that has lost its quorum.", ChainRecoverCommand::new),
                         CommandEntry.leaf(
                                 "rollback",
                                 "Roll a stopped chain node back to the start of an epoch.",
