@@ -24,6 +24,7 @@ contract FindingsTest is StakingFixture {
     function testStakeWhoseDelayIsOverIsFree() public {
         delegate(carl, 1, 100 ether);
         uint256 request = undelegate(carl, 1, 100 ether);
+        settle();
         vm.warp(block.timestamp + DELAY);
         sealWithCulprit(1);
         equal("paid", withdrawn(carl, request), 100 ether);
@@ -45,7 +46,7 @@ contract FindingsTest is StakingFixture {
         vm.prank(bob);
         staking.undelegate(2, 1 ether);
         undelegate(bob, 2, 1000 ether);
-        seal(0);
+        settle();
         equal("elected", isElected(2) ? 1 : 0, 0);
         undelegate(carl, 2, 15_000 ether);
     }
@@ -56,7 +57,7 @@ contract FindingsTest is StakingFixture {
         seal(4 ether);
         near("the others", rewardsOf(ann, 1), 3 ether);
         equal("who left", rewardsOf(bob, 2), 0);
-        seal(0);
+        settle();
         near("its part comes later", rewardsOf(ann, 1), 4 ether);
     }
 
@@ -77,11 +78,11 @@ contract FindingsTest is StakingFixture {
     function testNothingIsEarnedWhileTheOwnerIsAway() public {
         delegate(carl, 2, 1000 ether);
         undelegate(bob, 2, 1000 ether);
-        seal(0);
+        settle();
         seal(10 ether);
         equal("away", rewardsOf(carl, 2), 0);
         delegate(bob, 2, 1000 ether);
-        seal(0);
+        settle();
         seal(10 ether);
         near("back", rewardsOf(carl, 2), 2 ether);
     }
@@ -102,9 +103,7 @@ contract FindingsTest is StakingFixture {
         uint256 request = undelegate(ann, 1, 1 ether);
         Settings memory next = rules();
         next.withdrawalDelaySeconds = 60 days;
-        vm.prank(governor);
-        staking.changeSettings(next);
-        vm.warp(block.timestamp + DELAY);
+        govern(next);
         equal("paid", withdrawn(ann, request), 1 ether);
     }
 
@@ -125,21 +124,19 @@ contract FindingsTest is StakingFixture {
     function testWhoSignedTwiceStaysOutWhateverItsKey() public {
         sealWithCulprit(2);
         vm.expectRevert(abi.encodeWithSelector(Stakes.ValidatorEnded.selector, 2));
-        vm.prank(bob);
-        staking.changeSigner(2, address(0x99));
+        changeSigner(bob, 2, 0x99);
         vm.deal(bob, 2000 ether);
         vm.expectRevert(abi.encodeWithSelector(Stakes.ValidatorEnded.selector, 2));
         vm.prank(bob);
         staking.delegate{value: 1000 ether}(2);
-        vm.expectRevert(abi.encodeWithSelector(Stakes.SignerTaken.selector, address(0x52), 2));
+        vm.expectRevert(abi.encodeWithSelector(Stakes.SignerTaken.selector, vm.addr(0x52), 2));
         vm.prank(bob);
-        staking.createValidator{value: 1000 ether}(address(0x52));
+        staking.createValidator{value: 1000 ether}(vm.addr(0x52));
     }
 
     /// @notice bnb-chain/bsc-genesis-contract pull 664: after a change of keys the old key's offence did not end the validator.
     function testAnOffenceOfTheOldKeyEndsTheValidator() public {
-        vm.prank(bob);
-        staking.changeSigner(2, address(0x99));
+        changeSigner(bob, 2, 0x99);
         seal(0);
         sealWithCulprit(2);
         equal("elected", isElected(2) ? 1 : 0, 0);
@@ -156,7 +153,7 @@ contract FindingsTest is StakingFixture {
         uint256 request = undelegate(bob, 2, 1000 ether);
         vm.warp(block.timestamp + DELAY);
         equal("paid", withdrawn(bob, request), 900 ether);
-        equal("the next validator is not born ended", create(carl, address(0x53), 100 ether), 3);
+        equal("the next validator is not born ended", create(carl, 0x53, 100 ether), 3);
     }
 
     /// @notice sherlock-audit/2023-06-tokemak-judging issue 168: rewards too small for the stake were rounded to nothing and lost.
@@ -185,16 +182,12 @@ contract FindingsTest is StakingFixture {
 
     /// @notice PufferFinance/PufferPool issue 154: somebody else's key could be registered to keep its owner out. Nobody holds more than one that has never signed.
     function testNobodyUsesUpOthersKeys() public {
-        vm.prank(bob);
-        staking.changeSigner(2, address(0x53));
-        vm.prank(bob);
-        staking.changeSigner(2, address(0x54));
-        equal("id", create(carl, address(0x53), 100 ether), 3);
-        vm.expectRevert(abi.encodeWithSelector(Stakes.SignerTaken.selector, address(0x52), 2));
-        vm.prank(carl);
-        staking.changeSigner(3, address(0x52)); // it signs in this epoch
-        vm.prank(bob);
-        staking.changeSigner(2, address(0x52));
+        changeSigner(bob, 2, 0x53);
+        changeSigner(bob, 2, 0x54);
+        equal("id", create(carl, 0x53, 100 ether), 3);
+        vm.expectRevert(abi.encodeWithSelector(Stakes.SignerTaken.selector, vm.addr(0x52), 2));
+        changeSigner(carl, 3, 0x52); // it signs in this epoch
+        changeSigner(bob, 2, 0x52);
     }
 
     /// @notice A penalty rounded down is none for a single wei.
@@ -211,6 +204,7 @@ contract FindingsTest is StakingFixture {
         delegate(address(greedy), 1, 100 ether);
         uint256 request = undelegate(address(greedy), 1, 40 ether);
         vm.warp(block.timestamp + DELAY);
+        settle();
         greedy.start(request);
         equal("paid", address(greedy).balance, 40 ether);
         equal("refused", greedy.refusals(), 1);

@@ -39,7 +39,13 @@ contract MoneyTest is StakingFixture {
         bytes4[] selectors;
     }
 
-    function invariant_moneyAddsUpToTheWei() public view {
+    /// @dev forge runs a separate campaign for each invariant, so one function checks both.
+    function invariant_moneyAndWeightsAddUp() public view {
+        checkMoney();
+        checkWeights();
+    }
+
+    function checkMoney() private view {
         uint256 owed = staking.owedWei();
         uint256 counted = people.counted();
         atMost("owed of the balance", owed, address(staking).balance);
@@ -47,7 +53,7 @@ contract MoneyTest is StakingFixture {
         atMost("lost by rounding", owed - counted, 2 * people.changes());
     }
 
-    function invariant_weightsSuitTheConsensus() public view {
+    function checkWeights() private view {
         (uint32[] memory ids,, uint32[] memory weights) = staking.electedValidators();
         uint256 sum;
         for (uint256 i = 0; i < ids.length; i++) {
@@ -60,7 +66,7 @@ contract MoneyTest is StakingFixture {
 
     /// @dev After each run everybody can get everything.
     function afterInvariant() external {
-        people.takeEverything();
-        atMost("left to nobody", staking.owedWei(), 2 * people.changes());
+        uint256 successorsWei = people.takeEverything();
+        atMost("left to nobody", staking.owedWei() - successorsWei, 2 * people.changes());
     }
 }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 pragma solidity 0.8.37;
 
-import {Elected, Performance, Validator} from "../../main/solidity/StakingTypes.sol";
+import {Performance, Validator} from "../../main/solidity/StakingTypes.sol";
 import {StakingFixture} from "./StakingFixture.sol";
 
 /// @notice What people and the node may do, for forge to call in any order with any numbers. Each call is one that must succeed.
@@ -16,7 +16,7 @@ contract People is StakingFixture {
 
     function createValidator(uint256 who, uint256 amount) external {
         if (staking.validatorCount() == MAX_CREATED) return;
-        create(account(who), address(uint160(0x1000 + staking.validatorCount())), between(amount, 100 ether, 9000 ether));
+        create(account(who), 0x1000 + staking.validatorCount(), between(amount, 100 ether, 9000 ether));
     }
 
     function delegate(uint256 who, uint256 validator, uint256 amount) external {
@@ -28,7 +28,7 @@ contract People is StakingFixture {
         uint256 least = 1;
         uint256 most = 5000 ether;
         if (from != backed.owner) {
-            if (selfStake == 0) return;
+            if (selfStake == 0 || isDeactivated(id)) return;
             uint256 room = 15 * selfStake - (backed.stake - selfStake);
             if (room == 0) return;
             most = most < room ? most : room;
@@ -58,7 +58,7 @@ contract People is StakingFixture {
     function withdraw(uint256 request) external {
         request = between(request, 1, staking.withdrawalCount());
         (address owner,, uint64 time,) = staking.withdrawals(request);
-        if (owner == address(0)) return;
+        if (owner == address(0) || staking.isHeld(request)) return;
         if (block.timestamp < time) vm.warp(time);
         withdrawn(owner, request);
     }
@@ -95,29 +95,53 @@ contract People is StakingFixture {
         performances[ids.length] = Performance(named, BLOCKS, named <= staking.validatorCount());
         changes += ids.length;
         vm.warp(block.timestamp + 1 hours);
+        uint256[] memory powers = powersById();
         seal(between(reward, 0, 20 ether), performances);
-        checkElection(ids);
+        checkElection();
+        checkChurn(powers);
     }
 
-    /// @dev The set must be what a plain search through all validators finds.
-    function checkElection(uint32[] memory before) private view {
+    function powersById() private view returns (uint256[] memory powers) {
+        powers = new uint256[](staking.validatorCount() + 1);
+        for (uint32 id = 1; id < powers.length; id++) {
+            powers[id] = staking.voterInfo(id).power;
+        }
+    }
+
+    /// @dev Only slashing and silence move more than a tenth of the power.
+    function checkChurn(uint256[] memory before) private view {
+        uint256[] memory next = powersById();
+        uint256 total;
+        uint256 entered;
+        uint256 left;
+        for (uint32 id = 1; id < next.length; id++) {
+            if (staking.validatorInfo(id).slashedAt != 0) continue;
+            total += before[id];
+            if (next[id] > before[id]) entered += next[id] - before[id];
+            else if (staking.voterInfo(id).silentEpochs == 0) left += before[id] - next[id];
+        }
+        if (total != 0) atMost("entered", entered, total / 10 + 1);
+        atMost("left", left, total / 10 + 1);
+    }
+
+    /// @dev The set must start with what a plain search through all validators finds.
+    function checkElection() private view {
         (uint32[] memory ids,,) = staking.electedValidators();
         uint32 count = staking.validatorCount();
         uint256[] memory stakes = new uint256[](count + 1);
         uint256 eligible;
         for (uint32 id = 1; id <= count; id++) {
             Validator memory each = staking.validatorInfo(id);
-            if (each.slashedAt != 0 || stakeOf(each.owner, id) == 0) continue;
+            if (each.slashedAt != 0 || stakeOf(each.owner, id) == 0 || isDeactivated(id)) continue;
             stakes[id] = each.stake;
             eligible++;
         }
-        equal("elected", ids.length, eligible == 0 ? before.length : eligible < 10 ? eligible : 10);
-        for (uint256 i = 0; i < ids.length; i++) {
+        for (uint256 i = 0; i < eligible && i < 10; i++) {
             uint32 best;
             for (uint32 id = 1; id <= count; id++) {
                 if (stakes[id] > stakes[best]) best = id;
             }
-            equal("place", ids[i], eligible == 0 ? before[i] : best);
+            equal("place", ids[i], best);
             stakes[best] = 0;
         }
     }
@@ -126,6 +150,10 @@ contract People is StakingFixture {
     function account(uint256 who) public pure returns (address) {
         uint256 number = who % ACCOUNTS;
         return number == 0 ? ann : number == 1 ? bob : address(uint160(0xc0 + number));
+    }
+
+    function isDeactivated(uint32 id) private view returns (bool) {
+        return staking.voterInfo(id).silentEpochs >= 32;
     }
 
     function any(uint256 validator) private view returns (uint32) {
@@ -146,8 +174,10 @@ contract People is StakingFixture {
         }
     }
 
-    /// @notice Everybody takes everything out.
-    function takeEverything() external {
+    /// @notice Everybody takes everything out, once a successor has taken over the chain.
+    /// @return successorsWei what the contract then owes the successor
+    function takeEverything() external returns (uint256 successorsWei) {
+        uint32 successor = create(governor, 0x999, 1_000_000 ether);
         for (uint256 who = 0; who < ACCOUNTS; who++) {
             for (uint32 id = 1; id <= staking.validatorCount(); id++) {
                 (uint256 staked, uint256 rewards) = staking.delegationOf(id, account(who));
@@ -157,10 +187,15 @@ contract People is StakingFixture {
                 staking.claimRewards(id);
             }
         }
+        for (uint256 i = 0; i < 14; i++) {
+            sealFor(successor, 0);
+            changes++;
+        }
         vm.warp(block.timestamp + DELAY);
         for (uint256 request = 1; request <= staking.withdrawalCount(); request++) {
             (address owner,,,) = staking.withdrawals(request);
             if (owner != address(0)) withdrawn(owner, request);
         }
+        return stakeOf(governor, successor) + rewardsOf(governor, successor);
     }
 }

@@ -4,9 +4,9 @@ pragma solidity 0.8.37;
 import {Governed} from "../../main/solidity/Governed.sol";
 import {Stakes} from "../../main/solidity/Stakes.sol";
 import {Staking} from "../../main/solidity/Staking.sol";
-import {Founder, Performance, Settings} from "../../main/solidity/StakingTypes.sol";
+import {Performance, Settings} from "../../main/solidity/StakingTypes.sol";
 import {SystemCalled} from "../../main/solidity/SystemCalled.sol";
-import {StakingFixture} from "./StakingFixture.sol";
+import {Founder, Genesis, StakingFixture} from "./StakingFixture.sol";
 
 /// @notice What validators, delegators, the governor and the node may rely on.
 contract StakingTest is StakingFixture {
@@ -15,33 +15,34 @@ contract StakingTest is StakingFixture {
         equal("validators", ids.length, 2);
         equal("first", ids[0], 1);
         equal("second", ids[1], 2);
-        equal("signer", uint160(signers[1]), 0x52);
+        equal("signer", uint160(signers[1]), uint160(vm.addr(0x52)));
         atMost("weights", uint256(weights[0]) + weights[1], 2 ** 31 - 1);
         equal("proportion", weights[0] / 3, weights[1]);
     }
 
     function testGenesisHappensOnce() public {
+        install(address(staking), "v1/Staking");
         Founder[] memory founders = new Founder[](1);
-        vm.expectRevert(abi.encodeWithSelector(Staking.AlreadyInitialized.selector));
+        vm.expectRevert(abi.encodeWithSelector(Genesis.AlreadyInitialized.selector));
         vm.prank(SYSTEM);
-        staking.initialize(rules(), founders);
+        Genesis(address(staking)).initialize(rules(), founders);
     }
 
     function testGenesisSaysWhatIsWrongWithIt() public {
         Founder[] memory founders = new Founder[](1);
-        founders[0] = Founder(ann, address(0x51), 100 ether);
-        vm.etch(address(0x77), type(Staking).runtimeCode);
+        founders[0] = Founder(ann, vm.addr(0x51), 100 ether);
+        install(address(0x77), "v1/Staking");
         vm.deal(SYSTEM, 1000 ether);
-        vm.expectRevert(abi.encodeWithSelector(Staking.WrongValue.selector, 99 ether, 100 ether));
+        vm.expectRevert(abi.encodeWithSelector(Genesis.WrongValue.selector, 99 ether, 100 ether));
         vm.prank(SYSTEM);
-        Staking(address(0x77)).initialize{value: 99 ether}(rules(), founders);
+        Genesis(address(0x77)).initialize{value: 99 ether}(rules(), founders);
         founders[0].owner = address(0);
-        vm.expectRevert(abi.encodeWithSelector(Staking.FounderWithoutOwner.selector, 0));
+        vm.expectRevert(abi.encodeWithSelector(Genesis.FounderWithoutOwner.selector, 0));
         vm.prank(SYSTEM);
-        Staking(address(0x77)).initialize{value: 100 ether}(rules(), founders);
-        vm.expectRevert(abi.encodeWithSelector(Staking.NoFounders.selector));
+        Genesis(address(0x77)).initialize{value: 100 ether}(rules(), founders);
+        vm.expectRevert(abi.encodeWithSelector(Genesis.NoFounders.selector));
         vm.prank(SYSTEM);
-        Staking(address(0x77)).initialize(rules(), new Founder[](0));
+        Genesis(address(0x77)).initialize(rules(), new Founder[](0));
     }
 
     function testOnlyTheNodeSealsEpochs() public {
@@ -112,6 +113,8 @@ contract StakingTest is StakingFixture {
         vm.prank(carl);
         staking.withdraw(request);
         vm.warp(time);
+        seal(0);
+        seal(0);
         equal("paid", withdrawn(carl, request), 20 ether);
         equal("staked", stakeOf(carl, 1), 30 ether);
         vm.expectRevert(abi.encodeWithSelector(Stakes.UnknownWithdrawal.selector, request, carl));
@@ -120,7 +123,7 @@ contract StakingTest is StakingFixture {
     }
 
     function testANewValidatorIsElectedForTheNextEpoch() public {
-        uint32 id = create(carl, address(0x53), 2000 ether);
+        uint32 id = create(carl, 0x53, 2000 ether);
         equal("id", id, 3);
         equal("now", isElected(id) ? 1 : 0, 0);
         seal(0);
@@ -130,11 +133,12 @@ contract StakingTest is StakingFixture {
 
     function testOnlyTheGreatestAreElectedAndTiesGoToTheOlder() public {
         Settings memory next = rules();
-        next.maxValidators = 2;
-        vm.prank(governor);
-        staking.changeSettings(next);
-        uint32 greater = create(carl, address(0x53), 1000 ether + 1);
-        seal(0);
+        next.maxValidators = 4;
+        create(carl, 0x54, 2000 ether);
+        create(carl, 0x55, 2000 ether);
+        govern(next);
+        uint32 greater = create(carl, 0x53, 1000 ether + 1);
+        settle();
         equal("greater", isElected(greater) ? 1 : 0, 1);
         equal("smaller", isElected(2) ? 1 : 0, 0);
         undelegate(carl, greater, 1);
@@ -143,13 +147,12 @@ contract StakingTest is StakingFixture {
     }
 
     function testANewSignerSignsFromTheNextEpochOn() public {
-        vm.prank(ann);
-        staking.changeSigner(1, address(0x99));
+        changeSigner(ann, 1, 0x99);
         (, address[] memory signers,) = staking.electedValidators();
-        equal("now", uint160(signers[0]), 0x51);
+        equal("now", uint160(signers[0]), uint160(vm.addr(0x51)));
         seal(0);
         (, signers,) = staking.electedValidators();
-        equal("then", uint160(signers[0]), 0x99);
+        equal("then", uint160(signers[0]), uint160(vm.addr(0x99)));
     }
 
     function testDelegationsAreCappedByTheOwnersStake() public {
@@ -165,13 +168,13 @@ contract StakingTest is StakingFixture {
         vm.deal(carl, 99 ether);
         vm.expectRevert(abi.encodeWithSelector(Stakes.SelfStakeTooLow.selector, 99 ether, 100 ether));
         vm.prank(carl);
-        staking.createValidator{value: 99 ether}(address(0x53));
+        staking.createValidator{value: 99 ether}(carl);
     }
 
     function testTheGovernorActsWithinBounds() public {
         Settings memory next = rules();
         next.maxValidators = 201;
-        vm.expectRevert(abi.encodeWithSelector(Governed.SettingOutOfBounds.selector, "maxValidators", 201, 1, 200));
+        vm.expectRevert(abi.encodeWithSelector(Governed.SettingOutOfBounds.selector, "maxValidators", 201, 4, 200));
         vm.prank(governor);
         staking.changeSettings(next);
         vm.expectRevert(abi.encodeWithSelector(Governed.OnlyGovernor.selector, ann));
@@ -202,10 +205,13 @@ contract StakingTest is StakingFixture {
         seal(1 ether);
         (uint32[] memory ids,,) = staking.electedValidators();
         equal("validators", ids.length, 2);
-        create(carl, address(0x53), 100 ether);
+        create(carl, 0x53, 100 ether);
         seal(0);
         equal("new one", isElected(3) ? 1 : 0, 1);
+        for (uint256 i = 0; i < 60 && isElected(1); i++) {
+            seal(0);
+        }
         seal(0);
-        near("kept reward", rewardsOf(carl, 3), 2 ether);
+        atMost("lost reward", 2 ether - rewardsOf(carl, 3), 100);
     }
 }

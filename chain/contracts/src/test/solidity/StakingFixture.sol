@@ -2,10 +2,26 @@
 pragma solidity 0.8.37;
 
 import {Staking} from "../../main/solidity/Staking.sol";
-import {Founder, Performance, Settings} from "../../main/solidity/StakingTypes.sol";
+import {Performance, Settings} from "../../main/solidity/StakingTypes.sol";
 import {Test} from "./Test.sol";
 
-/// @notice A network at genesis: the contract where it is predeployed, and two founders with 3000 and 1000 coins.
+struct Founder {
+    address owner;
+    address signer;
+    uint256 stake;
+}
+
+/// @notice The part of version 1 that only genesis uses.
+interface Genesis {
+    error AlreadyInitialized();
+    error NoFounders();
+    error FounderWithoutOwner(uint256 index);
+    error WrongValue(uint256 value, uint256 stakes);
+
+    function initialize(Settings calldata first, Founder[] calldata founders) external payable;
+}
+
+/// @notice A network that was upgraded right after genesis, with two founders with 3000 and 1000 coins.
 abstract contract StakingFixture is Test {
     Staking internal constant staking = Staking(address(uint160(uint56(bytes7("Staking")))));
     address internal constant SYSTEM = 0xffffFFFfFFffffffffffffffFfFFFfffFFFfFFfE;
@@ -20,8 +36,8 @@ abstract contract StakingFixture is Test {
     function setUp() public virtual {
         vm.warp(1_700_000_000);
         Founder[] memory founders = new Founder[](2);
-        founders[0] = Founder(ann, address(0x51), 3000 ether);
-        founders[1] = Founder(bob, address(0x52), 1000 ether);
+        founders[0] = Founder(ann, vm.addr(0x51), 3000 ether);
+        founders[1] = Founder(bob, vm.addr(0x52), 1000 ether);
         begin(rules(), founders);
     }
 
@@ -30,14 +46,42 @@ abstract contract StakingFixture is Test {
     }
 
     function begin(Settings memory settings, Founder[] memory founders) internal {
-        vm.etch(address(staking), type(Staking).runtimeCode);
+        install(address(staking), "v1/Staking");
         uint256 stakes;
         for (uint256 i = 0; i < founders.length; i++) {
             stakes += founders[i].stake;
         }
         vm.deal(SYSTEM, stakes);
         vm.prank(SYSTEM);
-        staking.initialize{value: stakes}(settings, founders);
+        Genesis(address(staking)).initialize{value: stakes}(settings, founders);
+        install(address(staking), "v2/Staking");
+        vm.prank(SYSTEM);
+        staking.migrate();
+    }
+
+    /// @notice Ends enough epochs for the weights to follow the stakes of these tests.
+    function settle() internal {
+        for (uint256 i = 0; i < 12; i++) {
+            seal(0);
+        }
+    }
+
+    function govern(Settings memory next) internal {
+        vm.prank(governor);
+        staking.changeSettings(next);
+        vm.warp(block.timestamp + 2 * DELAY);
+        settle();
+    }
+
+    function possession(address owner, uint256 signerKey) internal view returns (bytes memory) {
+        bytes32 consent = keccak256(abi.encode(block.chainid, staking, owner));
+        (uint8 v, bytes32 r, bytes32 s) = vm.sign(signerKey, keccak256(abi.encodePacked("\x19Ethereum Signed Message:\n32", consent)));
+        return abi.encodePacked(r, s, v);
+    }
+
+    function changeSigner(address who, uint32 id, uint256 signerKey) internal {
+        vm.prank(who);
+        staking.changeSigner(id, vm.addr(signerKey), possession(who, signerKey));
     }
 
     /// @notice Ends the epoch with this reward; everybody elected took part in each block.
@@ -82,10 +126,10 @@ abstract contract StakingFixture is Test {
         return staking.undelegate(id, amount);
     }
 
-    function create(address who, address signer, uint256 amount) internal returns (uint32 id) {
+    function create(address who, uint256 signerKey, uint256 amount) internal returns (uint32 id) {
         vm.deal(who, who.balance + amount);
         vm.prank(who);
-        return staking.createValidator{value: amount}(signer);
+        return staking.createValidator{value: amount}(vm.addr(signerKey), possession(who, signerKey));
     }
 
     /// @notice Wei that reach somebody who withdraws.

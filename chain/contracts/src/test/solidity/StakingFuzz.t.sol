@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 pragma solidity 0.8.37;
 
-import {Founder, Performance, Settings} from "../../main/solidity/StakingTypes.sol";
-import {StakingFixture} from "./StakingFixture.sol";
+import {Performance, Settings} from "../../main/solidity/StakingTypes.sol";
+import {Founder, StakingFixture} from "./StakingFixture.sol";
 
 /// @notice Rules that hold for whatever amounts.
+/// forge-config: default.fuzz.runs = 128
 contract StakingFuzzTest is StakingFixture {
     uint256 private constant FOUNDERS = 6;
 
@@ -14,6 +15,7 @@ contract StakingFuzzTest is StakingFixture {
 
     function testFuzzWeightsFollowStakes(uint256[FOUNDERS] calldata stakes) public {
         uint256 all = found(stakes, 1000);
+        seal(0);
         (uint32[] memory ids,, uint32[] memory weights) = staking.electedValidators();
         uint256 sum;
         for (uint256 i = 0; i < ids.length; i++) {

@@ -8,6 +8,10 @@ interface Vm {
     function warp(uint256 timestamp) external;
     function etch(address target, bytes calldata code) external;
     function expectRevert(bytes calldata data) external;
+    function addr(uint256 key) external pure returns (address);
+    function sign(uint256 key, bytes32 digest) external pure returns (uint8 v, bytes32 r, bytes32 s);
+    function readFile(string calldata path) external view returns (string memory);
+    function parseJsonBytes(string calldata json, string calldata key) external pure returns (bytes memory);
     function expectEmit(address emitter) external;
 }
 
@@ -17,6 +21,11 @@ abstract contract Test {
 
     error NotEqual(string what, uint256 actual, uint256 expected);
     error NotAtMost(string what, uint256 actual, uint256 most);
+
+    /// @param artifact for example "v2/Staking"
+    function install(address target, string memory artifact) internal {
+        vm.etch(target, vm.parseJsonBytes(vm.readFile(string.concat("src/main/resources/net/statemesh/contracts/", artifact, ".json")), ".runtime"));
+    }
 
     function equal(string memory what, uint256 actual, uint256 expected) internal pure {
         if (actual != expected) revert NotEqual(what, actual, expected);

@@ -23,6 +23,7 @@ import net.statemesh.machine.Parts;
 import net.statemesh.validator.ValidatorConfig;
 import net.statemesh.validator.ValidatorProcess;
 import net.statemesh.validator.core.ChainRules;
+import net.statemesh.validator.core.Protocol;
 import net.statemesh.validator.genesis.DevNetwork;
 import net.statemesh.validator.genesis.NetworkDescription;
 import net.statemesh.validator.genesis.NetworkFile;
@@ -46,6 +47,7 @@ class TowerServiceTest {
     private final Parts parts = new Parts();
     private final String address = "127.0.0.1:" + FreePorts.several(1).getFirst();
     private final List<String> rpc = List.of("http://" + address);
+    private int protocolVersion = Protocol.LATEST;
     private TowerConfig config;
     private Operator operator;
 
@@ -74,7 +76,9 @@ class TowerServiceTest {
                 targetGasPerSecond,
                 usual.rules().minBaseFee(),
                 Word.ONE);
-        Files.writeString(folder.resolve("network.json"), NetworkFile.toJson(usual.with(quick, towers)));
+        Files.writeString(
+                folder.resolve("network.json"),
+                NetworkFile.toJson(usual.with(quick, towers).startingAt(protocolVersion)));
     }
 
     private TowerConfig config(String machine) {
@@ -162,8 +166,20 @@ class TowerServiceTest {
                 () -> assertThat(chain().towers().electionOf("eu-1").elected()).isOne());
         assertEachProofWasPaidForOnce();
         assertThat(chain().balanceWei(operator.address()))
-                .as("proofs earn more than their gas")
-                .isGreaterThan(DevNetwork.coins(10).toBigInteger());
+                .as("proofs earn more than their gas, and one of the ten coins is the bond")
+                .isGreaterThan(DevNetwork.coins(9).toBigInteger());
+    }
+
+    @Test
+    void serviceThatStartsOnVersion1ContinuesAfterTheUpgrade() throws IOException {
+        protocolVersion = Protocol.V1;
+        describe(TOWERS, ROOMY_GAS_PER_SECOND);
+        startChain();
+        start(config);
+
+        eventually(() -> assertThat(chain().hasRegistry()).isTrue());
+        awaitGrowth();
+        assertThat(chain().towers().holdingOf(operator.address()).bondWei()).isGreaterThan(Word.ZERO);
     }
 
     @Test
@@ -225,7 +241,7 @@ class TowerServiceTest {
         startChain();
         operator.register(chain());
 
-        awaitWord(start(config("poor")), "has 0 MESH; a tower begins with 1.00");
+        awaitWord(start(config("poor")), "has 0 MESH; a tower begins with 2.00");
         awaitWord(start(copy(Operator.OPERATOR_KEY)), "has a tower for another machine");
 
         operator.leave(chain());

@@ -131,6 +131,13 @@ class TowerCommandsTest {
     }
 
     @Test
+    void chainThatHasNotBeenUpgradedSaysSo() {
+        assertThat(runExactly(OutputStream.nullOutputStream(), "chain regions create europe --rpc " + rpc.getFirst()))
+                .isOne();
+        assertThat(err.toString(StandardCharsets.UTF_8)).contains("SM-CHAIN-080", "still runs version 1");
+    }
+
+    @Test
     void zoneWithoutElectionsSaysSo(@TempDir Path zone) throws IOException {
         Files.writeString(zone.resolve("zone.json"), "{\"name\":\"local-1\"}");
         for (boolean elections : List.of(false, true)) {
