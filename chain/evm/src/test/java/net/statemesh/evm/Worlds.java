@@ -15,6 +15,7 @@ import net.statemesh.evm.transaction.SenderChecks;
 import net.statemesh.evm.transaction.Transaction;
 import net.statemesh.evm.type.Address;
 import net.statemesh.evm.type.Bytes;
+import net.statemesh.evm.type.Fork;
 import net.statemesh.evm.type.Word;
 
 /** A world with one rich sender, whose transactions need no signature, and contracts of given code. */
@@ -51,9 +52,13 @@ public final class Worlds {
     }
 
     public static TransactionExecutor executor(Journal journal, Tracer tracer, CodeCache codes) {
+        return executor(journal, tracer, codes, Fork.CANCUN);
+    }
+
+    public static TransactionExecutor executor(Journal journal, Tracer tracer, CodeCache codes, Fork fork) {
         BlockContext block = new BlockContext(
                 1000, 1_700_000_000, COINBASE, 1L << 40, Word.of(BASE_FEE), Word.ONE, Word.ONE, CHAIN_ID, Word::of);
-        return new TransactionExecutor(journal, block, CHECKS, PRECOMPILES, codes, tracer);
+        return new TransactionExecutor(journal, block.with(fork), CHECKS, PRECOMPILES, codes, tracer);
     }
 
     /** A transaction of the sender; no recipient creates a contract. */

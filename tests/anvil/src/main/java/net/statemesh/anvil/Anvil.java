@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -26,9 +27,10 @@ import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import net.statemesh.evm.type.Address;
 import net.statemesh.evm.type.Bytes;
+import net.statemesh.evm.type.Fork;
 import net.statemesh.evm.type.Word;
 
-/** A running anvil at the Cancun level on loopback, which mines only when told to. */
+/** A running anvil on loopback, which mines only when told to. */
 public final class Anvil implements AutoCloseable {
     public static final long CHAIN_ID = 31_337;
     public static final long BLOCK_GAS_LIMIT = 1_000_000_000;
@@ -55,12 +57,17 @@ public final class Anvil implements AutoCloseable {
         this.address = address;
     }
 
-    /** Starts anvil, which is fetched into {@code cache} if it is not there yet. */
+    /** Starts anvil with the Cancun rules. */
     public static Anvil start(Path cache) throws IOException, InterruptedException {
+        return start(cache, Fork.CANCUN);
+    }
+
+    /** Starts anvil, which is fetched into {@code cache} if it is not there yet. */
+    public static Anvil start(Path cache, Fork fork) throws IOException, InterruptedException {
         Process process = new ProcessBuilder(
                         AnvilInstallation.program(cache).toString(),
                         "--port=0",
-                        "--hardfork=cancun",
+                        "--hardfork=" + fork.name().toLowerCase(Locale.ROOT),
                         "--no-mining",
                         "--order=fifo",
                         "--accounts=1",

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.Random;
+import net.statemesh.evm.type.Fork;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Random programs, run by anvil and by evm: the same status, gas and logs of every transaction, the same balance, nonce, code and storage of
@@ -26,26 +28,30 @@ class AnvilDifferentialTest {
 
     private final Random random = new Random(SEED);
 
-    @Test
-    void randomProgramsDoTheSame() throws Exception {
+    @ParameterizedTest
+    @EnumSource(Fork.class)
+    void randomProgramsDoTheSame(Fork fork) throws Exception {
         int blocks = Math.ceilDiv(PROGRAMS, PROGRAMS_PER_BLOCK);
         int failures = 0;
         for (int first = 0; first < blocks; first += BLOCKS_PER_CHAIN) {
-            failures += chain(first, Math.min(first + BLOCKS_PER_CHAIN, blocks));
+            failures += chain(fork, first, Math.min(first + BLOCKS_PER_CHAIN, blocks));
         }
         int programs = blocks * PROGRAMS_PER_BLOCK;
-        System.out.println("evm and anvil: " + programs + " programs from seed " + SEED + ", " + failures
+        System.out.println("evm and anvil, " + fork + ": " + programs + " programs from seed " + SEED + ", " + failures
                 + " of their transactions failed, all alike");
         assertThat(failures)
                 .as("a fuzz whose programs never fail, or always, finds little")
                 .isBetween(programs / 50, programs * 9 / 10);
     }
 
-    private int chain(int first, int end) throws Exception {
-        try (Anvil anvil = Anvil.start(CACHE)) {
-            Comparison comparison = new Comparison(anvil, random, "seed " + SEED);
+    private int chain(Fork fork, int first, int end) throws Exception {
+        try (Anvil anvil = Anvil.start(CACHE, fork)) {
+            Comparison comparison = new Comparison(anvil, fork, random, "seed " + SEED);
             for (int block = first; block < end; block++) {
-                comparison.block(block, PROGRAMS_PER_BLOCK, block == 0 && RECORD != null ? Path.of(RECORD) : null);
+                comparison.block(
+                        block,
+                        PROGRAMS_PER_BLOCK,
+                        block == 0 && fork == Fork.CANCUN && RECORD != null ? Path.of(RECORD) : null);
             }
             return comparison.failures();
         }

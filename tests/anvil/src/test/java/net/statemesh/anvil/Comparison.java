@@ -16,16 +16,24 @@ import net.statemesh.anvil.Anvil.Call;
 import net.statemesh.evm.TransactionExecutor;
 import net.statemesh.evm.TransactionResult;
 import net.statemesh.evm.crypto.Keccak256;
+import net.statemesh.evm.crypto.SignatureRecovery;
+import net.statemesh.evm.crypto.SigningKey;
 import net.statemesh.evm.interpreter.BlockContext;
 import net.statemesh.evm.interpreter.CodeCache;
+import net.statemesh.evm.interpreter.TranslationRule;
 import net.statemesh.evm.precompile.EthereumPrecompiles;
 import net.statemesh.evm.precompile.Precompiles;
 import net.statemesh.evm.state.Account;
 import net.statemesh.evm.state.InMemoryWorldState;
 import net.statemesh.evm.state.Journal;
 import net.statemesh.evm.state.Log;
+import net.statemesh.evm.transaction.Authorization;
+import net.statemesh.evm.transaction.SenderChecks;
+import net.statemesh.evm.transaction.Transaction;
+import net.statemesh.evm.transaction.TransactionReader;
 import net.statemesh.evm.type.Address;
 import net.statemesh.evm.type.Bytes;
+import net.statemesh.evm.type.Fork;
 import net.statemesh.evm.type.Word;
 import org.jspecify.annotations.Nullable;
 
@@ -36,21 +44,26 @@ final class Comparison {
     private static final long CODE_CACHE_BYTES = 1 << 24;
     private static final Precompiles PRECOMPILES = EthereumPrecompiles.cancun();
 
-    private record Sent(Address to, Word value, Bytes data, long gas) {}
+    private static final SenderChecks CHECKS = new SenderChecks(Anvil.CHAIN_ID, false, SignatureRecovery.fastest());
+    /** The first key of foundry's public test mnemonic. */
+    private static final SigningKey SENDER =
+            SigningKey.ofText("ac0974bec39a17e36ba4a6b4d238ff944bacb478cbed5efcae784d7bf4f2ff80");
 
     private final Anvil anvil;
+    private final Fork fork;
     private final Random random;
     private final String name;
     private final InMemoryWorldState world = new InMemoryWorldState();
     private final Map<Long, Word> blockHashes = new HashMap<>();
-    private final CodeCache codes = new CodeCache(CODE_CACHE_BYTES);
+
     private final Recording recording = new Recording();
     private long nonce;
     private int failures;
 
     /** Of a fresh anvil; {@code name} goes into messages and into the programs' addresses. */
-    Comparison(Anvil anvil, Random random, String name) throws Exception {
+    Comparison(Anvil anvil, Fork fork, Random random, String name) throws Exception {
         this.anvil = anvil;
+        this.fork = fork;
         this.random = random;
         this.name = name;
         world.putAccount(Anvil.SENDER, new Account(0, Anvil.SENDER_BALANCE, Keccak256.EMPTY));
@@ -69,9 +82,17 @@ final class Comparison {
         for (int i = 0; i < size; i++) {
             programs.add(Address.of(Keccak256.hash((where + ", program " + i).getBytes(StandardCharsets.US_ASCII))));
         }
+        RandomAuthorizations authorities = new RandomAuthorizations(random, fork.includes(Fork.OSAKA) ? size / 4 : 0);
+        List<Address> accounts = new ArrayList<>(programs);
+        accounts.addAll(authorities.accounts());
         List<Call> calls = new ArrayList<>();
+        // Anvil 1.7.1 also pays the refund of EIP-7702 for an account that does not exist, so all authorities exist.
+        for (Address authority : authorities.accounts()) {
+            calls.add(new Call("anvil_setBalance", List.of(authority.toString(), PROGRAM_BALANCE.toString())));
+            world.putAccount(authority, new Account(0, PROGRAM_BALANCE, Keccak256.EMPTY));
+        }
         for (Address program : programs) {
-            Bytes code = RandomProgram.write(random, programs);
+            Bytes code = RandomProgram.write(random, accounts);
             calls.add(Anvil.setCode(program, code));
             calls.add(new Call("anvil_setBalance", List.of(program.toString(), PROGRAM_BALANCE.toString())));
             Word hash = Keccak256.hash(code.shared());
@@ -79,40 +100,50 @@ final class Comparison {
             world.putCode(hash, code);
             world.putAccount(program, new Account(0, PROGRAM_BALANCE, hash));
         }
-        List<Sent> sent = new ArrayList<>();
-        for (Address program : programs) {
+        List<Transaction> sent = new ArrayList<>();
+        for (Address to : accounts) {
             byte[] data = new byte[random.nextInt(100)];
             random.nextBytes(data);
             Word value = Word.of(random.nextInt(3) == 0 ? random.nextInt(1000) : 0);
-            Sent each = new Sent(program, value, Bytes.wrap(data), 30_000 + random.nextInt(500_000));
-            calls.add(Anvil.send(nonce + sent.size(), each.to, each.value, each.data, each.gas, GAS_PRICE));
-            recording.transaction(each.to, each.value, each.data, each.gas);
-            sent.add(each);
+            long gas = 30_000L + random.nextInt(500_000);
+            Transaction legacy = UnsignedTransactions.of(nonce++, to, value, Bytes.wrap(data), gas, GAS_PRICE);
+            List<Authorization> authorizations = authorities.next(accounts);
+            if (authorizations.isEmpty()) {
+                calls.add(Anvil.send(legacy.nonce(), to, value, legacy.data(), gas, GAS_PRICE));
+                recording.transaction(to, value, legacy.data(), gas);
+                sent.add(legacy);
+            } else {
+                Bytes encoded = RandomAuthorizations.sign(legacy, authorizations, SENDER);
+                calls.add(new Call("eth_sendRawTransaction", List.of(encoded.toString())));
+                sent.add(TransactionReader.read(encoded));
+            }
         }
         anvil.calls(calls);
         JsonNode block = anvil.mine();
         JsonNode receipts =
                 anvil.call("eth_getBlockReceipts", block.get("number").asText());
-        BlockContext context = AnvilBlock.context(block, blockHashes);
+        BlockContext context = AnvilBlock.context(block, blockHashes).with(fork);
         execute(sent, context, receipts, where);
-        compareAccounts(programs, where);
+        compareAccounts(accounts, where);
         if (record != null) {
             keep(record, context, receipts, programs);
         }
         remember(block);
     }
 
-    private void execute(List<Sent> sent, BlockContext context, JsonNode receipts, String where) throws Exception {
+    private void execute(List<Transaction> sent, BlockContext context, JsonNode receipts, String where)
+            throws Exception {
         assertThat(receipts.size()).isEqualTo(sent.size());
         Journal journal = new Journal(world);
-        TransactionExecutor executor =
-                new TransactionExecutor(journal, context, UnsignedTransactions.checks(), PRECOMPILES, codes, null);
+        CodeCache codes = context.number() % 2 == 0
+                ? new CodeCache(CODE_CACHE_BYTES, Runnable::run, TranslationRule.AT_ONCE)
+                : new CodeCache(CODE_CACHE_BYTES);
+        TransactionExecutor executor = new TransactionExecutor(journal, context, CHECKS, PRECOMPILES, codes, null);
         for (int i = 0; i < sent.size(); i++) {
-            Sent each = sent.get(i);
-            TransactionResult result = executor.execute(
-                    UnsignedTransactions.of(nonce++, each.to, each.value, each.data, each.gas, GAS_PRICE));
+            Transaction each = sent.get(i);
+            TransactionResult result = executor.execute(each, Anvil.SENDER);
             JsonNode receipt = receipts.get(i);
-            String what = where + ", transaction " + i + " to " + each.to + " " + result.halt();
+            String what = where + ", transaction " + i + " to " + each.to() + " " + result.halt();
             assertThat(result.isSuccess())
                     .as("%s: status", what)
                     .isEqualTo(receipt.get("status").asText().equals("0x1"));

@@ -18,7 +18,7 @@ final class RandomProgram {
     private static final int ADD = 0x01;
     private static final int SIGNEXTEND = 0x0b;
     private static final int LT = 0x10;
-    private static final int SAR = 0x1d;
+    private static final int CLZ = 0x1e;
     private static final int KECCAK256 = 0x20;
     private static final int CALLDATALOAD = 0x35;
     private static final int NUMBER = 0x43;
@@ -76,7 +76,7 @@ final class RandomProgram {
     private void piece() {
         switch (random.nextInt(24)) {
             case 0, 1, 2 -> operands(2, ADD + random.nextInt(SIGNEXTEND));
-            case 3, 4 -> operands(2, LT + random.nextInt(SAR - LT + 1));
+            case 3, 4 -> operands(2, LT + random.nextInt(CLZ - LT + 1));
             case 5 -> operands(3, 0x08 + random.nextInt(2));
             case 6, 7 -> emit(pick(ENVIRONMENT));
             case 8 -> {
@@ -252,7 +252,7 @@ final class RandomProgram {
 
     private void address() {
         switch (random.nextInt(5)) {
-            case 0 -> push(random.nextInt(12));
+            case 0 -> push(random.nextInt(20) == 0 ? 0x100 : random.nextInt(0x13));
             case 1 -> emit(0x30);
             case 2 -> word();
             default -> {

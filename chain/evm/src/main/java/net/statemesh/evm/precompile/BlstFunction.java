@@ -10,6 +10,7 @@ import java.lang.foreign.MemoryLayout;
 import java.lang.foreign.SymbolLookup;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodType;
+import org.jspecify.annotations.Nullable;
 import supranational.blst.P1;
 
 /**
@@ -17,23 +18,29 @@ import supranational.blst.P1;
  * they cannot map a field element to the curve, and they reject points that addition must accept.
  */
 final class BlstFunction {
-    private static final SymbolLookup LIBRARY = load();
 
     private final String name;
-    private final MethodHandle handle;
+    private final FunctionDescriptor signature;
+    private volatile @Nullable MethodHandle handle;
 
-    @SuppressWarnings("restricted") // callers give the signatures of the header
     private BlstFunction(String name, FunctionDescriptor signature) {
         this.name = name;
-        handle = Linker.nativeLinker()
-                .downcallHandle(LIBRARY.findOrThrow(name), signature)
-                .asSpreader(Object[].class, signature.argumentLayouts().size())
-                .asType(MethodType.methodType(boolean.class, Object[].class));
+        this.signature = signature;
     }
 
-    private static SymbolLookup load() {
-        P1.generator(); // makes jblst load the library
-        return SymbolLookup.loaderLookup();
+    /** Links on first use, because loading blst slows the start of a node and unpacks a file that stays if the node is killed. */
+    @SuppressWarnings("restricted") // callers give the signatures of the header
+    private MethodHandle linked() {
+        MethodHandle known = handle;
+        if (known == null) {
+            P1.generator(); // makes jblst load the library
+            known = Linker.nativeLinker()
+                    .downcallHandle(SymbolLookup.loaderLookup().findOrThrow(name), signature)
+                    .asSpreader(Object[].class, signature.argumentLayouts().size())
+                    .asType(MethodType.methodType(boolean.class, Object[].class));
+            handle = known;
+        }
+        return known;
     }
 
     /** A function that writes its result to its first argument. */
@@ -49,7 +56,7 @@ final class BlstFunction {
     /** Returns the result of a predicate, and false for a procedure. */
     boolean call(Object... arguments) {
         try {
-            return (boolean) handle.invokeExact(arguments);
+            return (boolean) linked().invokeExact(arguments);
         } catch (Throwable e) {
             throw new IllegalStateException(name + " failed", e);
         }

@@ -339,6 +339,7 @@ public final class PeerNetwork implements Outbox, AutoCloseable {
     }
 
     /** Counts an invalid event against the peer that sent it. */
+    @Override
     public void penalize(long peer, String reason) {
         Peer connected = byNumber.get(peer);
         if (connected != null) {

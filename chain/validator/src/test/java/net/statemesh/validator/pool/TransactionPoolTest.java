@@ -74,4 +74,26 @@ class TransactionPoolTest {
         pool.add(transaction(RICH, 0, 10, 0), 0, true);
         assertThat(pool.senders()).isEqualTo(1);
     }
+
+    @Test
+    void transactionBelowTheBaseFeeIsNoReasonForAnEvent() throws Exception {
+        pool.add(transaction(RICH, 0, 10, 0), 0, true);
+        pool.tidy(0, Word.of(11));
+        assertThat(pool.hasReady()).isFalse();
+        pool.tidy(1, Word.of(10));
+        assertThat(pool.hasReady()).isTrue();
+        assertThat(pool.take(new TransactionPool.Room(100_000, 1_000, Word.of(10)), _ -> true))
+                .hasSize(1);
+        assertThat(pool.hasReady()).isFalse();
+    }
+
+    @Test
+    void replacedTransactionNoLongerCountsAgainstTheBalance() throws Exception {
+        pool.add(transaction(RICH, 0, 6_000_000, 0), 0, true);
+        pool.add(transaction(RICH, 0, 7_000_000, 0), 0, true);
+        pool.add(transaction(RICH, 1, 3_000_000, 0), 0, true);
+        assertThatExceptionOfType(RefusedTransactionException.class)
+                .isThrownBy(() -> pool.add(transaction(RICH, 2, 1, 0), 0, true))
+                .withMessageStartingWith("insufficient funds");
+    }
 }

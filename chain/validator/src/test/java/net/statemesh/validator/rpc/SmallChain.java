@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import net.statemesh.evm.crypto.SignatureRecovery;
 import net.statemesh.evm.crypto.SigningKey;
 import net.statemesh.evm.interpreter.CodeCache;
@@ -23,10 +24,13 @@ import net.statemesh.evm.transaction.Transaction;
 import net.statemesh.evm.transaction.TransactionDraft;
 import net.statemesh.evm.type.Address;
 import net.statemesh.evm.type.Bytes;
+import net.statemesh.evm.type.Fork;
 import net.statemesh.evm.type.Word;
 import net.statemesh.ledger.Genesis;
 import net.statemesh.ledger.Ledger;
 import net.statemesh.ledger.block.SignedTransaction;
+import net.statemesh.ledger.block.SystemCall;
+import net.statemesh.ledger.block.Upgrade;
 import net.statemesh.ledger.execution.BlockPlan;
 import net.statemesh.ledger.execution.Engine;
 import net.statemesh.ledger.execution.ExecutedBlock;
@@ -54,7 +58,7 @@ final class SmallChain implements Backend {
     private final SenderChecks checks = new SenderChecks(CHAIN_ID, false, SignatureRecovery.fastest());
     private final TransactionPool pool;
     private final List<BlockListener> listeners = new ArrayList<>();
-    private final Ledger ledger;
+    final Ledger ledger;
     final Dispatcher dispatcher;
 
     /** With these contracts from the start, each a program in hex. */
@@ -79,7 +83,15 @@ final class SmallChain implements Backend {
     }
 
     /** The next block, with what waits. */
-    ExecutedBlock block() {
+    ExecutedBlock block(SystemCall... calls) {
+        return block(UnaryOperator.identity(), List.of(calls));
+    }
+
+    ExecutedBlock upgrade(Map<Address, Bytes> code, SystemCall... calls) {
+        return block(plan -> plan.with(new Upgrade(Fork.OSAKA, code)), List.of(calls));
+    }
+
+    private ExecutedBlock block(UnaryOperator<BlockPlan> change, List<SystemCall> calls) {
         List<SignedTransaction> waiting = new ArrayList<>(pool.content().pending());
         waiting.sort(Comparator.comparingLong(SignedTransaction::nonce));
         BlockPlan plan = new BlockPlan(
@@ -89,9 +101,9 @@ final class SmallChain implements Backend {
                 GWEI,
                 Word.of(9),
                 Bytes.EMPTY,
-                List.of(),
+                calls,
                 waiting);
-        ExecutedBlock block = ledger.append(plan, any -> true, (executed, writes) -> {});
+        ExecutedBlock block = ledger.append(change.apply(plan), any -> true, (executed, writes) -> {});
         pool.included(block.transactions());
         listeners.forEach(each -> each.appended(block));
         return block;
