@@ -232,8 +232,12 @@ public class PodDatapath
         news.acquire();
         news.drainPermits();
         try {
-            balance(Objects.requireNonNull(datapath));
-            build(datapath);
+            Datapath kernel = Objects.requireNonNull(datapath);
+            try {
+                balance(kernel);
+            } finally {
+                build(kernel); // a full map of Services must not hold up policies
+            }
         } catch (StateMeshException | KernelException e) {
             news.release(); // the next turn tries again
             throw e;
