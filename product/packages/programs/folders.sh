@@ -18,8 +18,13 @@ remove_folder() {
   find "$1/" -mindepth 1 -delete && { [ -L "$1" ] || mountpoint -q "$1" || rmdir "$1"; }
 }
 
+# Prints the units that `zone create`, `zone join` and `node join` have generated.
+generated_units() {
+  grep -ls '^# StateMesh replaces this file' /etc/systemd/system/statemesh-*.service | sed 's|.*/||'
+}
+
 # Where `node join` has not set it up, a kubelet's folders are somebody else's.
-has_kubernetes() { [ -d /etc/statemesh/kubernetes ]; }
+has_kubernetes() { [ -d /etc/statemesh/kubernetes ] || [ -d /etc/statemesh/node ]; }
 
 # k3s's /etc/rancher/node/password stays: with another one its server would not let this machine come back under its name.
 forget_kubernetes() {
