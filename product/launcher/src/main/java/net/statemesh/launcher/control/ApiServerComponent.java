@@ -12,6 +12,7 @@ import net.statemesh.cluster.service.Service;
 import net.statemesh.identity.Subject;
 import net.statemesh.identity.Usage;
 import net.statemesh.launcher.pki.ZoneIdentity;
+import net.statemesh.zone.install.UpstreamSettings;
 
 /** The kube-apiserver of a control machine. */
 record ApiServerComponent(ControlMachine machine) implements ControlComponent {
@@ -72,7 +73,8 @@ record ApiServerComponent(ControlMachine machine) implements ControlComponent {
                 .apiServer(
                         ControlMachine.API_PORT,
                         machine.meshAddress(),
-                        machine.addresses().services());
+                        machine.addresses().services(),
+                        UpstreamSettings.API_SERVER_FLAGS);
     }
 
     @Override

@@ -8,6 +8,7 @@ import net.statemesh.cluster.service.Service;
 import net.statemesh.identity.Subject;
 import net.statemesh.identity.Usage;
 import net.statemesh.launcher.pki.ZoneIdentity;
+import net.statemesh.zone.install.UpstreamSettings;
 
 /** The kube-controller-manager of a control machine. */
 record ControllerManagerComponent(ControlMachine machine) implements ControlComponent {
@@ -33,7 +34,8 @@ record ControllerManagerComponent(ControlMachine machine) implements ControlComp
 
     @Override
     public Service configure() {
-        return machine.kubernetes().controllerManager(machine.kubeconfig(name()));
+        return machine.kubernetes()
+                .controllerManager(machine.kubeconfig(name()), UpstreamSettings.REPLACED_CONTROLLERS);
     }
 
     @Override

@@ -3,15 +3,14 @@ package net.statemesh.launcher.control;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.networking.v1.IngressClass;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.List;
-import java.util.Map;
 import java.util.function.UnaryOperator;
 import net.statemesh.api.FieldManagers;
 import net.statemesh.api.SystemNames;
 import net.statemesh.api.ZoneSettings;
 import net.statemesh.api.ingress.IngressClasses;
-import net.statemesh.api.node.ZoneAddresses;
 import net.statemesh.identity.Identity;
 import net.statemesh.launcher.folder.ZoneFolder;
 import net.statemesh.launcher.pki.ZonePki;
@@ -53,13 +52,10 @@ final class ZoneObjects {
                 .flatMap(component -> component.manifests().stream())
                 .distinct()
                 .toList();
-        new ZoneInstaller(administrator, manifests).install(settings);
+        new ZoneInstaller(administrator, manifests).onControlMachines().install(settings);
 
-        ConfigMap range = settings.toConfigMap();
-        range.setData(Map.of(ZoneAddresses.SETTING, machine.record().range()));
-        for (HasMetadata addition : List.of(range, IngressClasses.own(true))) {
-            administrator.resource(addition).patch(ServerSideApply.as("statemesh-engine"), addition);
-        }
+        IngressClass defaultClass = IngressClasses.own(true);
+        administrator.resource(defaultClass).patch(ServerSideApply.as("statemesh-engine"), defaultClass);
         ZoneFolder folder = machine.folder();
         new PublicAuthority(administrator)
                 .ensure(

@@ -19,6 +19,7 @@ import net.statemesh.launcher.folder.PrivateFile;
 import net.statemesh.launcher.folder.ZoneFolder;
 import net.statemesh.launcher.host.Host;
 import net.statemesh.validator.ValidatorConfig;
+import net.statemesh.validator.core.Protocol;
 import net.statemesh.validator.genesis.DevNetwork;
 import net.statemesh.validator.genesis.NetworkFile;
 
@@ -51,13 +52,16 @@ record ControlChain(ControlMachine machine) implements ControlComponent {
             PrivateFile.write(
                     folder.network(),
                     NetworkFile.toJson(DevNetwork.of(
-                            machine.settings().name(),
-                            Clock.systemUTC().instant().getEpochSecond(),
-                            List.of(KeyFile.readOrMake(key).address()),
-                            List.of(KeyFile.readOrMake(folder.accountKey()).address()))));
+                                    machine.settings().name(),
+                                    Clock.systemUTC().instant().getEpochSecond(),
+                                    List.of(KeyFile.readOrMake(key).address()),
+                                    List.of(KeyFile.readOrMake(folder.accountKey())
+                                            .address()))
+                            .startingAt(Protocol.LATEST)));
         }
         JsonFile.write(folder.chainJson(), ChainRecord.of(List.of(VALIDATOR)).withElections(true));
         Path config = home.resolve("validator.json");
+        ChainRetention retention = ChainRetention.of(config);
         // The chain has a faucet, so anyone who reaches it can afford a stake. It therefore does not listen on the
         // public address.
         String rpc = "127.0.0.1:" + VALIDATOR.rpcPort() + "," + machine.meshAddress() + ":" + VALIDATOR.rpcPort();
@@ -73,9 +77,10 @@ record ControlChain(ControlMachine machine) implements ControlComponent {
                                 rpc,
                                 ValidatorConfig.DEFAULT_METHODS,
                                 "127.0.0.1:" + VALIDATOR.statusPort(),
-                                0,
-                                0,
-                                0)
+                                retention.statesKept(),
+                                retention.epochsKept(),
+                                retention.snapshotEpochs(),
+                                retention.blocksKept())
                         .toJson());
         return Host.product(name(), "StateMesh zone: validator", ValidatorProgram.NAME, "--config", config.toString())
                 .withEnvironment("ROCKSDB_SHAREDLIB_DIR", home.toString())

@@ -60,7 +60,6 @@ final class ControlMasterProgram implements Program {
         ZoneFolder folder = machine.folder();
         InetSocketAddress heartbeats = new InetSocketAddress(machine.meshAddress(), ControlMachine.API_PORT);
         MasterConfig config = new MasterConfig(USER, machine.name() + "_" + UUID.randomUUID(), heartbeats)
-                .asOnlyScheduler()
                 .following(new ChainNodeSets());
         try (RoleLife life = new RoleLife();
                 Parts parts = new Parts()) {
@@ -75,6 +74,9 @@ final class ControlMasterProgram implements Program {
                         ControlMachine.LOCAL_API,
                         registry));
                 parts.keep(RegistryClearing.start(client, registry, folder.registryImages()));
+            }
+            if (machine.record().ownChain()) {
+                ChainAdmissions.start(machine, client, parts);
             }
             Metrics metrics = parts.keep(new Metrics(master.figures()));
             parts.keep(StatusPages.start(

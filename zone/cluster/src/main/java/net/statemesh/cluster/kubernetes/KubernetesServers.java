@@ -6,6 +6,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import net.statemesh.cluster.etcd.EtcdServer;
 import net.statemesh.cluster.service.Service;
@@ -45,11 +47,13 @@ public record KubernetesServers(Path binaries, Path home, Path pki, String autho
     }
 
     /** Writes the configuration of a server that listens on all addresses, and advertises its mesh address to pods and nodes. */
-    public Service apiServer(int port, String meshAddress, Ipv4Range services) throws IOException {
+    public Service apiServer(int port, String meshAddress, Ipv4Range services, List<String> extraFlags)
+            throws IOException {
         Path admission = write(home.resolve("admission.yaml"), ApiServerFiles.ADMISSION);
         Path audit = write(home.resolve("audit-policy.yaml"), ApiServerFiles.AUDIT_POLICY);
         return service(
                         API_SERVER,
+                        extraFlags,
                         "--secure-port=" + port,
                         "--advertise-address=" + meshAddress,
                         "--service-cluster-ip-range=" + services,
@@ -89,9 +93,16 @@ public record KubernetesServers(Path binaries, Path home, Path pki, String autho
     }
 
     /** It has no CA key: only the enrollment service issues certificates to nodes. */
-    public Service controllerManager(Path kubeconfig) {
+    public Service controllerManager(Path kubeconfig, List<String> disabledControllers) {
+        String controllers = Stream.concat(
+                        Stream.of(
+                                "certificatesigningrequest-approving-controller",
+                                "certificatesigningrequest-signing-controller"),
+                        disabledControllers.stream())
+                .collect(Collectors.joining(",-", "*,-", ""));
         return service(
                 CONTROLLER_MANAGER,
+                List.of(),
                 "--bind-address=127.0.0.1",
                 "--secure-port=" + CONTROLLER_MANAGER_PORT,
                 "--kubeconfig=" + kubeconfig,
@@ -101,10 +112,10 @@ public record KubernetesServers(Path binaries, Path home, Path pki, String autho
                 "--service-account-private-key-file=" + key(TOKEN_SIGNER),
                 "--root-ca-file=" + certificate(authority),
                 "--flex-volume-plugin-dir=" + home.resolve("volume-plugins"),
-                "--controllers=*,-certificatesigningrequest-approving-controller,-certificatesigningrequest-signing-controller");
+                "--controllers=" + controllers);
     }
 
-    private Service service(String name, String... flags) {
+    private Service service(String name, List<String> extraFlags, String... flags) {
         Stream<String> common = Stream.of(
                 binaries.resolve(name).toString(),
                 "--profiling=false",
@@ -113,7 +124,8 @@ public record KubernetesServers(Path binaries, Path home, Path pki, String autho
         return Service.of(
                         name,
                         "StateMesh zone: " + name,
-                        Stream.concat(common, Stream.of(flags)).toList())
+                        Stream.concat(Stream.concat(common, Stream.of(flags)), extraFlags.stream())
+                                .toList())
                 .confinedTo(home);
     }
 

@@ -12,7 +12,7 @@ public record ControlVersions(Version kubernetes, Version etcd) {
     public static final List<String> PROGRAMS =
             List.of("etcd", "etcdctl", "etcdutl", "kube-apiserver", "kube-controller-manager");
 
-    private static final Version OLDEST_KUBERNETES = new Version(1, 33, 0);
+    private static final Version OLDEST_KUBERNETES = new Version(1, 34, 0);
     private static final Version NEWEST_KUBERNETES = new Version(1, 34, 0);
 
     /** Consistent reads from the API server's watch cache need this release. */
