@@ -65,6 +65,16 @@
       <type>test-jar</type>
     </dependency>
     <dependency>
+      <groupId>net.statemesh</groupId>
+      <artifactId>mesh</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>net.statemesh</groupId>
+      <artifactId>mesh</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+    </dependency>
+    <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-jdk14</artifactId>
       <scope>runtime</scope>

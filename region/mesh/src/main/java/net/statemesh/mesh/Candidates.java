@@ -69,8 +69,7 @@ final class Candidates {
                                 .map(Location::local),
                         peer.stream().map(Location::observed))
                 .filter(endpoint ->
-                        endpoint.address().filter(Candidates::isRemote).isPresent()
-                                && !endpoint.host().contains("%"))
+                        endpoint.address().filter(Candidates::isRemote).isPresent())
                 .filter(endpoint ->
                         Ipv4Range.parse(endpoint.host()).filter(config::covers).isEmpty())
                 .distinct()

@@ -150,7 +150,7 @@ record Diagnosis(Applied applied, PathTable paths, Candidates candidates, Subscr
                                         path.up() && control.equals(path.link().relay())));
         return relay
                 ? peer.name()
-                        + " replies neither directly nor through a relay. It is offline, or a firewall drops its packets."
+                        + " replies neither directly nor through a relay. It is offline, or a firewall on it or on the relays drops the packets."
                 : peer.name() + " does not reply directly, and this machine reaches no relay.";
     }
 

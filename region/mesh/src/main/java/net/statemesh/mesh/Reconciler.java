@@ -3,6 +3,7 @@ package net.statemesh.mesh;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
@@ -14,6 +15,7 @@ import net.statemesh.mesh.linux.Interfaces;
 import net.statemesh.mesh.linux.PacketFilter;
 import net.statemesh.mesh.linux.Routes;
 import net.statemesh.mesh.linux.WireGuard;
+import net.statemesh.mesh.membership.Grant;
 import net.statemesh.mesh.membership.Membership;
 import net.statemesh.mesh.path.PathTable;
 import net.statemesh.mesh.path.Topology;
@@ -38,6 +40,7 @@ final class Reconciler {
     private volatile String problem = "";
     private long nextPollNanos = System.nanoTime();
     private long polls;
+    private Map<String, String> loggedPaths = Map.of();
 
     Reconciler(Topology initial, MembershipStore store, MemberKeys keys, PathTable paths, Candidates candidates) {
         this.store = store;
@@ -93,6 +96,24 @@ final class Reconciler {
             applied = configure(topology, poll);
         }
         routes.apply(topology, paths);
+        if (poll) {
+            logPathChanges(topology);
+        }
+    }
+
+    private void logPathChanges(Topology topology) {
+        Map<String, String> current = new HashMap<>();
+        for (Grant peer : topology.peers().values()) {
+            paths.selected(peer).ifPresent(path -> {
+                Grant relay = path.link().relay();
+                String state = !path.up() ? "unreachable" : relay == null ? "direct" : "relayed by " + relay.name();
+                if (!state.equals(loggedPaths.get(peer.name()))) {
+                    LOG.info("peer={} is {}", peer.name(), state);
+                }
+                current.put(peer.name(), state);
+            });
+        }
+        loggedPaths = current;
     }
 
     private Applied configure(Topology topology, boolean poll) throws IOException {

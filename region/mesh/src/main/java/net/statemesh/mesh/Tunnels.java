@@ -96,6 +96,7 @@ final class Tunnels {
             }
             if (session == null) {
                 Endpoint first = formerEndpoint(device, allowed)
+                        .filter(_ -> topology.upstream(link).isEmpty())
                         .or(() -> endpoints.stream().findFirst())
                         .orElse(null);
                 changes.put(peer.wireGuardKey(), new PeerSettings(first, allowed, probed));

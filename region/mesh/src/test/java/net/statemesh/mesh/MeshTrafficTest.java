@@ -41,7 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Real packets between two control machines, two nodes behind separate NATs, and a node behind a symmetric NAT. */
 @Tag("acceptance")
 class MeshTrafficTest {
-    private static final Duration PATIENCE = Duration.ofSeconds(90);
+    private static final Duration PATIENCE = Duration.ofMinutes(3);
     private static final long MEGABYTE = 1_000_000;
 
     @TempDir

@@ -31,6 +31,8 @@ public final class PacketFilter {
                 udp dport $ports ip saddr $zone ip daddr $address drop
                 # Other machines' addresses are authentic only inside the tunnel.
                 iifname != $mesh ip saddr $zone ip saddr != $own drop
+                # Relayed flows must not fill the connection table, and a relay may see only one direction.
+                iifname $relay ip daddr != $own notrack
               }
               chain forwarded {
                 type filter hook forward priority -10;

@@ -15,7 +15,8 @@ public record Endpoint(String host, int port) {
     private static final Pattern TEXT = Pattern.compile("(?:\\[([^]]+)]|([^:]+)):(\\d{1,5})");
 
     public Endpoint {
-        if (host == null || (literal(host).isEmpty() && !DnsNames.isName(host))) {
+        // A scoped IPv6 address could parse on a control machine and fail on the members that receive it.
+        if (host == null || host.contains("%") || (literal(host).isEmpty() && !DnsNames.isName(host))) {
             throw new IllegalArgumentException(
                     "the endpoint's host '" + host + "' must be an IP address or a DNS name");
         }

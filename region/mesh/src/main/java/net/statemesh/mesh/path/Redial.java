@@ -33,7 +33,7 @@ public final class Redial {
     public Optional<Endpoint> poll(
             @Nullable Endpoint current, long received, List<Endpoint> candidates, long probeIntervalMillis) {
         candidates.stream()
-                .filter(candidate -> !known.contains(candidate) && !candidate.equals(current))
+                .filter(candidate -> !known.contains(candidate) && (current == null || !candidates.contains(current)))
                 .findFirst()
                 .ifPresent(fresh -> {
                     untried = fresh;

@@ -53,6 +53,13 @@ public final class Lab implements AutoCloseable {
         return new Segment(router, "192.168.1.", internet.mtu());
     }
 
+    /** Adds a machine without the mesh to the internet. */
+    public Machine bareMachine(int host) throws IOException, InterruptedException {
+        Machine machine = parts.keep(new Machine());
+        internet.attach(machine, host);
+        return machine;
+    }
+
     public Member control(String name) throws IOException, InterruptedException {
         controls.add(new Endpoint(internet.address(hosts + 1), Mesh.DEFAULT_PORT));
         return member(name, internet, controls.getLast());
