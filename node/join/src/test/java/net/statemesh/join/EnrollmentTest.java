@@ -123,7 +123,12 @@ class EnrollmentTest {
         NodeAssignment grant = folder.store(machine.enroll("renewing", invite("renewing")), Instant.now())
                 .grant();
         Identity first = Identity.load(folder.clientCertificate(), folder.key());
-        assertThat(first.subject()).isEqualTo(new Subject("system:node:renewing", "system:nodes"));
+        assertThat(first.subject())
+                .isEqualTo(new Subject(
+                        "system:node:renewing",
+                        "system:nodes",
+                        "statemesh:address:" + grant.address(),
+                        "statemesh:pod-range:" + grant.podRange()));
         assertThat(first.certificate().getNotAfter().toInstant())
                 .isBefore(Instant.now().plus(Duration.ofHours(13)));
         assertThat(Identity.load(folder.servingCertificate(), folder.key())

@@ -6,9 +6,11 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import net.statemesh.api.node.NodeGrant;
 import net.statemesh.api.node.ZoneAddresses;
 import net.statemesh.identity.AlternativeNames;
 import net.statemesh.identity.CertificateAuthority;
@@ -142,7 +144,9 @@ public final class Enrollment {
                     "statemesh node leave --force",
                     EnrollmentRules.ASK_AGAIN);
         }
-        Subject subject = new Subject("system:node:" + grant.name(), "system:nodes");
+        List<String> groups = new ArrayList<>(List.of("system:nodes"));
+        groups.addAll(NodeGrant.groups(grant.address(), grant.podRange()));
+        Subject subject = new Subject("system:node:" + grant.name(), groups);
         AlternativeNames address = new AlternativeNames(List.of(), List.of(InetAddress.ofLiteral(grant.address())));
         return new Messages.Enrolled(
                 zone.get(),

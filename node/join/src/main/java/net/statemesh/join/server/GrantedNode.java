@@ -4,6 +4,7 @@ package net.statemesh.join.server;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeBuilder;
 import net.statemesh.api.Labels;
+import net.statemesh.api.node.NodeGrant;
 import net.statemesh.join.grant.NodeTerms;
 import net.statemesh.join.protocol.Allocatable;
 import net.statemesh.join.protocol.NodeAssignment;
@@ -11,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The Node of a grant. Its annotations repeat the grant, so that admission policies can compare a kubelet's updates with it. Pure. */
 final class GrantedNode {
-    private static final String PREFIX = "grant.statemesh.net/";
+    private static final String PREFIX = NodeGrant.ANNOTATION_PREFIX;
 
     private GrantedNode() {}
 

@@ -16,6 +16,7 @@ import java.util.concurrent.TimeUnit;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.Session;
 import net.statemesh.launcher.LauncherErrors;
+import net.statemesh.launcher.folder.Engine;
 import net.statemesh.launcher.folder.ZoneFolder;
 import net.statemesh.launcher.program.Programs;
 import net.statemesh.launcher.up.LogTail;
@@ -58,6 +59,15 @@ public final class ComponentLogsCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         ZoneFolder folder = ZoneChoice.existing(session);
+        if (Engine.of(folder) == Engine.KUBERNETES) {
+            throw new StateMeshException(
+                    LauncherErrors.NO_COMPONENT,
+                    "the machines of this zone keep their own logs.",
+                    List.of(),
+                    List.of(
+                            "statemesh status lists each MACHINE/SERVICE",
+                            "statemesh dev node exec MACHINE -- statemesh host logs SERVICE"));
+        }
         Path log = folder.log(component);
         if (!Files.exists(log)) {
             throw new StateMeshException(

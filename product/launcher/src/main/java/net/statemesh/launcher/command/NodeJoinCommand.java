@@ -71,7 +71,8 @@ public final class NodeJoinCommand implements Callable<Integer> {
     @Option(
             names = "--binaries",
             paramLabel = "DIR",
-            description = "Folder with the kubelet and a SHA256SUMS file (default: download the pinned release).")
+            description =
+                    "Folder with the kubelet and a SHA256SUMS file (default: the previous folder, or the pinned release).")
     private @Nullable Path binaries;
 
     @Option(names = "--no-install", description = "Fail if system packages are missing instead of installing them.")
@@ -167,10 +168,12 @@ public final class NodeJoinCommand implements Callable<Integer> {
         }
         EnrolledJoin.Options options = new EnrolledJoin.Options(
                 Optional.ofNullable(operatorKey),
-                Optional.ofNullable(binaries),
                 !noInstall,
                 resources.limit(),
-                new NodeSettings(cgroupRoot, egressOptions()));
+                new NodeSettings(
+                        cgroupRoot,
+                        binaries == null ? "" : binaries.toAbsolutePath().toString(),
+                        egressOptions()));
         return new EnrolledJoin(invitation, options, timeout.steps(session)).run(dryRun);
     }
 

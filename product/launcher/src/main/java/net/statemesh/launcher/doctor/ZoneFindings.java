@@ -46,7 +46,8 @@ final class ZoneFindings {
     List<Finding> all(ZoneRecord zone) throws IOException {
         List<Finding> findings = new ArrayList<>();
         ZoneStatus status = new StatusReport(folder).look();
-        boolean stopped = status.components().stream().allMatch(one -> one.pid() == 0);
+        boolean stopped =
+                status.nodes().isEmpty() && status.components().stream().allMatch(one -> one.pid() == 0);
         if (stopped) {
             findings.add(Finding.good("zone", zone.name() + " is stopped"));
             findings.add(ports(zone));

@@ -38,15 +38,10 @@ public final class EnrolledJoin {
     /**
      * The options of {@code node join}.
      *
-     * @param binaries a folder with upstream executables, instead of a download
      * @param limit the most that the operator offers
      */
     public record Options(
-            Optional<Path> operatorKey,
-            Optional<Path> binaries,
-            boolean installPackages,
-            Allocatable limit,
-            NodeSettings settings) {}
+            Optional<Path> operatorKey, boolean installPackages, Allocatable limit, NodeSettings settings) {}
 
     private final NodeInvitation invitation;
     private final Options options;
@@ -73,10 +68,14 @@ public final class EnrolledJoin {
             if (dryRun) {
                 return Optional.empty();
             }
-            Path kubelet = install();
+            NodeSettings settings = options.settings().overStored();
+            Path kubelet = install(Optional.of(settings.binaries())
+                    .filter(path -> !path.isEmpty())
+                    .map(Path::of));
             NodeFolder.State state = enroll(client, zone, offer, hardware);
-            NodeComponents components =
-                    new NodeComponents(folder, state, options.settings().store());
+            settings.store();
+            Files.deleteIfExists(EnrolledLeave.DRAINED);
+            NodeComponents components = new NodeComponents(folder, state, settings);
             services.start(components.mesh(), components.node(), components.containerd());
             steps.doing("mesh", "connecting to the control machines");
             new MeshControl(new MeshFolder(Places.MESH)).awaitConnected(steps.atMost(MESH_TIMEOUT));
@@ -102,10 +101,10 @@ public final class EnrolledJoin {
     }
 
     /** Precedes the enrollment, so that a failed download leaves the invitation unused. */
-    private Path install() throws IOException {
+    private Path install(Optional<Path> binaries) throws IOException {
         Host.requirePackages(NodeComponents.PACKAGES, options.installPackages(), text -> steps.doing("packages", text));
         return new UpstreamInstaller(UpstreamInstaller.FOLDER, text -> steps.doing("kubelet", text))
-                .install(List.of("kubelet"), options.binaries())
+                .install(List.of("kubelet"), binaries)
                 .resolve("kubelet");
     }
 

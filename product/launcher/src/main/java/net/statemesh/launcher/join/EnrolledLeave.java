@@ -19,7 +19,7 @@ import net.statemesh.node.volume.Mount;
 /** Takes an enrolled machine out of its zone. The steps that need the mesh come before the revocation, which disconnects it. */
 record EnrolledLeave(Membership membership, Steps steps, boolean force) {
     /** Exists once the zone needs nothing more from the machine, so that an interrupted cleanup resumes without the mesh. */
-    private static final Path DRAINED = Places.NODE.resolve("drained");
+    static final Path DRAINED = Places.NODE.resolve("drained");
 
     void run() throws IOException, InterruptedException {
         NodeFolder folder = new NodeFolder(Places.NODE);

@@ -122,6 +122,7 @@ final class KubeletFiles {
                 serverTLSBootstrap: %s
                 cgroupDriver: systemd
                 failSwapOn: false
+                podPidsLimit: 4096
                 clusterDomain: cluster.local
                 clusterDNS: [%s]
                 resolvConf: %s

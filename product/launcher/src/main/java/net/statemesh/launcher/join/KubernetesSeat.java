@@ -7,8 +7,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Supplier;
+import net.statemesh.api.Labels;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.api.node.NodeUse;
 import net.statemesh.launcher.invitation.Invitation;
@@ -60,7 +63,9 @@ final class KubernetesSeat {
             await(
                     () -> unless(access.node(name).isPresent(), absent),
                     "if its Node was deleted: systemctl restart " + agent.unit().service());
-            access.node(name).ifPresent(node -> access.patch(name, NodeObject.joining(node, applicant.labels())));
+            Map<String, String> labels = new TreeMap<>(applicant.labels());
+            labels.put(Labels.INVITED, "true");
+            access.node(name).ifPresent(node -> access.patch(name, NodeObject.joining(node, labels)));
             await(
                     () -> access.node(name).map(NodeObject::whyNotReady).orElse(Optional.of(absent)),
                     "the cluster must provide the pod network: ask the zone's administrator");

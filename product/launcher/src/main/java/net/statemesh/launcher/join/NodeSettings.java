@@ -2,6 +2,7 @@
 package net.statemesh.launcher.join;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.Map;
@@ -12,9 +13,10 @@ import net.statemesh.join.EnrollmentErrors;
  * The operator's choices for an enrolled machine. They are stored, so that repeating the join without an option does not lift a restriction.
  *
  * @param cgroupRoot the parent of the pods' cgroups; empty for the default
+ * @param binaries the folder with the upstream executables; empty to download them
  * @param network options of the network service, by their names
  */
-public record NodeSettings(String cgroupRoot, Map<String, String> network) {
+public record NodeSettings(String cgroupRoot, String binaries, Map<String, String> network) {
     private static final Path FILE = Places.NODE.resolve("settings.json");
 
     public NodeSettings {
@@ -24,14 +26,19 @@ public record NodeSettings(String cgroupRoot, Map<String, String> network) {
         network = Collections.unmodifiableMap(new TreeMap<>(network));
     }
 
-    /** Stores these choices over the earlier ones, and returns the result. */
-    NodeSettings store() throws IOException {
+    /** Returns the stored choices, overridden by these. */
+    NodeSettings overStored() throws IOException {
         NodeSettings before = NodeRecords.read(FILE, NodeSettings.class).orElse(this);
         Map<String, String> options = new TreeMap<>(before.network);
         options.putAll(network);
         options.values().removeIf(String::isEmpty);
-        NodeSettings merged = new NodeSettings(cgroupRoot.isEmpty() ? before.cgroupRoot : cgroupRoot, options);
-        NodeRecords.write(FILE, merged);
-        return merged;
+        return new NodeSettings(
+                cgroupRoot.isEmpty() ? before.cgroupRoot : cgroupRoot,
+                binaries.isEmpty() && Files.isDirectory(Path.of(before.binaries)) ? before.binaries : binaries,
+                options);
+    }
+
+    void store() {
+        NodeRecords.write(FILE, this);
     }
 }

@@ -2,6 +2,7 @@
 package net.statemesh.launcher.join;
 
 import java.nio.file.Path;
+import net.statemesh.mesh.state.MeshFolder;
 
 /** Where a node keeps what. The units and scripts in product/packages name the same places. */
 public final class Places {
@@ -18,7 +19,7 @@ public final class Places {
 
     // The remaining folders are those of an enrolled machine.
     static final Path NODE = SETTINGS.resolve("node");
-    static final Path MESH = DATA.resolve("mesh");
+    static final Path MESH = MeshFolder.DEFAULT;
     static final Path MEMBER = DATA.resolve("member");
     static final Path NETWORK = DATA.resolve("network");
     static final Path CNI = DATA.resolve("cni");

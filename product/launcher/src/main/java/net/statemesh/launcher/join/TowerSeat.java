@@ -82,6 +82,10 @@ final class TowerSeat {
     }
 
     void take(Operator operator) throws IOException, InterruptedException {
+        steps.await(
+                "admission",
+                () -> operator.missingAdmission(registry.now()),
+                "ask the zone's administrator to admit the node on the chain");
         steps.await("money", () -> lackingMoney(operator), "or use an account that has the funds: --operator-key FILE");
         operator.register(registry.now());
         unit.runWith(Map.of(Places.TOWER_CONFIG, serviceConfig().toJson() + "\n"), PrivateFile::publish);

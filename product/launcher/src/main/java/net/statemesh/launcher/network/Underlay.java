@@ -113,12 +113,23 @@ public final class Underlay {
     /** Replaces a machine's network namespace with an empty one, as a reboot does. Its interface keeps its MAC address and stays down. */
     public static void reset(int octet, NodeRecord machine) {
         NetworkPlan plan = planOf(octet);
-        String mac = Command.run(List.of("ip", "-n", machine.namespace(), "-brief", "link", "show", "eth0"))
-                .split("\\s+", -1)[2];
+        String mac = macAddress("ip", "-n", machine.namespace(), "-brief", "link", "show", "eth0");
+        // Unless it is set, a bridge's address follows its ports, and the other machines would send to the old one.
+        Command.run(List.of(
+                "ip",
+                "link",
+                "set",
+                plan.bridge(),
+                "address",
+                macAddress("ip", "-brief", "link", "show", plan.bridge())));
         Command.run(List.of("ip", "link", "delete", plan.outerLink(machine)));
         Command.run(List.of("ip", "netns", "delete", machine.namespace()));
         Command.run(List.of("ip", "netns", "add", machine.namespace()));
         Command.run(List.of("ip", "-batch", "-"), lines(List.of(plan.linkCommand(machine) + " address " + mac)));
+    }
+
+    private static String macAddress(String... command) {
+        return Command.run(List.of(command)).split("\\s+", -1)[2];
     }
 
     /** Configures the interface of one machine, and brings it up. */

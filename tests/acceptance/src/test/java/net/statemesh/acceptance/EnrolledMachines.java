@@ -1,0 +1,135 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.acceptance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+
+/** Applications on enrolled machines, and what happens to those machines. The revocation comes last, because it cannot be undone. */
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+abstract class EnrolledMachines extends ZoneSubject<Zone> {
+    private static final String CONTROL = "control-1";
+    private static final String INVITATION = "/etc/statemesh/node.invitation";
+
+    EnrolledMachines(Zone zone) {
+        super(zone);
+    }
+
+    @Test
+    @Order(1)
+    void anOwnerDeploysAFolderAndReachesItThroughTheMesh() {
+        String url = ok("deploy", "page", "--path", site(zone.home().resolve("page"), "through the mesh"))
+                .strip();
+
+        assertThat(zone.curl(url, "-f").succeeded()).isEqualTo("through the mesh");
+        String pod = zone.kubectl(
+                        "get",
+                        "pods",
+                        "-l",
+                        "statemesh.net/application=page",
+                        "-o",
+                        "jsonpath={.items[0].status.podIP}")
+                .succeeded();
+        assertThat(on(CONTROL, "ip route get " + pod).succeeded()).contains("dev smesh");
+        assertThat(ok("apps", "exec", Zone.EXAMPLE, "--", "busybox", "wget", "-qO-", "http://page:8080"))
+                .contains("through the mesh");
+        assertThat(zone.statemesh("zone", "invite", "-", "--name", "mine").exitCode())
+                .isEqualTo(4);
+        assertThat(zone.statemesh("node", "revoke", "node-1", "--yes").exitCode())
+                .isEqualTo(4);
+        delete("page");
+    }
+
+    @Test
+    @Order(2)
+    void aNodeThatLosesPowerAndItsCertificatesIsReplacedAndReturns() throws IOException {
+        String node = awaitReady(Zone.EXAMPLE, 2).getFirst();
+
+        zone.killNode(node);
+
+        awaitServingWithout(node);
+        assertThat(zone.admin().statemesh("status").out()).contains(node + " was powered off");
+        for (String certificate : List.of("client.crt", "serving.crt")) {
+            Files.delete(zone.folder().resolve("nodes/" + node + "/etc/statemesh/node/" + certificate));
+        }
+        zone.startNode(node);
+        await().pollInterval(Duration.ofSeconds(5))
+                .untilAsserted(() -> zone.admin().ok("status"));
+    }
+
+    @Test
+    @Order(3)
+    void anOperatorLeavesAndJoinsAgainDespiteAnOverlapAndBlockedPorts() {
+        String node = "node-2";
+        JsonNode settings = on(node, "cat /etc/statemesh/node/settings.json").json();
+        String binaries = settings.path("binaries").asText();
+        String join = "statemesh node join " + INVITATION + " --cgroup-root "
+                + settings.path("cgroupRoot").asText() + (binaries.isEmpty() ? "" : " --binaries " + binaries);
+        on(node, "statemesh node leave --yes").succeeded();
+        assertThat(zone.nodes()).doesNotContain(node);
+        assertThat(on(node, "ip -brief link; nft list tables").succeeded()).doesNotContain("smesh", "statemesh");
+        assertThat(on(node, join).err()).contains("SM-ENROLL-004", "its operator left");
+
+        zone.admin()
+                .ok(
+                        "zone",
+                        "invite",
+                        zone.folder().resolve("nodes/" + node + INVITATION).toString(),
+                        "--name",
+                        "again",
+                        "--cpu",
+                        "1");
+        assertThat(on(node, "ip route add 10.40.0.0/24 dev eth0; " + join + "; ip route del 10.40.0.0/24")
+                        .err())
+                .contains("SM-ENROLL-010", "10.40.0.0/24");
+        assertThat(on(node, blocking("tcp dport 7443", join)).err()).contains("SM-ENROLL-008", "TCP port 7443");
+        assertThat(on(node, blocking("udp dport 21820-21821", join + " --timeout 45s"))
+                        .err())
+                .contains("did not connect to the mesh", "UDP", "21820");
+        on(node, join).succeeded();
+
+        assertThat(zone.admin()
+                        .kubectl("get", "node", "again", "-o", "jsonpath={.status.allocatable.cpu}")
+                        .succeeded())
+                .isEqualTo("1");
+    }
+
+    @Test
+    @Order(4)
+    void aRevokedNodeIsDisconnectedAndCannotJoinAgain() {
+        String node = "node-1";
+        String connect = "timeout 3 bash -c 'exec 3<>/dev/tcp/10.32.0.1/6443'";
+        on(node, connect).succeeded();
+
+        zone.admin().ok("node", "revoke", node, "--reason", "it was stolen", "--yes");
+
+        await().until(() -> on(node, connect).exitCode() != 0);
+        assertThat(on(node, "statemesh node join " + INVITATION).err()).contains("SM-ENROLL-004", "it was stolen");
+        awaitServingWithout(node);
+        assertThat(zone.nodes()).doesNotContain(node);
+        on(node, "statemesh node leave --force --yes").succeeded();
+    }
+
+    private void awaitServingWithout(String node) {
+        await().untilAsserted(() ->
+                assertThat(Replicas.readyOn(zone, Zone.EXAMPLE)).hasSize(2).doesNotContain(node));
+        assertServes(zone.url(Zone.EXAMPLE));
+    }
+
+    private static String blocking(String packets, String command) {
+        return "nft 'table ip test { chain out { type filter hook output priority 0; " + packets + " drop; }; }'; "
+                + command + "; nft delete table ip test";
+    }
+
+    private Shell.Result on(String machine, String script) {
+        return zone.admin().statemesh("dev", "node", "exec", machine, "--", "sh", "-c", script);
+    }
+}
