@@ -27,7 +27,10 @@ public final class NetworkFiles {
 
     /** Executes the genesis in memory, so that the system contracts check their settings, and returns its hash. */
     public static Word genesisHash(Path file, NetworkDescription description) {
-        Network network = description.network();
+        return genesisHash(file, description.network());
+    }
+
+    static Word genesisHash(Path file, Network network) {
         try {
             return Ledger.open(new InMemoryStore(), ValidatorNode.engine(network), network.genesis())
                     .head()

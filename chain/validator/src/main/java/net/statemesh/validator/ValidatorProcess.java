@@ -25,6 +25,7 @@ import net.statemesh.validator.node.NodeBackend;
 import net.statemesh.validator.node.NodeFigures;
 import net.statemesh.validator.node.NodeSettings;
 import net.statemesh.validator.node.NodeStatus;
+import net.statemesh.validator.node.UnusableSigningLogException;
 import net.statemesh.validator.node.ValidatorNode;
 import net.statemesh.validator.rpc.Dispatcher;
 import net.statemesh.validator.rpc.RpcServer;
@@ -41,10 +42,7 @@ public final class ValidatorProcess implements AutoCloseable {
     private final RpcServer rpc;
 
     private ValidatorProcess(ValidatorConfig config) throws IOException, WrongChainException {
-        // A check that a later release adds must not lock an existing chain out.
-        boolean hasStore = Files.exists(config.folder().resolve(ValidatorNode.STORE));
-        Network network =
-                (hasStore ? NetworkFile.read(config.network()) : NetworkFile.readChecked(config.network())).network();
+        Network network = network(config);
         try {
             node = parts.keep(ValidatorNode.start(new NodeSettings(
                     config.folder(),
@@ -81,6 +79,16 @@ public final class ValidatorProcess implements AutoCloseable {
         }
     }
 
+    /** The file is checked before a store is created from it. A check that a later release adds must not lock an existing chain out. */
+    private static Network network(ValidatorConfig config) {
+        if (Files.exists(config.folder().resolve(ValidatorNode.STORE))) {
+            return NetworkFile.read(config.network()).network();
+        }
+        Network network = NetworkFile.readChecked(config.network()).network();
+        NetworkFiles.genesisHash(config.network(), network);
+        return network;
+    }
+
     /** A refused event alone does not make a node unfit: it may be the fault of him who sent it. */
     static StatusPages.Page readiness(NodeStatus status) {
         String trouble = status.trouble();
@@ -94,6 +102,12 @@ public final class ValidatorProcess implements AutoCloseable {
     public static ValidatorProcess start(ValidatorConfig config) {
         try {
             return new ValidatorProcess(config);
+        } catch (UnusableSigningLogException e) {
+            throw new StateMeshException(
+                    ValidatorErrors.BAD_SIGNING_RECORD,
+                    "The validator's slashing-protection record cannot be used.",
+                    List.of("" + e.getMessage()),
+                    List.of(e.remedy()));
         } catch (RefusedGenesisException e) {
             throw NetworkFile.refused(config.network(), e);
         } catch (IOException | WrongChainException e) {

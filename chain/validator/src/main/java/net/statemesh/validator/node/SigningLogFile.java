@@ -19,11 +19,9 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
 import java.util.zip.CRC32C;
-import net.statemesh.api.error.StateMeshException;
 import net.statemesh.evm.type.Bytes;
 import net.statemesh.evm.type.Word;
 import net.statemesh.machine.AtomicFile;
-import net.statemesh.validator.ValidatorErrors;
 import net.statemesh.validator.core.SigningLog;
 
 /** A {@link SigningLog} as a file: the format's name, then {@code u32 length, u32 CRC-32C of the length, event, u32 CRC-32C} for each event. */
@@ -58,7 +56,7 @@ public final class SigningLogFile implements SigningLog, AutoCloseable {
                 file.resolveSibling(file.getFileName() + ".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         try {
             if (!acquire(lock)) {
-                throw unusable(
+                throw new UnusableSigningLogException(
                         file,
                         "another node on this machine signs with the same key",
                         "stop that node, or give this one its own validatorKey");
@@ -169,19 +167,11 @@ public final class SigningLogFile implements SigningLog, AutoCloseable {
         }
     }
 
-    private static StateMeshException damaged(Path file, int offset) {
-        return unusable(
+    private static IOException damaged(Path file, int offset) {
+        return new UnusableSigningLogException(
                 file,
                 "it is damaged at byte " + offset + ", or a newer release wrote it",
                 "sync the node without validatorKey, then delete the record (docs/chain/recovery.md)");
-    }
-
-    private static StateMeshException unusable(Path file, String problem, String next) {
-        return new StateMeshException(
-                ValidatorErrors.BAD_SIGNING_RECORD,
-                "The slashing-protection record '" + file + "' cannot be used.",
-                List.of(problem),
-                List.of(next));
     }
 
     @Override

@@ -3,14 +3,18 @@ package net.statemesh.validator.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import net.statemesh.evm.type.Bytes;
 import net.statemesh.evm.type.Fork;
 import net.statemesh.lachesis.Claim;
 import net.statemesh.ledger.block.Header;
 import net.statemesh.ledger.block.SignedTransaction;
 import net.statemesh.ledger.block.Upgrades;
 import net.statemesh.ledger.execution.ExecutedBlock;
+import net.statemesh.ledger.store.InMemoryStore;
 import net.statemesh.ledger.store.KeyValueStore.Durability;
 import net.statemesh.ledger.store.Keys;
 import net.statemesh.ledger.store.Table;
@@ -108,5 +112,22 @@ class UpgradeTest {
 
         cluster.assertContinue(cluster.nodes);
         assertThat(node.version()).isEqualTo(Protocol.V1);
+    }
+
+    /** Release 7f33df8 wrote these events and this hash. They include payments, tower slots and a day of downtime. */
+    @Test
+    void historyOfVersion1ReplaysToTheSameBlocks() throws Exception {
+        List<SignedEvent> events =
+                Files.readAllLines(Path.of(
+                                UpgradeTest.class.getResource("events-1.hex").toURI()))
+                        .stream()
+                        .map(line -> TestChain.decode(Bytes.ofHex(line)))
+                        .toList();
+        ChainCore core = new TestChain(1).core(new InMemoryStore(), 0, (peer, message) -> {}, TestChain.START_MILLIS);
+
+        core.receive(1, new Message.Events(events), TestChain.START_MILLIS);
+
+        assertThat(core.ledger().head().hash())
+                .hasToString("0x93cc75065b0eb250cf313884e7054847f4ec60e3269155b8a37482a11e45dd6d");
     }
 }

@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
-import net.statemesh.api.error.StateMeshException;
 import net.statemesh.evm.type.Bytes;
 import net.statemesh.evm.type.Word;
 import org.junit.jupiter.api.Test;
@@ -48,7 +47,7 @@ class SigningLogFileTest {
             byte[] damaged = written.clone();
             damaged[at] ^= 0x10;
             Files.write(file, damaged);
-            assertThatExceptionOfType(StateMeshException.class).isThrownBy(() -> SigningLogFile.open(file));
+            assertThatExceptionOfType(UnusableSigningLogException.class).isThrownBy(() -> SigningLogFile.open(file));
             assertThat(file).hasBinaryContent(damaged);
         }
     }
@@ -57,10 +56,9 @@ class SigningLogFileTest {
     void secondNodeWithTheSameKeyFileIsRefused() throws IOException {
         try (SigningLogFile log = SigningLogFile.open(file)) {
             assertThat(log.events()).containsExactly(FIRST, SECOND);
-            assertThatExceptionOfType(StateMeshException.class)
+            assertThatExceptionOfType(UnusableSigningLogException.class)
                     .isThrownBy(() -> SigningLogFile.open(file))
-                    .satisfies(
-                            refusal -> assertThat(refusal.evidence().getFirst()).contains("same key"));
+                    .withMessageContaining("same key");
         }
     }
 }
