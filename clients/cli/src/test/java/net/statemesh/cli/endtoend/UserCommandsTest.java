@@ -177,6 +177,7 @@ class UserCommandsTest extends EndToEndFixture {
     void towerCommandsOfALoginUseTheChainInTheZonesSettings() throws IOException {
         ok(login(add("gina", "towers")));
         assertThat(user("node", "status", "node-2").err()).contains("SM-TOWER-002", "test-1 has no elections");
+        assertThat(user("chain", "status").err()).contains("test-1 does not publish the address of a chain");
 
         HttpServer broken = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 1);
         broken.createContext("/", exchange -> exchange.close());
@@ -187,6 +188,7 @@ class UserCommandsTest extends EndToEndFixture {
             for (Run run : List.of(user("towers"), user("node", "status", "node-2"))) {
                 assertThat(run.err()).contains("SM-CHAIN-005", "cannot be reached", url, "--zone test-1 --rpc URL");
             }
+            assertThat(user("chain", "status").err()).contains("cannot be reached", url, "pass --rpc URL");
         } finally {
             setChain("");
             broken.stop(0);
