@@ -67,7 +67,7 @@ final class AddressBook {
 
     synchronized void learn(PeerAddress address, @Nullable String source) {
         Entry before = entries.get(address.id());
-        if ((before != null && (before.failures == 0 || before.address.equals(address)))
+        if ((before != null && (!before.isReplaceable() || before.address.equals(address)))
                 || address.host().getBytes(StandardCharsets.UTF_8).length > MAX_HOST_BYTES) {
             return;
         }
@@ -83,6 +83,14 @@ final class AddressBook {
         Entry entry = new Entry(address);
         entry.source = source;
         entries.put(address.id(), entry);
+    }
+
+    /** Lets the next {@link #learn} replace a failing address, because its own node names another. Other peers cannot erase a saved address. */
+    synchronized void announced(PeerAddress own) {
+        Entry before = entries.get(own.id());
+        if (before != null && before.failures > 0 && !before.address.equals(own)) {
+            before.wasReached = false;
+        }
     }
 
     private boolean evictOneOf(Collection<Entry> candidates) {

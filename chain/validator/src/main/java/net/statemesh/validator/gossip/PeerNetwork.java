@@ -231,7 +231,9 @@ public final class PeerNetwork implements Outbox, AutoCloseable {
             if (refusal != null) {
                 throw new IOException(refusal);
             }
-            peer.greet(genesis, told()).stream()
+            List<PeerAddress> named = peer.greet(genesis, told());
+            named.stream().filter(other -> other.id().equals(peer.id)).forEach(addresses::announced);
+            named.stream()
                     .filter(other -> !other.id().equals(key.id()))
                     .forEach(other -> addresses.learn(other, peer.origin.isPublic() ? peer.origin.subnet() : null));
             return Optional.of(peer);

@@ -49,7 +49,7 @@ public final class RocksStore implements KeyValueStore {
     private static final long WRITE_BUFFER_BYTES = 16L << 20;
     private static final long RECENT_WRITES_BYTES = 16L << 20;
     /** Without this limit, a table that is rarely written keeps gigabytes of the write-ahead log alive. */
-    static final long MAX_WAL_BYTES = 128L << 20;
+    private static final long MAX_WAL_BYTES = 128L << 20;
     /** The limit for the manifest, and for each file of RocksDB's own log. */
     private static final long MAX_METADATA_BYTES = 8L << 20;
 

@@ -85,4 +85,16 @@ class AddressBookTest {
         book.learn(new PeerAddress("long", "a".repeat(254), 1));
         assertThat(book.answering(9)).containsExactly(CONFIGURED);
     }
+
+    @Test
+    void onlyItsOwnNodeMovesASavedAddress() {
+        PeerAddress moved = new PeerAddress(LEARNED.id(), "three.example", 3);
+        book.restore(LEARNED);
+        book.failed(LEARNED, 0);
+        book.learn(moved);
+        assertThat(book.reached()).containsExactly(LEARNED);
+        book.announced(moved);
+        book.learn(moved);
+        assertThat(book.due(0)).containsExactly(CONFIGURED, moved);
+    }
 }
