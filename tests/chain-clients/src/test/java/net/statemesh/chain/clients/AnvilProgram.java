@@ -19,7 +19,7 @@ final class AnvilProgram implements AutoCloseable {
         process = new ProcessBuilder(
                         NpmPackages.foundry("anvil").toString(),
                         "--port=0",
-                        "--hardfork=cancun",
+                        "--hardfork=osaka",
                         "--balance=1000000",
                         "--chain-id=" + DevNetwork.CHAIN_ID)
                 .redirectErrorStream(true)

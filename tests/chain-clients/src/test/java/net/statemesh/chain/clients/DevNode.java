@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import net.statemesh.client.KeyFile;
 import net.statemesh.validator.ValidatorConfig;
 import net.statemesh.validator.ValidatorProcess;
+import net.statemesh.validator.core.Protocol;
 import net.statemesh.validator.genesis.DevNetwork;
 import net.statemesh.validator.genesis.NetworkFile;
 
@@ -25,10 +26,13 @@ final class DevNode implements AutoCloseable {
         Files.writeString(
                 network,
                 NetworkFile.toJson(DevNetwork.of(
-                        "clients",
-                        System.currentTimeMillis() / 1000,
-                        List.of(KeyFile.readOrMake(key).address()),
-                        Stream.of(Account.values()).map(Account::address).toList())));
+                                "clients",
+                                System.currentTimeMillis() / 1000,
+                                List.of(KeyFile.readOrMake(key).address()),
+                                Stream.of(Account.values())
+                                        .map(Account::address)
+                                        .toList())
+                        .startingAt(Protocol.LATEST)));
         process = ValidatorProcess.start(new ValidatorConfig(
                 folder.resolve("node"),
                 network,

@@ -2,9 +2,12 @@
 package net.statemesh.chain.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.time.Duration;
+import net.statemesh.ledger.block.SystemCall;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -33,5 +36,29 @@ class JavaScriptLibrariesTest {
         assertThat(ours.at("/ownError/name").asText()).isEqualTo("Refused");
         assertThat(ours.at("/nonceTooLow/code").asText()).isEqualTo("NONCE_EXPIRED");
         assertThat(ours.at("/underpriced/code").asText()).isEqualTo("REPLACEMENT_UNDERPRICED");
+    }
+
+    @Test
+    void viemDelegatesAndVerifiesPasskeysAsOnAnvil(Chains chains, Workbench workbench) throws Exception {
+        JsonNode ours = workbench.script("osaka", chains.ours, Account.OSAKA);
+        assertThat(ours).isEqualTo(workbench.script("osaka", chains.anvil, Account.OSAKA));
+        assertThat(ours.at("/sponsored/number").asText()).isEqualTo("11");
+        assertThat(ours.at("/own/code").asText()).startsWith("0xef0100");
+        assertThat(ours.at("/cleared/code").asText()).isEqualTo("0x");
+        assertThat(ours.get("passkey").asText()).endsWith("01");
+    }
+
+    @Test
+    void clientsReadSystemTransactions(Chains chains, Workbench workbench) throws Exception {
+        Requests requests = new Requests(chains.ours);
+        await().atMost(Duration.ofMinutes(3))
+                .until(() -> requests.ask("statemesh_status").get("epoch").asInt() > 1);
+        JsonNode seen = workbench.script("system", chains.ours, Account.GUEST);
+        String caller = SystemCall.CALLER.toString();
+        assertThat(seen.get("senders"))
+                .hasSize(4)
+                .allSatisfy(sender -> assertThat(sender.asText()).isEqualToIgnoringCase(caller));
+        assertThat(workbench.cast(chains.ours, "tx", seen.get("hash").asText(), "from"))
+                .isEqualToIgnoringCase(caller);
     }
 }

@@ -40,14 +40,16 @@ class MovingHeadTest {
             String hash = requests.ask("eth_sendRawTransaction", Payments.signed(Account.GUEST, nonce + i))
                     .asText();
             JsonNode block;
+            boolean isIncluded;
             do {
                 JsonNode head = Workbench.JSON.readTree(messages.all.take()).at("/params/result");
                 Map<String, String> choice =
                         Map.of("blockHash", head.get("hash").asText());
                 block = requests.ask("eth_getBlockByHash", head.get("hash").asText(), false);
+                isIncluded = block.get("transactions").toString().contains(hash);
                 assertThat(requests.number("eth_getTransactionCount", GUEST, choice))
-                        .isEqualTo(nonce + i + block.get("transactions").size());
-            } while (block.get("transactions").isEmpty());
+                        .isEqualTo(nonce + i + (isIncluded ? 1 : 0));
+            } while (!isIncluded);
             assertThat(requests.ask("eth_getTransactionReceipt", hash).get("blockHash"))
                     .isEqualTo(block.get("hash"));
         }

@@ -24,6 +24,8 @@ final class Workbench {
             "contracts/solc.mjs",
             "flow.mjs",
             "viem.mjs",
+            "osaka.mjs",
+            "system.mjs",
             "ethers.mjs",
             "crowd.mjs");
 
