@@ -726,6 +726,16 @@
       </properties>
       <build>
         <directory>${project.basedir}/target/packaging</directory>
+        <plugins>
+          <!-- Maven resolves test fixtures even when it skips the tests, so their jars must exist. They stay empty. -->
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-jar-plugin</artifactId>
+            <configuration>
+              <skip>false</skip>
+            </configuration>
+          </plugin>
+        </plugins>
       </build>
     </profile>
     <!-- `./build test` checks the format, and starts the test JVMs itself from the class paths that this profile writes. -->
