@@ -5,6 +5,8 @@
 # Some tests wait and others compute, so one JVM more than there are CPUs keeps them busy.
 test_jvms=$(($(nproc) + 1))
 module_timeout_seconds=1800
+# shellcheck disable=SC2034 # read by ./build
+mesh_packages=(wireguard-go:wireguard-go wireguard-tools:wg nftables:nft conntrack:conntrack iputils-ping:ping socat:socat)
 
 # usage: reported COMMAND...   runs the command, then summarises the test reports that it wrote
 reported() {

@@ -28,7 +28,7 @@ create_system() {
   chroot "$disk" useradd --create-home --shell /bin/bash "$user"
   printf '%s\n' "$user ALL=(ALL) NOPASSWD: ALL" 'Defaults logfile=/var/log/sudo.log, !fqdn' 'Defaults env_keep += "STATEMESH_JDK_MIRROR STATEMESH_JDK_SHA256"' \
     | install -m 440 /dev/stdin "$disk/etc/sudoers.d/$user"
-  git clone --quiet --no-hardlinks "$root" "$disk/home/$user/statemesh"
+  git -c advice.detachedHead=false clone --quiet --no-hardlinks "$root" "$disk/home/$user/statemesh"
   chroot "$disk" chown -R "$user:" "/home/$user"
   [ -z "${NODE_EXTRA_CA_CERTS:-}" ] || echo cafile=/etc/ssl/certs/ca-certificates.crt > "$disk/home/$user/.npmrc"
 }

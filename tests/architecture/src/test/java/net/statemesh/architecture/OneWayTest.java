@@ -15,12 +15,20 @@ import org.junit.jupiter.api.Test;
 
 /** What is easily done wrong is done once, in the room {@code machine}. */
 class OneWayTest {
-    /** The first two move files that others wrote; the last one replaces a link. */
+    /** These move folders, links or files that others wrote. */
     private static final Set<String> MOVERS = Set.of(
-            LogRotation.class.getName(), RegistryStorage.class.getName(), "net.statemesh.node.volume.PublishedFiles");
+            LogRotation.class.getName(),
+            RegistryStorage.class.getName(),
+            "net.statemesh.node.volume.PublishedFiles",
+            "net.statemesh.cluster.upstream.UpstreamInstaller",
+            "net.statemesh.launcher.control.UnpackedBackup");
 
-    /** What they start outlives the call. */
-    private static final Set<String> STARTERS = Set.of(DetachedProcess.class.getName(), "net.statemesh.anvil.Anvil");
+    /** What they start outlives the call, or streams its output to the user. */
+    private static final Set<String> STARTERS = Set.of(
+            DetachedProcess.class.getName(),
+            "net.statemesh.anvil.Anvil",
+            "net.statemesh.launcher.command.DevNodeExec",
+            "net.statemesh.launcher.power.VirtualMachine");
 
     @Test
     void filesAreReplacedByAtomicFile() {

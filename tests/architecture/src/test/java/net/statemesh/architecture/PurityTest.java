@@ -22,6 +22,7 @@ class PurityTest {
         "net.statemesh.health..",
         "net.statemesh.lachesis..",
         "net.statemesh.ledger..",
+        "net.statemesh.mesh.path..",
         "net.statemesh.validator.core..",
         "net.statemesh.validator.event..",
         "net.statemesh.validator.pool..",
