@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Knows what is true, and compares. */
 final class Checker {
-    /** By when a death must have been found. */
+    /** By when a death must have been found on a LAN. */
     static final int FOUND_MILLIS = 2_000;
     /** A verdict is not false if the node could not be reached at some moment so shortly before. */
     private static final int RECENTLY_MILLIS = 2_000;
@@ -102,11 +102,12 @@ final class Checker {
             return;
         }
         diedMillis[node] = sinceMillis;
-        agenda.in(FOUND_MILLIS + 1, () -> {
-            if (diedMillis[node] == sinceMillis && undisturbedSince(sinceMillis)) {
-                broken(Ending.Violation.LATE_VERDICT, "node " + node + " died at " + sinceMillis + " ms");
-            }
-        });
+        agenda.in(
+                FOUND_MILLIS + Timing.wanAllowanceMillis(2 * scenario.weather().maxDelayMillis()) + 1, () -> {
+                    if (diedMillis[node] == sinceMillis && undisturbedSince(sinceMillis)) {
+                        broken(Ending.Violation.LATE_VERDICT, "node " + node + " died at " + sinceMillis + " ms");
+                    }
+                });
     }
 
     void cameBack(int node) {

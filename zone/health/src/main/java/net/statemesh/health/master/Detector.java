@@ -65,11 +65,21 @@ final class Detector {
         if (subject.heartbeat(heartbeat.number(), nowMillis) && subject.standing != Standing.ALIVE) {
             judge(subject, Standing.ALIVE, List.of(), nowMillis);
         }
+        if (subject.roundTrips.startPing(nowMillis)) {
+            outbox.send(new Message.Ping(nowMillis), node);
+        }
         for (Sighting sighting : heartbeat.sightings()) {
             Subject seen = subjects.get(sighting.node());
             if (seen != null && seen.counts()) {
                 seen.agentReached(nowMillis - sighting.ageMillis());
             }
+        }
+    }
+
+    void pingAnswered(int node, long sentMillis, long nowMillis) {
+        Subject subject = subjects.get(node);
+        if (subject != null) {
+            subject.roundTrips.record(nowMillis - sentMillis);
         }
     }
 

@@ -10,6 +10,7 @@ final class Subject {
     private static final int RETURN_MILLIS = Timing.HEARTBEAT_MILLIS / 2;
 
     final int node;
+    final RoundTrips roundTrips = new RoundTrips();
     Standing standing;
 
     @Nullable
@@ -98,7 +99,8 @@ final class Subject {
 
     boolean suspicious(long nowMillis) {
         return heard
-                ? silentMillis(nowMillis) > Timing.SILENCE_MILLIS && arrivals.phi(nowMillis) >= Timing.SUSPICIOUS_PHI
+                ? silentMillis(nowMillis) > Timing.SILENCE_MILLIS + roundTrips.allowanceMillis()
+                        && arrivals.phi(nowMillis) >= Timing.SUSPICIOUS_PHI
                 : nowMillis >= graceUntilMillis;
     }
 

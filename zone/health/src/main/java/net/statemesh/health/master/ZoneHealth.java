@@ -89,7 +89,7 @@ public final class ZoneHealth {
             case Message.PeerGrant ignored -> {}
             case Message.ProbeRequest ignored -> {}
             case Message.Ping ignored -> {}
-            case Message.PingAnswer ignored -> {}
+            case Message.PingAnswer(long sentMillis) -> detector.pingAnswered(from, sentMillis, nowMillis);
             case Message.Hello ignored -> {}
         }
     }

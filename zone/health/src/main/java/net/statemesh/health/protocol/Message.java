@@ -37,7 +37,7 @@ public sealed interface Message {
     /** The master to a witness: can you reach the target? */
     record ProbeRequest(long round, int target) implements Message {}
 
-    /** A witness to the target. */
+    /** A witness to the target. The master also sends it, with its own time as the round, to measure the round trip. */
     record Ping(long round) implements Message {}
 
     /** The target to the witness. */

@@ -52,7 +52,21 @@ public final class Timing {
     /** Nodes that watch a node and grant its lease. */
     public static final int WATCHERS = 4;
 
+    /** A node whose shortest recent round trip to the master takes this long is reached over a WAN. */
+    public static final int WAN_ROUND_TRIP_MILLIS = 10;
+    /** A WAN path can be interrupted for this long while a NAT assigns a new address or a route changes. */
+    private static final int WAN_INTERRUPTION_MILLIS = 1_500;
+    /** A node cannot postpone its verdict further by delaying its responses. */
+    private static final int MAX_WAN_ALLOWANCE_MILLIS = 2_500;
+
     private Timing() {}
+
+    /** Returns how much longer than {@link #SILENCE_MILLIS} a node may be silent. Restoring a tunnel takes up to two round trips. */
+    public static int wanAllowanceMillis(int roundTripMillis) {
+        return roundTripMillis < WAN_ROUND_TRIP_MILLIS
+                ? 0
+                : (int) Math.min(MAX_WAN_ALLOWANCE_MILLIS, WAN_INTERRUPTION_MILLIS + 2L * roundTripMillis);
+    }
 
     /** Grants that a node needs from its watchers: with itself, they are a majority. */
     public static int grantsNeeded(int watchers) {
