@@ -80,12 +80,12 @@ public final class Master implements AutoCloseable {
 
     /** What it sees of its zone, for Prometheus. */
     public MeterBinder figures() {
-        return new MasterFigures(
-                () -> {
-                    LeaderElection running = election;
-                    return running != null && running.leadership().mayAct();
-                },
-                () -> view);
+        return new MasterFigures(this::leads, () -> view);
+    }
+
+    public boolean leads() {
+        LeaderElection running = election;
+        return running != null && running.leadership().mayAct();
     }
 
     /** One term after the other. A start that fails leaves nothing running and is tried again: nobody else would lead. */

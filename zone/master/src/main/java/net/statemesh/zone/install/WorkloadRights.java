@@ -32,11 +32,13 @@ final class WorkloadRights {
         };
     }
 
-    /** There the master also publishes the pod groups, which the embedded API server maintains itself. */
+    /** There the master also publishes pod groups and resource metrics, which the embedded API server does itself. */
     static List<PolicyRule> onDedicatedCluster(String role) {
         List<PolicyRule> rules = new ArrayList<>(of(role));
         if (role.equals(Roles.MASTER)) {
-            rules.add(Roles.rule("discovery.k8s.io", "endpointslices", "list", "watch", "create", "update", "delete"));
+            rules.add(Roles.rule(
+                    "discovery.k8s.io", "endpointslices", "get", "list", "watch", "create", "update", "delete"));
+            rules.add(Roles.rule("", "nodes/stats", "get"));
             // OwnerReferencesPermissionEnforcement requires these for blockOwnerDeletion.
             rules.add(Roles.rule(
                     APPS,

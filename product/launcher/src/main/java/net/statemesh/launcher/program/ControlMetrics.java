@@ -1,0 +1,88 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.launcher.program;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.security.GeneralSecurityException;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import javax.net.ssl.SSLContext;
+import net.statemesh.cli.client.ClientTls;
+import net.statemesh.cluster.kubernetes.KubernetesServers;
+import net.statemesh.daemon.Daemon;
+import net.statemesh.identity.PemFiles;
+import net.statemesh.identity.Subject;
+import net.statemesh.identity.Usage;
+import net.statemesh.launcher.control.ControlMachine;
+import net.statemesh.launcher.folder.ZoneFolder;
+import net.statemesh.launcher.pki.MutualTls;
+import net.statemesh.launcher.pki.ZoneIdentity;
+import net.statemesh.launcher.pki.ZonePki;
+import net.statemesh.machine.Parts;
+import net.statemesh.node.service.NetworkService;
+import net.statemesh.zone.Master;
+import net.statemesh.zone.usage.MetricsRegistration;
+import net.statemesh.zone.usage.MetricsServer;
+import net.statemesh.zone.usage.NodeReader;
+import net.statemesh.zone.usage.ResourceMetrics;
+
+/** The resource metrics API in the master's process on a control machine. The leading master receives the requests. */
+final class ControlMetrics {
+    static final int PORT = 10_276;
+    static final ZoneIdentity IDENTITY = new ZoneIdentity(
+            "resource-metrics",
+            new Subject("statemesh:resource-metrics"),
+            Usage.SERVER,
+            List.of(MetricsRegistration.HOST),
+            List.of());
+
+    private static final Duration PUBLISH_INTERVAL = Duration.ofSeconds(2);
+
+    private ControlMetrics() {}
+
+    static List<HasMetadata> manifests(ControlMachine machine) {
+        return MetricsRegistration.manifests(
+                PemFiles.text(PemFiles.readCertificates(machine.folder().certificate(ZonePki.ZONE_CA)))
+                        .getBytes(StandardCharsets.US_ASCII));
+    }
+
+    /** @param identity the master's identity, with which it reads from kubelets */
+    static void start(Parts parts, ControlMachine machine, String identity, KubernetesClient client, Master master)
+            throws IOException {
+        SSLContext tls = MutualTls.of(machine.folder(), identity);
+        ResourceMetrics metrics = new ResourceMetrics(
+                client,
+                parts.keep(new NodeReader(
+                        tls, node -> URI.create("https://" + node + ":10250/stats/summary?only_cpu_and_memory=true"))),
+                parts.keep(new NodeReader(
+                        tls, node -> URI.create("http://" + node + ":" + NetworkService.STATUS_PORT + "/traffic"))),
+                Clock.systemUTC());
+        parts.keep(new MetricsServer(
+                new InetSocketAddress(machine.meshAddress(), PORT), forApiServers(machine.folder()), metrics));
+        parts.keep(Daemon.start("resource-metrics", Set.of(KubernetesClientException.class), () -> {
+            if (master.leads()) {
+                MetricsRegistration.publish(client, machine.meshAddress(), PORT);
+            }
+            return PUBLISH_INTERVAL;
+        }));
+    }
+
+    private static SSLContext forApiServers(ZoneFolder folder) throws IOException {
+        try {
+            return ClientTls.context(
+                    Files.readString(folder.certificate(KubernetesServers.PROXY_AUTHORITY)),
+                    Files.readString(folder.certificate(IDENTITY.name())),
+                    Files.readString(folder.key(IDENTITY.name())));
+        } catch (GeneralSecurityException e) {
+            throw new IOException("the certificate of " + IDENTITY.name() + " cannot be used", e);
+        }
+    }
+}
