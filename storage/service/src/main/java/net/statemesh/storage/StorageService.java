@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
@@ -19,6 +20,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import net.statemesh.block.catalog.VolumeState;
 import net.statemesh.block.copy.Answer;
 import net.statemesh.block.copy.Call;
@@ -31,6 +33,7 @@ import net.statemesh.storage.catalog.Directory;
 import net.statemesh.storage.catalog.NodeReport;
 import net.statemesh.storage.catalog.Question;
 import net.statemesh.storage.catalog.View;
+import net.statemesh.storage.catalog.Voter;
 import net.statemesh.storage.disk.Copies;
 import net.statemesh.storage.disk.Libc;
 import net.statemesh.storage.head.Heads;
@@ -57,6 +60,7 @@ public final class StorageService implements AutoCloseable, MeterBinder {
     private final Semaphore outdated = new Semaphore(0);
     private final CatalogClient catalog;
     private final Copies copies;
+    private final KnownVolumes known;
     private final Supplier<Directory> directory;
     private final CatalogServer voter;
     private final Heads heads;
@@ -80,6 +84,7 @@ public final class StorageService implements AutoCloseable, MeterBinder {
         this.config = config;
         try {
             lockFolder();
+            known = new KnownVolumes(config.folder());
             Transport transport = parts.keep(new Transport(config.credentials()));
             catalog = new CatalogClient(transport, config.voters());
             copies = parts.keep(
@@ -170,7 +175,8 @@ public final class StorageService implements AutoCloseable, MeterBinder {
                 heads.statuses(),
                 driver.filesBytes(),
                 voter.hasEmptyLog(),
-                driver.failedMounts());
+                driver.failedMounts(),
+                known.unrecovered());
         View view;
         try {
             view = catalog.await(new Question.Report(report));
@@ -182,8 +188,12 @@ public final class StorageService implements AutoCloseable, MeterBinder {
             throw e;
         }
         answeredAtMillis = Libc.bootMillis();
-        requireSameCatalog(view.foundedAtMillis());
-        List<VolumeState> here = view.volumes().stream()
+        if (!directory.get().hasTrustedVoters()) {
+            requireSameCatalog(view.foundedAtMillis());
+        } else if (!Voter.isOnControlMachine(config.node())) {
+            known.learn(view);
+        }
+        List<VolumeState> here = Stream.concat(view.volumes().stream(), known.unrecovered().values().stream())
                 .filter(volume -> volume.copies().placed().contains(config.node()))
                 .toList();
         copies.keep(here);
@@ -194,7 +204,9 @@ public final class StorageService implements AutoCloseable, MeterBinder {
                         all.inStep().containsKey(config.node()) || all.leaving().contains(config.node()))) {
             hasCaughtUp = true;
         }
-        heads.learn(view, report.heads().keySet());
+        Set<String> expected = new HashSet<>(report.heads().keySet());
+        expected.removeAll(known.unrecovered().keySet());
+        heads.learn(view, expected);
         complaint = "";
     }
 

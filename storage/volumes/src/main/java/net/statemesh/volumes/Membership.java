@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.volumes;
 
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import java.util.Set;
 import net.statemesh.storage.catalog.Directory;
 import net.statemesh.storage.catalog.View;
 
@@ -12,6 +14,16 @@ public interface Membership {
 
     /** Told what the catalog's leader knows, whenever it has answered. */
     default void surveyed(View zone) {}
+
+    /** Returns the storage services on control machines, which vote and store no replicas. */
+    default Set<String> controlServices() {
+        return Set.of();
+    }
+
+    /** Returns the nodes with a pod that uses a claim. Only voters on control machines need to know them. */
+    default Set<String> nodesUsing(PersistentVolumeClaim claim) {
+        return Set.of();
+    }
 
     /** Of a zone on one machine. */
     record Fixed(Directory directory, int nodes) implements Membership {}

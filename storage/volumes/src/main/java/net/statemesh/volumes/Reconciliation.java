@@ -7,8 +7,11 @@ import java.io.UncheckedIOException;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import net.statemesh.api.volume.Volume;
@@ -17,6 +20,7 @@ import net.statemesh.api.volume.VolumeSpec;
 import net.statemesh.api.volume.VolumeStatus;
 import net.statemesh.block.catalog.Command;
 import net.statemesh.block.catalog.CopyPlacement;
+import net.statemesh.block.catalog.Recovery;
 import net.statemesh.block.catalog.VolumeState;
 import net.statemesh.machine.DnsNames;
 import net.statemesh.storage.catalog.View;
@@ -87,6 +91,9 @@ final class Reconciliation {
     /** Whether all went well; otherwise the status says why not. */
     boolean run(View zone, CopyPlacement placement) throws IOException, InterruptedException {
         VolumeState state = (zone.find(id).isPresent() ? zone.find(id) : means.storage.find(id)).orElse(null);
+        if (state == null && recover(zone)) {
+            return true;
+        }
         VolumeHealth health = state == null ? null : new VolumeHealth(state, zone, placement);
         if (claim == null && isToGo(health)) {
             means.destroy(id);
@@ -119,6 +126,22 @@ final class Reconciliation {
         restoration.stored();
         bind(state, status);
         return complaint.isEmpty();
+    }
+
+    /** Returns whether the volume was taken over from a lost catalog. */
+    private boolean recover(View zone) throws IOException, InterruptedException {
+        Map<String, VolumeState> remembered = new HashMap<>();
+        zone.reports()
+                .forEach((node, report) -> Optional.ofNullable(
+                                report.unrecovered().get(id))
+                        .filter(entry -> id.equals(entry.id()))
+                        .ifPresent(entry -> remembered.put(node, entry)));
+        Optional<Command.Recover> recovery = Recovery.of(remembered);
+        if (recovery.isPresent()) {
+            means.storage.catalog().decide(recovery.get());
+            LOG.info("event=volume-recovered volume={} nodes={}", id, remembered.keySet());
+        }
+        return recovery.isPresent();
     }
 
     private boolean isToGo(@Nullable VolumeHealth health) {

@@ -32,8 +32,8 @@ import net.statemesh.machine.DnsNames;
 import net.statemesh.machine.Parts;
 import net.statemesh.storage.catalog.CatalogClient;
 import net.statemesh.storage.catalog.Directory;
-import net.statemesh.storage.catalog.Question;
 import net.statemesh.storage.catalog.View;
+import net.statemesh.storage.catalog.Voter;
 import net.statemesh.storage.wire.Credentials;
 import net.statemesh.storage.wire.Transport;
 import net.statemesh.volumes.backup.Backups;
@@ -83,7 +83,12 @@ public final class VolumeController implements AutoCloseable {
         Transport transport = parts.keep(new Transport(credentials));
         Storage storage = new Storage(
                 transport, new CatalogClient(transport, membership.directory().all()), new FillServer());
-        transport.listen(address, storage.fills());
+        try {
+            transport.listen(address, storage.fills());
+        } catch (Exception e) { // Netty throws a BindException without declaring it
+            parts.close();
+            throw e;
+        }
         ZoneObjects objects = parts.keep(new ZoneObjects(client));
         means = new Reconciliation.Means(
                 objects,
@@ -115,7 +120,11 @@ public final class VolumeController implements AutoCloseable {
                 begin(key, () -> describe(claim, id, zone));
             }
         });
-        CopyPlacement placement = new CopyPlacement(zone.hosts(), zone.volumes());
+        CopyPlacement placement = new CopyPlacement(
+                zone.hosts().stream()
+                        .filter(host -> !Voter.isOnControlMachine(host.name()))
+                        .toList(),
+                zone.volumes());
         for (Volume volume : volumes) {
             String id = volume.getMetadata().getName();
             Optional<Volume> restored = zone.find(id).flatMap(state -> RestoredVolume.updated(volume, state));
@@ -135,9 +144,9 @@ public final class VolumeController implements AutoCloseable {
 
     private Optional<View> survey() throws InterruptedException {
         means.storage().catalog().follow(means.membership().directory());
-        Map<String, Question.Standing> nodes = means.objects().standings();
+
         try {
-            View zone = means.storage().catalog().await(new Question.Survey(nodes, !nodes.isEmpty()));
+            View zone = means.storage().catalog().await(new Surveys(means.objects(), means.membership()).next());
 
             surveyedAtNanos = System.nanoTime();
             means.membership().surveyed(zone);

@@ -54,6 +54,8 @@ public final class Programs {
             new MemberProgram(),
             new StoragePodProgram(),
             new VolumesPodProgram(),
+            new StorageHostProgram(),
+            new ControlStorageProgram(),
             new MeshProgram(),
             new EnrollmentProgram(),
             new NodeProgram(),

@@ -33,6 +33,8 @@ public final class Catalog {
     public Optional<VolumeState> apply(Command command, long atMillis) {
         if (command instanceof Command.Create create) {
             volumes.putIfAbsent(create.volume(), created(create, atMillis));
+        } else if (command instanceof Command.Recover(String volume, VolumeState state)) {
+            volumes.putIfAbsent(volume, state);
         }
         return Optional.ofNullable(
                 volumes.computeIfPresent(command.volume(), (_, old) -> changed(old, command, atMillis)));
@@ -53,7 +55,7 @@ public final class Catalog {
 
     private static @Nullable VolumeState changed(VolumeState old, Command command, long atMillis) {
         return switch (command) {
-            case Command.Create _ -> old;
+            case Command.Create _, Command.Recover _ -> old;
             case Command.Remove _ -> null;
             case Command.Grow grow ->
                 old.with(Math.max(old.sizeBytes(), grow.sizeBytes()), old.filling(), old.scrubbedAtMillis());

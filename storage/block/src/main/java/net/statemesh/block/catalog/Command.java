@@ -11,6 +11,9 @@ public sealed interface Command {
     record Create(String volume, long sizeBytes, int copies, boolean fast, String keyCheck, boolean filling)
             implements Command {}
 
+    /** Adds a volume of a lost catalog, as its nodes remember it. */
+    record Recover(String volume, VolumeState state) implements Command {}
+
     record Grow(String volume, long sizeBytes) implements Command {}
 
     record Remove(String volume) implements Command {}

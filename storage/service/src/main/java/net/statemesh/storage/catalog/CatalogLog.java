@@ -55,10 +55,12 @@ final class CatalogLog implements AutoCloseable {
     private final DivisionInfo info;
 
     private final List<Voter> known;
+    private final long generation;
     private CompletableFuture<?> change = CompletableFuture.completedFuture(true);
 
     CatalogLog(Path folder, Voter self, Directory directory, Credentials credentials) throws IOException {
         known = directory.all();
+        generation = directory.generation();
         Parameters parameters = new Parameters();
         GrpcConfigKeys.TLS.setConf(
                 parameters,
@@ -116,7 +118,7 @@ final class CatalogLog implements AutoCloseable {
 
     /** Whether it speaks to just these, at these addresses. */
     boolean fits(Directory directory) {
-        return Set.copyOf(known).equals(Set.copyOf(directory.all()));
+        return generation == directory.generation() && Set.copyOf(known).equals(Set.copyOf(directory.all()));
     }
 
     /** As the log has them; none until a change of them is committed. */

@@ -3,12 +3,15 @@ package net.statemesh.storage.catalog;
 
 import io.netty.buffer.ByteBufUtil;
 import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.Semaphore;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -18,6 +21,7 @@ import net.statemesh.block.catalog.Command;
 import net.statemesh.block.catalog.CopyPlacement;
 import net.statemesh.block.catalog.VolumeState;
 import net.statemesh.daemon.Daemon;
+import net.statemesh.machine.AtomicFile;
 import net.statemesh.storage.wire.Credentials;
 import net.statemesh.storage.wire.Json;
 import net.statemesh.storage.wire.Line;
@@ -122,18 +126,16 @@ public final class CatalogServer implements AutoCloseable {
         CatalogMachine.Content content = current.read();
         return switch (question) {
             case Question.Decide(Command command) ->
-                view(
-                        decide(current, content, peer, command),
-                        peer,
-                        volume -> volume.id().equals(command.volume()));
-            case Question.LookUp(String id) ->
-                view(content, peer, volume -> volume.id().equals(id));
+                viewOfOne(decide(current, content, peer, command), peer, command.volume());
+            case Question.LookUp(String id) -> viewOfOne(content, peer, id);
             case Question.Report(NodeReport report) ->
                 view(
                         content,
                         peer,
                         volume -> volume.copies().placed().contains(peer)
-                                || report.heads().containsKey(volume.id()));
+                                || report.heads().containsKey(volume.id())
+                                || report.unrecovered().containsKey(volume.id())
+                                || access().repairsAllVolumes(peer));
             case Question.Survey _ -> {
                 List<String> voters = current.voters();
                 yield new View(
@@ -149,11 +151,18 @@ public final class CatalogServer implements AutoCloseable {
     }
 
     /** A node speaks only for itself, and only as a head. */
-    private static CatalogMachine.Content decide(
+    private CatalogMachine.Content decide(
             CatalogLog current, CatalogMachine.Content content, String peer, Command command) throws IOException {
         Catalog trial = new Catalog(content.volumes());
         switch (command) {
-            case Command.Acquire acquire -> require(acquire.node().equals(peer), command);
+            case Command.Acquire acquire -> {
+                require(acquire.node().equals(peer), command);
+                if (trial.find(acquire.volume())
+                        .filter(volume -> access().mayAcquire(peer, volume))
+                        .isEmpty()) {
+                    return content; // the node tries again, because the controller may not have seen its pod yet
+                }
+            }
             case Command.Update update -> {
                 if (trial.find(update.volume())
                         .map(VolumeState::term)
@@ -175,10 +184,19 @@ public final class CatalogServer implements AutoCloseable {
         }
     }
 
+    private VolumeAccess access() {
+        return new VolumeAccess(node, roster);
+    }
+
+    private View viewOfOne(CatalogMachine.Content content, String peer, String id) throws IOException {
+        return access().unlessRecovering(
+                        peer, id, view(content, peer, volume -> volume.id().equals(id)));
+    }
+
     private View view(CatalogMachine.Content content, String peer, Predicate<VolumeState> wanted) {
         List<VolumeState> volumes = content.volumes().stream().filter(wanted).toList();
         List<String> unattended = volumes.stream()
-                .filter(volume -> roster.isLeftTo(peer, volume))
+                .filter(volume -> access().isLeftTo(peer, volume))
                 .map(VolumeState::id)
                 .toList();
         return new View(content.foundedAtMillis(), volumes, roster.addresses(volumes), unattended, List.of(), Map.of());
@@ -225,8 +243,25 @@ public final class CatalogServer implements AutoCloseable {
         CatalogLog current = log;
         if (current == null || !current.isAlive() || !current.fits(wanted)) {
             closeLog();
-            current = new CatalogLog(folder, self, wanted, credentials);
+            current = new CatalogLog(logFolder(wanted), self, wanted, credentials);
             log = current;
+        }
+        return current;
+    }
+
+    /** Retires the logs of other generations, because a restored directory could name an outdated one again. */
+    private Path logFolder(Directory wanted) throws IOException {
+        if (!wanted.hasTrustedVoters()) {
+            return folder;
+        }
+        Path current = folder.resolve(Long.toString(wanted.generation()));
+        AtomicFile.makeFolder(folder);
+        try (DirectoryStream<Path> logs = Files.newDirectoryStream(folder, "[0-9]*")) {
+            for (Path other : logs) {
+                if (!other.equals(current)) {
+                    Files.move(other, folder.resolve("retired-" + UUID.randomUUID()));
+                }
+            }
         }
         return current;
     }

@@ -10,8 +10,19 @@ import java.util.stream.Stream;
  *
  * @param next the voters after the change that is under way; the same where none is
  * @param founding whether voters without a log begin a catalog; otherwise they wait for a leader to send it
+ * @param generation changes when control machines replace a lost catalog with an empty one; 0 where nodes vote
  */
-public record Directory(List<Voter> voters, List<Voter> next, boolean founding, String controllerAddress) {
+public record Directory(
+        List<Voter> voters, List<Voter> next, boolean founding, String controllerAddress, long generation) {
+    public Directory(List<Voter> voters, List<Voter> next, boolean founding, String controllerAddress) {
+        this(voters, next, founding, controllerAddress, 0);
+    }
+
+    /** Returns whether control machines keep the catalog. */
+    public boolean hasTrustedVoters() {
+        return generation != 0;
+    }
+
     /** Of a zone's first day, and of one whose nodes never change. */
     public static Directory ofFounders(List<Voter> voters, String controllerAddress) {
         return new Directory(voters, voters, true, controllerAddress);

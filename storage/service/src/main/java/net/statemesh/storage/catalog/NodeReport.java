@@ -4,6 +4,7 @@ package net.statemesh.storage.catalog;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import net.statemesh.block.catalog.VolumeState;
 import net.statemesh.block.head.HeadStatus;
 
 /**
@@ -15,6 +16,7 @@ import net.statemesh.block.head.HeadStatus;
  * @param filesBytes by volume, how much of its file system is used, where that is mounted here
  * @param emptyLog whether it is a voter that has nothing of the catalog
  * @param failedMounts by volume, why its mount on this node has failed
+ * @param unrecovered by volume, its entry in a lost catalog, until the current catalog has the volume
  */
 public record NodeReport(
         String address,
@@ -25,7 +27,8 @@ public record NodeReport(
         Map<String, HeadStatus> heads,
         Map<String, Long> filesBytes,
         boolean emptyLog,
-        Map<String, String> failedMounts) {
+        Map<String, String> failedMounts,
+        Map<String, VolumeState> unrecovered) {
     public NodeReport {
         Objects.requireNonNull(address);
         copies = Map.copyOf(copies);
@@ -33,6 +36,21 @@ public record NodeReport(
         heads = Map.copyOf(heads);
         filesBytes = Map.copyOf(filesBytes);
         failedMounts = failedMounts == null ? Map.of() : Map.copyOf(failedMounts); // earlier versions send none
+        unrecovered = unrecovered == null ? Map.of() : Map.copyOf(unrecovered);
+    }
+
+    /** The report of a node that knows no lost catalog. */
+    public NodeReport(
+            String address,
+            long freeBytes,
+            long syncMicros,
+            Map<String, Long> copies,
+            Set<String> failing,
+            Map<String, HeadStatus> heads,
+            Map<String, Long> filesBytes,
+            boolean emptyLog,
+            Map<String, String> failedMounts) {
+        this(address, freeBytes, syncMicros, copies, failing, heads, filesBytes, emptyLog, failedMounts, Map.of());
     }
 
     /** The report of a node on which no mount has failed. */

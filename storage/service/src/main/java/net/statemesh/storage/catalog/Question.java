@@ -4,6 +4,7 @@ package net.statemesh.storage.catalog;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import java.util.Map;
+import java.util.Set;
 import net.statemesh.block.catalog.Command;
 import net.statemesh.block.catalog.Host;
 
@@ -28,8 +29,17 @@ public sealed interface Question {
      * Of the controller; shows everything.
      *
      * @param complete whether the zone has no other nodes than these
+     * @param users for each volume in the API, the nodes with a pod that uses it; empty where nodes vote
      */
-    record Survey(Map<String, Standing> nodes, boolean complete) implements Question {
+    record Survey(Map<String, Standing> nodes, boolean complete, Map<String, Set<String>> users) implements Question {
+        public Survey {
+            users = users == null ? Map.of() : users; // earlier versions send none
+        }
+
+        public Survey(Map<String, Standing> nodes, boolean complete) {
+            this(nodes, complete, Map.of());
+        }
+
         public Survey(Map<String, Standing> nodes) {
             this(nodes, false);
         }

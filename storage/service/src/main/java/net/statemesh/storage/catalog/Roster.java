@@ -71,8 +71,30 @@ final class Roster {
                         node -> node, node -> heard(node).report.address()));
     }
 
+    /** Whether the controller's last survey lists a pod on this node that uses the volume. */
+    synchronized boolean uses(String node, String volume) {
+        return zone.users().getOrDefault(volume, Set.of()).contains(node);
+    }
+
+    synchronized boolean isSurveyed() {
+        return zone.complete();
+    }
+
+    /** Whether the API has this volume, or the controller has not reported yet. */
+    synchronized boolean mayExist(String volume) {
+        return !isSurveyed() || zone.users().containsKey(volume);
+    }
+
     /** Whether the volume has no head, and this is the first of its nodes that could be one. */
     synchronized boolean isLeftTo(String node, VolumeState volume) {
+        return isUnattended(volume)
+                && volume.copies().placed().stream()
+                        .filter(each -> !host(each).isAway())
+                        .limit(1)
+                        .anyMatch(node::equals);
+    }
+
+    synchronized boolean isUnattended(VolumeState volume) {
         long now = clockMillis.getAsLong();
         VolumeState.Term term = volume.term();
         Attended last = attended.get(volume.id());
@@ -83,11 +105,7 @@ final class Roster {
             last = new Attended(term.epoch(), now);
             attended.put(volume.id(), last);
         }
-        return (term.epoch() == 0 || now - last.atMillis >= UNATTENDED_MILLIS)
-                && volume.copies().placed().stream()
-                        .filter(each -> !host(each).isAway())
-                        .limit(1)
-                        .anyMatch(node::equals);
+        return term.epoch() == 0 || now - last.atMillis >= UNATTENDED_MILLIS;
     }
 
     private static Stream<String> placed(List<VolumeState> volumes) {

@@ -5,8 +5,10 @@ import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.Resource;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.UUID;
+import net.statemesh.api.volume.StoragePlaces;
 import net.statemesh.api.volume.VolumeNames;
 import net.statemesh.storage.catalog.Directory;
 import net.statemesh.storage.wire.Json;
@@ -39,5 +41,16 @@ record Bulletin(UUID installation, String authority, Directory directory) {
                 .endMetadata()
                 .addToData(FILE, new String(Json.bytes(this), StandardCharsets.UTF_8))
                 .build();
+    }
+
+    /** Never over volumes: a new catalog would know none of them. */
+    static Bulletin first(KubernetesClient client, StorageAuthority authority, Directory directory) throws IOException {
+        if (client.persistentVolumes().list().getItems().stream().anyMatch(VolumeNames::isOwn)) {
+            throw new IOException(
+                    "the zone has volumes, and its ConfigMap %1$s/%2$s is gone; each node has a copy: kubectl -n %1$s create configmap %2$s --from-file %3$s/%4$s"
+                            .formatted(
+                                    VolumeNames.KEY_NAMESPACE, VolumeNames.DIRECTORY, StoragePlaces.DATA_FOLDER, FILE));
+        }
+        return new Bulletin(UUID.randomUUID(), authority.certificate(), directory);
     }
 }

@@ -16,10 +16,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
 import net.statemesh.api.SystemNames;
-import net.statemesh.api.volume.StoragePlaces;
 import net.statemesh.api.volume.VolumeNames;
 import net.statemesh.daemon.Daemon;
 import net.statemesh.machine.Parts;
@@ -55,11 +53,7 @@ public final class ClusterMembership implements Membership, AutoCloseable {
                 .inNamespace(SystemNames.NAMESPACE)
                 .withField("spec.serviceAccountName", VolumeNames.SERVICES)
                 .inform());
-        requests = parts.keep(client.certificates()
-                .v1()
-                .certificateSigningRequests()
-                .withField("spec.signerName", VolumeNames.SIGNER)
-                .inform());
+        requests = parts.keep(Signer.watchRequests(client));
         published = parts.keep(Bulletin.in(client).inform());
         parts.keep(Daemon.start("membership", Set.of(IOException.class, KubernetesClientException.class), this::turn));
     }
@@ -95,14 +89,17 @@ public final class ClusterMembership implements Membership, AutoCloseable {
         if (!addresses.isEmpty()) {
             publish(new DirectoryPlan(addresses, address));
         }
-        requests.getStore().list().forEach(request -> new Signer(client, authority).answer(request, services));
+        requests.getStore()
+                .list()
+                .forEach(request ->
+                        new Signer(client, authority).answer(request, Signer.nodeOf(request.getSpec(), services)));
         return LOOKS;
     }
 
     private void publish(DirectoryPlan plan) throws IOException {
         Optional<ConfigMap> present = published.getStore().list().stream().findFirst();
         Bulletin known = present.map(Bulletin::of).orElse(bulletin);
-        Bulletin before = known != null ? known : first(plan);
+        Bulletin before = known != null ? known : Bulletin.first(client, authority, plan.first());
         View zone = survey.getAndSet(null);
         Bulletin next = new Bulletin(
                 before.installation(),
@@ -116,20 +113,6 @@ public final class ClusterMembership implements Membership, AutoCloseable {
             LOG.info("event=directory-changed directory=\"{}\"", next.directory());
         }
         bulletin = next;
-    }
-
-    /** Never over volumes: a new catalog would know none of them. */
-    private Bulletin first(DirectoryPlan plan) throws IOException {
-        if (client.persistentVolumes().list().getItems().stream().anyMatch(VolumeNames::isOwn)) {
-            throw new IOException(
-                    "the zone has volumes, and its ConfigMap %1$s/%2$s is gone; each node has a copy: kubectl -n %1$s create configmap %2$s --from-file %3$s/%4$s"
-                            .formatted(
-                                    VolumeNames.KEY_NAMESPACE,
-                                    VolumeNames.DIRECTORY,
-                                    StoragePlaces.DATA_FOLDER,
-                                    Bulletin.FILE));
-        }
-        return new Bulletin(UUID.randomUUID(), authority.certificate(), plan.first());
     }
 
     @Override

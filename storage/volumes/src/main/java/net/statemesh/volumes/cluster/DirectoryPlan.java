@@ -33,17 +33,21 @@ record DirectoryPlan(SortedMap<String, String> addresses, String controllerAddre
                 located(before.voters().stream().map(Voter::node).toList(), before),
                 located(before.next().stream().map(Voter::node).toList(), before),
                 before.founding(),
-                controllerAddress);
+                controllerAddress,
+                before.generation());
     }
 
     /** What the leader says of the voters counts, whatever was planned. */
     Directory after(Directory before, View zone) {
+        return after(before, zone, VoterChoice.next(zone.voters(), zone.hosts()));
+    }
+
+    Directory after(Directory before, View zone, List<String> next) {
         List<Voter> voters = located(zone.voters(), before);
         if (voters.isEmpty() || voters.size() < zone.voters().size()) {
             return moved(before);
         }
-        return new Directory(
-                voters, located(VoterChoice.next(zone.voters(), zone.hosts()), before), false, controllerAddress);
+        return new Directory(voters, located(next, before), false, controllerAddress, before.generation());
     }
 
     private List<Voter> located(List<String> nodes, Directory before) {
@@ -52,7 +56,7 @@ record DirectoryPlan(SortedMap<String, String> addresses, String controllerAddre
                 .toList();
     }
 
-    private Optional<Voter> located(String node) {
+    Optional<Voter> located(String node) {
         return Optional.ofNullable(addresses.get(node))
                 .map(address -> new Voter(
                         node,

@@ -38,9 +38,11 @@ public final class Enrolment implements AutoCloseable {
     private final Parts parts = new Parts();
     private final Path folder;
     private final NodeCertificate certificate;
-    private final CompletableFuture<KubernetesClient> client;
+    private final Supplier<KubernetesClient> connect;
+    private final Parts connection = parts.keep(new Parts());
     private final CompletableFuture<Bulletin> enrolled = new CompletableFuture<>();
     private final CompletableFuture<String> outdated = new CompletableFuture<>();
+    private @Nullable KubernetesClient client;
     private @Nullable SharedIndexInformer<ConfigMap> published;
     private volatile @Nullable Bulletin bulletin;
 
@@ -57,7 +59,7 @@ public final class Enrolment implements AutoCloseable {
         if (Files.exists(folder.resolve(Bulletin.FILE))) {
             bulletin = Json.read(Files.readAllBytes(folder.resolve(Bulletin.FILE)), Bulletin.class);
         }
-        client = CompletableFuture.supplyAsync(() -> parts.keep(connect.get()), Thread::startVirtualThread);
+        this.connect = connect;
         parts.keep(Daemon.start("certificate", FORESEEN, this::keepCertificate));
         parts.keep(Daemon.start("directory", FORESEEN, this::follow));
     }
@@ -80,10 +82,24 @@ public final class Enrolment implements AutoCloseable {
         return outdated;
     }
 
-    private Duration follow() throws IOException {
+    /** Replaces the API client, after its credentials have been renewed. */
+    public synchronized void reconnect() {
+        connection.close();
+        client = null;
+        published = null;
+    }
+
+    private synchronized KubernetesClient client() {
+        if (client == null) {
+            client = connection.keep(connect.get());
+        }
+        return client;
+    }
+
+    private synchronized Duration follow() throws IOException {
         if (published == null) {
             published =
-                    parts.keep(Bulletin.in(client.join()).runnableInformer(0).exceptionHandler((_, _) -> true));
+                    connection.keep(Bulletin.in(client()).runnableInformer(0).exceptionHandler((_, _) -> true));
             published.start();
         }
         Optional<Bulletin> latest =
@@ -108,7 +124,7 @@ public final class Enrolment implements AutoCloseable {
         }
         if (!certificate.fits(known.authority()) || (enrolled.isDone() && certificate.expiresSoon())) {
             LOG.info("event=certificate-wanted signer={}", VolumeNames.SIGNER);
-            certificate.obtain(client.join(), known.authority());
+            certificate.obtain(client(), known.authority());
             if (enrolled.isDone()) {
                 restart("it has a new certificate");
             }

@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.certificates.v1.CertificateSigningRequest;
 import io.fabric8.kubernetes.api.model.certificates.v1.CertificateSigningRequestSpec;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
@@ -15,7 +16,7 @@ import net.statemesh.identity.CertificateRequest;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Gives each storage service a certificate in the name of its node. The API server has written into the request which pod's token came with it. */
+/** Gives each storage service a certificate in the name of its machine. The API server records in each request who sent it. */
 record Signer(KubernetesClient client, StorageAuthority authority) {
     private static final Logger LOG = LoggerFactory.getLogger(Signer.class);
     private static final String ACCOUNT = "system:serviceaccount:" + SystemNames.NAMESPACE + ":" + VolumeNames.SERVICES;
@@ -31,9 +32,16 @@ record Signer(KubernetesClient client, StorageAuthority authority) {
                 .map(pod -> pod.getSpec().getNodeName());
     }
 
+    static SharedIndexInformer<CertificateSigningRequest> watchRequests(KubernetesClient client) {
+        return client.certificates()
+                .v1()
+                .certificateSigningRequests()
+                .withField("spec.signerName", VolumeNames.SIGNER)
+                .inform();
+    }
+
     /** Kubernetes clears requests away, answered or not. */
-    void answer(CertificateSigningRequest request, List<Pod> services) {
-        Optional<String> node = nodeOf(request.getSpec(), services);
+    void answer(CertificateSigningRequest request, Optional<String> node) {
         if (node.isEmpty() || request.getStatus().getCertificate() != null) {
             return;
         }

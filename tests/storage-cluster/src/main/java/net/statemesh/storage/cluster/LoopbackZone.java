@@ -109,7 +109,11 @@ public final class LoopbackZone implements AutoCloseable {
 
     /** As the controller of a cluster does. */
     public void publish(List<Voter> voters, List<Voter> next) {
-        directory = new Directory(voters, next, false, controllerAddress());
+        publish(new Directory(voters, next, false, controllerAddress()));
+    }
+
+    public void publish(Directory next) {
+        directory = next;
         catalog.follow(directory);
     }
 

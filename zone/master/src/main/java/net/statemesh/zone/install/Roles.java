@@ -310,7 +310,7 @@ public final class Roles {
                 .build();
     }
 
-    private static RoleBindingBuilder roleBinding(String namespace, String role) {
+    static RoleBindingBuilder roleBinding(String namespace, String role) {
         return new RoleBindingBuilder()
                 .withNewMetadata()
                 .withNamespace(namespace)
@@ -355,7 +355,7 @@ public final class Roles {
                 .build();
     }
 
-    private static Role role(String namespace, String name, PolicyRule... rules) {
+    static Role role(String namespace, String name, PolicyRule... rules) {
         return new RoleBuilder()
                 .withNewMetadata()
                 .withNamespace(namespace)
@@ -378,7 +378,7 @@ public final class Roles {
     }
 
     /** The same for the object of this name alone. */
-    private static PolicyRule named(PolicyRule rule, String name) {
+    static PolicyRule named(PolicyRule rule, String name) {
         return new PolicyRuleBuilder(rule).withResourceNames(name).build();
     }
 }

@@ -29,18 +29,30 @@ public final class VolumeManifests {
             ZoneSettings zone, String image, StorageSettings storage, List<StorageClass> present) {
         List<HasMetadata> all = new ArrayList<>(besides(present));
         all.addAll(Roles.ofStoragePods());
-        // without attachments nobody waits six minutes for a dead node: the driver itself keeps a second node out
-        all.add(new CSIDriverBuilder()
+        all.add(driver());
+        all.add(StoragePods.services(zone, image, storage));
+        all.add(StoragePods.controller(image, storage));
+        return List.copyOf(all);
+    }
+
+    /** Returns the objects for a zone whose storage services are host services. The ConfigMap lists its control machines. */
+    public static List<HasMetadata> onControlMachines(String machinesConfigMap) {
+        List<HasMetadata> all = new ArrayList<>(all());
+        all.addAll(HostStorageRoles.all(machinesConfigMap));
+        all.add(driver());
+        return List.copyOf(all);
+    }
+
+    /** With attachments, Kubernetes would wait six minutes for a dead node. The driver itself keeps a second node out. */
+    private static HasMetadata driver() {
+        return new CSIDriverBuilder()
                 .withNewMetadata()
                 .withName(VolumeNames.DRIVER)
                 .endMetadata()
                 .withNewSpec()
                 .withAttachRequired(false)
                 .endSpec()
-                .build());
-        all.add(StoragePods.services(zone, image, storage));
-        all.add(StoragePods.controller(image, storage));
-        return List.copyOf(all);
+                .build();
     }
 
     /** Others' classes keep their names, and their default stays the default. One of ours that gave way once keeps its name, too. */

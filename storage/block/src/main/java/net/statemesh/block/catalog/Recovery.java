@@ -1,0 +1,47 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.block.catalog;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Reconstructs a volume's entry in a lost catalog from the entries that its nodes saw last. */
+public final class Recovery {
+    /** A running primary can know a few revisions that no node stored, and it ignores lower ones. */
+    private static final long REVISION_GAP = 1_000;
+
+    private Recovery() {}
+
+    /**
+     * Returns the newest entry whose replicas a majority of its own nodes confirm. One node alone, whether outdated or dishonest, cannot
+     * declare its replica to be the one that is in sync.
+     *
+     * @param remembered the entries for one volume, by node
+     */
+    public static Optional<Command.Recover> of(Map<String, VolumeState> remembered) {
+        return remembered.entrySet().stream()
+                .filter(each -> each.getValue().copies().placed().contains(each.getKey()))
+                .map(Map.Entry::getValue)
+                .collect(Collectors.groupingBy(state -> List.of(state.keyCheck(), state.copies())))
+                .values()
+                .stream()
+                .filter(same -> same.size() >= 2
+                        && 2 * same.size() > same.getFirst().copies().placed().size())
+                .flatMap(List::stream)
+                .max(Comparator.comparingLong(VolumeState::revision))
+                .map(state -> new Command.Recover(
+                        state.id(),
+                        new VolumeState(
+                                state.id(),
+                                state.revision() + REVISION_GAP,
+                                state.sizeBytes(),
+                                state.keyCheck(),
+                                state.filling(),
+                                state.scrubbedAtMillis(),
+                                state.term(),
+                                state.copies(),
+                                state.snapshots())));
+    }
+}

@@ -1,0 +1,34 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.volumes;
+
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.client.informers.cache.Cache;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import net.statemesh.api.volume.Volume;
+import net.statemesh.block.catalog.Host;
+import net.statemesh.storage.catalog.Question;
+
+/** Describes the zone's nodes and the users of its volumes to the catalog's voters. */
+record Surveys(ZoneObjects objects, Membership membership) {
+    Question.Survey next() {
+        Map<String, Question.Standing> nodes = new HashMap<>(objects.standings());
+        membership.controlServices().forEach(name -> nodes.put(name, new Question.Standing(name, Host.Use.CLOSED)));
+        return new Question.Survey(
+                nodes, !nodes.isEmpty(), membership.directory().hasTrustedVoters() ? users() : Map.of());
+    }
+
+    /** A claim can name any volume, so only the claim in the volume's own project counts. */
+    private Map<String, Set<String>> users() {
+        List<Volume> volumes = objects.volumes();
+        Map<String, PersistentVolumeClaim> claims = ClaimedVolumes.of(objects.claims(), volumes);
+        Map<String, Set<String>> users = new HashMap<>();
+        for (Volume volume : volumes) {
+            PersistentVolumeClaim claim = claims.get(Cache.metaNamespaceKeyFunc(volume));
+            users.put(volume.getMetadata().getName(), claim == null ? Set.of() : membership.nodesUsing(claim));
+        }
+        return users;
+    }
+}

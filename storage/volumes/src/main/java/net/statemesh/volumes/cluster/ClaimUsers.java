@@ -1,0 +1,54 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.volumes.cluster;
+
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaimVolumeSource;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
+import io.fabric8.kubernetes.client.informers.cache.Cache;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import net.statemesh.api.ConsistentIndex;
+
+/** Watches which nodes have been assigned a pod that uses a claim. Only the scheduler can assign one. */
+final class ClaimUsers implements AutoCloseable {
+    private static final String BY_CLAIM = "claim";
+
+    private final SharedIndexInformer<Pod> pods;
+
+    /** Returns once it has seen all pods. */
+    ClaimUsers(KubernetesClient client) {
+        pods = client.pods()
+                .inAnyNamespace()
+                .runnableInformer(0)
+                .addIndexers(Map.of(BY_CLAIM, ClaimUsers::claims))
+                .run();
+    }
+
+    Set<String> nodesUsing(PersistentVolumeClaim claim) {
+        return ConsistentIndex.read(pods.getIndexer(), BY_CLAIM, Cache.metaNamespaceKeyFunc(claim)).stream()
+                .filter(pod -> !List.of("Succeeded", "Failed")
+                        .contains(String.valueOf(pod.getStatus().getPhase())))
+                .flatMap(pod -> Stream.ofNullable(pod.getSpec().getNodeName()))
+                .collect(Collectors.toSet());
+    }
+
+    private static List<String> claims(Pod pod) {
+        return pod.getSpec().getVolumes().stream()
+                .flatMap(volume -> volume.getEphemeral() != null
+                        ? Stream.of(pod.getMetadata().getName() + "-" + volume.getName())
+                        : Stream.ofNullable(volume.getPersistentVolumeClaim())
+                                .map(PersistentVolumeClaimVolumeSource::getClaimName))
+                .map(claim -> Cache.namespaceKeyFunc(pod.getMetadata().getNamespace(), claim))
+                .toList();
+    }
+
+    @Override
+    public void close() {
+        pods.close();
+    }
+}
