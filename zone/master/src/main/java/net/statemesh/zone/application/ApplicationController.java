@@ -248,8 +248,7 @@ public final class ApplicationController implements AutoCloseable {
             List<Action> admitted = replacements.admit(application, seen.pods(), plan.actions()).stream()
                     .map(action -> action instanceof Action.Create(Pod pod, String reason)
                             ? new Action.Create(
-                                    ProjectBandwidth.held(cache.withDefaultLimits(pod), project(key.namespace())),
-                                    reason)
+                                    ProjectBandwidth.held(cache.withPodDefaults(pod), project(key.namespace())), reason)
                             : action)
                     .toList();
             mounts.prepare(seen, admitted);

@@ -31,7 +31,7 @@ import net.statemesh.api.domain.CustomDomain;
 import net.statemesh.api.project.Project;
 import net.statemesh.api.run.Run;
 import net.statemesh.zone.install.ZoneManifests;
-import net.statemesh.zone.plan.project.DefaultLimits;
+import net.statemesh.zone.plan.project.PodDefaults;
 import net.statemesh.zone.plan.project.ProjectObjects;
 import net.statemesh.zone.plan.workload.Metadata;
 import org.slf4j.Logger;
@@ -195,8 +195,8 @@ public final class ZoneCache implements AutoCloseable {
     }
 
     /** Returns a new pod with the limits that this zone applies by default. Only a dedicated cluster has any. */
-    public Pod withDefaultLimits(Pod pod) {
-        return isDedicatedCluster() ? DefaultLimits.applyTo(pod) : pod;
+    public Pod withPodDefaults(Pod pod) {
+        return isDedicatedCluster() ? PodDefaults.applyTo(pod) : pod;
     }
 
     private boolean hasEngine(String engine) {

@@ -148,7 +148,7 @@ public final class RunController implements AutoCloseable {
             return follow(
                     run,
                     client.resource(ProjectBandwidth.held(
-                                    cache.withDefaultLimits(pod), project == null ? null : project.getSpec()))
+                                    cache.withPodDefaults(pod), project == null ? null : project.getSpec()))
                             .create());
         } catch (KubernetesClientException e) {
             if (e.getStatus() == null

@@ -112,7 +112,7 @@ final class PlanWriter {
     private Optional<BooleanSupplier> send(Write write) {
         return switch (write) {
             case Write.Create(Pod pod) ->
-                showing(client.resource(cache.zone().withDefaultLimits(pod)).create());
+                showing(client.resource(cache.zone().withPodDefaults(pod)).create());
             case Write.Create(HasMetadata object) ->
                 showing(client.resource(object).create());
             case Write.Update(HasMetadata seen, HasMetadata wanted) ->

@@ -11,9 +11,13 @@ import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.VolumeMount;
 import io.fabric8.kubernetes.api.model.apps.DaemonSet;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.client.utils.Serialization;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import net.statemesh.api.Labels;
 import net.statemesh.api.ZoneSettings;
+import net.statemesh.api.volume.VolumeNames;
 import org.junit.jupiter.api.Test;
 
 class ZonePodsTest {
@@ -87,5 +91,22 @@ class ZonePodsTest {
         assertThat(masters.getSpec().getTemplate().getMetadata().getLabels()).containsAllEntriesOf(ofMasters);
         assertThat(routers.getSpec().getTemplate().getMetadata().getLabels()).containsAllEntriesOf(ofRouters);
         assertThat(ofMasters).isNotEqualTo(ofRouters);
+    }
+
+    @Test
+    void controlComponentsAvoidInvitedNodesAndStorageServicesDoNot() {
+        List<HasMetadata> all = new ArrayList<>(OBJECTS);
+        all.addAll(VolumeManifests.onCluster(SETTINGS, "r/zone:1", new StorageSettings("/k", false), List.of()));
+
+        assertThat(all)
+                .filteredOn(object ->
+                        Serialization.asJson(object).contains(Labels.INVITED + "\",\"operator\":\"DoesNotExist"))
+                .extracting(object -> object.getMetadata().getName())
+                .containsExactly(Roles.MASTER, Roles.INGRESS, VolumeNames.CONTROLLER);
+        assertThat(ControlNodes.restrict(all, "pool=trusted"))
+                .map(Serialization::asJson)
+                .filteredOn(json -> json.contains("trusted"))
+                .hasSize(3)
+                .allMatch(json -> json.contains(Labels.INVITED));
     }
 }

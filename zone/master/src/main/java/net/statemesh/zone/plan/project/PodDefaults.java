@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
+import io.fabric8.kubernetes.api.model.SecurityContextBuilder;
 import java.math.BigDecimal;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -15,7 +16,7 @@ import net.statemesh.api.Quantities;
  * Gives each container a memory limit and a limit on the node's disk if it sets none. A LimitRange cannot do this, because its fixed
  * default makes a pod with a larger request invalid.
  */
-public final class DefaultLimits {
+public final class PodDefaults {
     private static final String MEMORY = "memory";
     private static final String DISK = "ephemeral-storage";
     private static final long MEMORY_BYTES = 2L << 30;
@@ -24,7 +25,7 @@ public final class DefaultLimits {
     /** Without a request, Kubernetes would reserve the whole limit. */
     private static final Quantity REQUEST = new Quantity("32Mi");
 
-    private DefaultLimits() {}
+    private PodDefaults() {}
 
     /** Returns a copy of a new pod. The kubelet counts {@code emptyDir} volumes against the disk limit, so their sizes are added to it. */
     public static Pod applyTo(Pod pod) {
@@ -39,12 +40,23 @@ public final class DefaultLimits {
                 spec.getResources() != null && spec.getResources().getLimits().containsKey(MEMORY);
         Stream.concat(spec.getInitContainers().stream(), spec.getContainers().stream())
                 .forEach(container -> {
+                    dropRawSockets(container);
                     limit(container, DISK, disk);
                     if (!hasPodLimit) {
                         limit(container, MEMORY, BigDecimal.valueOf(MEMORY_BYTES));
                     }
                 });
         return limited;
+    }
+
+    /** Packet sockets bypass the queue that limits a pod's bandwidth. */
+    private static void dropRawSockets(Container container) {
+        container.setSecurityContext(new SecurityContextBuilder(container.getSecurityContext())
+                .editOrNewCapabilities()
+                .removeFromDrop("NET_RAW")
+                .addToDrop("NET_RAW")
+                .endCapabilities()
+                .build());
     }
 
     private static void limit(Container container, String resource, BigDecimal leastBytes) {
