@@ -22,7 +22,7 @@ refused() {
 }
 
 first_workload() {
-  local joining
+  local joining admission
   invite "$disk/srv/prod.invitation"
   statemesh node cordon "$first_node" --quiet
   statemesh apps deploy shop --path "$root/examples/hello" --no-wait --quiet >/dev/null
@@ -31,6 +31,9 @@ first_workload() {
   figure installed
   inside statemesh node join - <"$disk/srv/prod.invitation" 2>&1 | tee "$work/join.log" >&2 &
   joining=$!
+  await 'the request for admission' 60 grep -o 'zones admit .* 0x[0-9a-f]*' "$work/join.log"
+  read -ra admission <"$work/awaited"
+  as_owner "${admission[@]}"
   await 'the amount to pay' 60 grep -o 'send .* to 0x[0-9a-f]*' "$work/join.log"
   read -r _ amount _ _ account <"$work/awaited"
   pay "$account" "$amount"

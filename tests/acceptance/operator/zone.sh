@@ -11,11 +11,14 @@ kubernetes() { "$root/tests/contract/kubernetes/kubernetes" "$@" --folder "$work
 kubectl() { "$programs/kubectl" --kubeconfig="$administrator" --cache-dir="$work/kubectl" "$@"; }
 statemesh() { "$product/bin/statemesh" "$@" --data "$work/zone"; }
 
+# usage: as_owner CHAIN_COMMAND...
+as_owner() { statemesh chain "$@" --rpc "$rpc" --key "$work/chain/account.key" --quiet >/dev/null; }
+
 # usage: pay ADDRESS MESH
-pay() { statemesh chain send "$1" "$2" --rpc "$rpc" --key "$work/chain/account.key" --quiet >/dev/null; }
+pay() { as_owner send "$1" "$2"; }
 
 # usage: new_account KEY_FILE   prints its address
-new_account() { openssl rand -hex 32 >"$1" && statemesh chain account --rpc "$rpc" --key "$1" -o json | jq -er .address; }
+new_account() { statemesh chain keys new "$1" --unencrypted --quiet; }
 
 # usage: run ROLE   with $work/ROLE.json
 run() {
@@ -32,11 +35,14 @@ start_chain() {
     "$work/chain/chain/validator-1/validator.json" >"$work/validator.json"
   run validator
   await 'the chain' 60 statemesh chain status --rpc "$rpc"
+  as_owner regions create europe
+  as_owner zones create prod --region europe --status live
 }
 
 start_first_tower() {
   mkdir "$work/tower"
   pay "$(new_account "$work/tower/operator.key")" 5
+  as_owner zones admit prod "$first_node" "$(new_account "$work/tower/node.key")"
   jq -n --arg folder "$work/tower" --arg rpc "$rpc" --arg node "$first_node" '{$folder, rpc: [$rpc], zone: "prod", $node}' >"$work/tower.json"
   run tower
 }

@@ -214,9 +214,7 @@ class TowerServiceTest {
     }
 
     private void registerAndLeaveAPaymentStuck() throws IOException {
-        describe(
-                TOWERS,
-                999); // less than a gas for a millisecond: the price rises with the registration, and never falls
+        describe(TOWERS, 2_000); // The price rises with the registration, and takes minutes to fall.
         startChain();
         Word tooLittle = Word.of(chain().node().number("eth_gasPrice"));
         operator.register(chain());

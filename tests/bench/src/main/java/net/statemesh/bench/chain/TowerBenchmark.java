@@ -7,10 +7,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import net.statemesh.bench.Benchmark;
 import net.statemesh.bench.Figures;
 import net.statemesh.bench.ThreadCost;
+import net.statemesh.contracts.ContractsV2;
+import net.statemesh.contracts.SystemContract;
 import net.statemesh.contracts.SystemContracts;
 import net.statemesh.contracts.Tower;
 import net.statemesh.contracts.TowerCalls;
@@ -28,12 +31,14 @@ import net.statemesh.evm.transaction.TransactionDraft;
 import net.statemesh.evm.transaction.TransactionReader;
 import net.statemesh.evm.type.Address;
 import net.statemesh.evm.type.Bytes;
+import net.statemesh.evm.type.Fork;
 import net.statemesh.evm.type.Word;
 import net.statemesh.ledger.Ledger;
 import net.statemesh.ledger.WrongChainException;
 import net.statemesh.ledger.block.Receipt;
 import net.statemesh.ledger.block.SignedTransaction;
 import net.statemesh.ledger.block.SystemCall;
+import net.statemesh.ledger.block.Upgrade;
 import net.statemesh.ledger.execution.BlockExecution;
 import net.statemesh.ledger.execution.BlockPlan;
 import net.statemesh.ledger.execution.Engine;
@@ -134,6 +139,10 @@ public final class TowerBenchmark implements Benchmark {
                     plain.precompiles(),
                     new CodeCache(CODE_BYTES, Thread::startVirtualThread));
             ledger = Ledger.open(store, real, network.genesis());
+            Map<Address, Bytes> code = ContractsV2.contracts(true).stream()
+                    .collect(Collectors.toMap(SystemContract::address, SystemContract::runtimeCode));
+            ledger.append(
+                    plan(network.migration(), List.of()).with(new Upgrade(Fork.OSAKA, code)), _ -> true, (_, _) -> {});
             discriminant = views().discriminant();
         }
 
@@ -263,10 +272,13 @@ public final class TowerBenchmark implements Benchmark {
             }
         }
 
-        private int block(List<SystemCall> calls, List<SignedTransaction> transactions) {
-            BlockPlan plan = new BlockPlan(
+        private BlockPlan plan(List<SystemCall> calls, List<SignedTransaction> transactions) {
+            return new BlockPlan(
                     1, Address.ZERO, BLOCK_GAS, Word.ZERO, ledger.head().hash(), Bytes.EMPTY, calls, transactions);
-            ExecutedBlock block = ledger.append(plan, _ -> true, (_, _) -> {});
+        }
+
+        private int block(List<SystemCall> calls, List<SignedTransaction> transactions) {
+            ExecutedBlock block = ledger.append(plan(calls, transactions), _ -> true, (_, _) -> {});
             if (!block.skipped().isEmpty() || !block.receipts().stream().allMatch(Receipt::isSuccess)) {
                 throw new IllegalStateException("block " + block.header().number() + " has refused a transaction");
             }
