@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Stream;
 import net.statemesh.api.SystemNames;
 import net.statemesh.cluster.service.Service;
 import net.statemesh.daemon.Metrics;
@@ -65,6 +66,7 @@ final class ControlMasterProgram implements Program {
                 Parts parts = new Parts()) {
             KubernetesClient client = parts.keep(RoleClient.of(ControlMachine.LOCAL_API, folder.pki(), NAME));
             Master master = parts.keep(Master.start(client, config));
+            ControlMetrics.start(parts, machine, NAME, client, master);
             if (machine.hasRegistry()) {
                 String registry = machine.settings().registry();
                 parts.keep(new RegistryTokens(
@@ -99,17 +101,23 @@ final class ControlMasterProgram implements Program {
                     new ZoneIdentity(
                             NAME, new Subject(USER, SystemNames.MASTERS_GROUP), Usage.CLIENT, List.of(), List.of()),
                     RegistryTokens.REVIEWER,
+                    ControlMetrics.IDENTITY,
                     ControlRegistry.identity(machine));
         }
 
         @Override
         public List<Port> ports() {
-            return List.of(Port.udp(ControlMachine.API_PORT), Port.tcp(RegistryTokens.PORT), Port.tcp(STATUS_PORT));
+            return List.of(
+                    Port.udp(ControlMachine.API_PORT),
+                    Port.tcp(RegistryTokens.PORT),
+                    Port.tcp(STATUS_PORT),
+                    Port.tcp(ControlMetrics.PORT));
         }
 
         @Override
         public List<HasMetadata> manifests() {
-            return RegistryRoles.all();
+            return Stream.concat(RegistryRoles.all().stream(), ControlMetrics.manifests(machine).stream())
+                    .toList();
         }
 
         @Override
