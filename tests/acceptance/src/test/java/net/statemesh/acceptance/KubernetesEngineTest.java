@@ -11,12 +11,12 @@ import org.junit.jupiter.api.parallel.Isolated;
  * {@code statemesh.binaries} names a folder with the upstream executables; without it, they are downloaded.
  */
 @Tag("kubernetes")
-@Isolated("a control plane and three nodes need both CPUs of a small machine")
+@Isolated("a control plane and two nodes need both CPUs of a small machine")
 class KubernetesEngineTest extends ZoneSubjects<EmbeddedZone> {
     @Override
     EmbeddedZone start() {
         return EmbeddedZone.startWith(Stream.concat(
-                        Stream.of("--engine=kubernetes", "--no-elections"),
+                        Stream.of("--engine=kubernetes", "--nodes=2", "--no-elections"),
                         Stream.ofNullable(System.getProperty("statemesh.binaries"))
                                 .map(folder -> "--binaries=" + folder))
                 .toArray(String[]::new));

@@ -80,7 +80,7 @@ public final class EnrolledJoin {
             steps.doing("mesh", "connecting to the control machines");
             new MeshControl(new MeshFolder(Places.MESH)).awaitConnected(steps.atMost(MESH_TIMEOUT));
             steps.done("mesh", "connected as " + state.grant().address());
-            services.start(components.network(), components.kubelet(kubelet, machine));
+            services.start(components.network(), components.kubelet(kubelet, machine), components.storage());
             awaitReady();
             return Optional.of(registerTower(zone, operatorKey));
         }

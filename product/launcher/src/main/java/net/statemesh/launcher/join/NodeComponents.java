@@ -144,6 +144,27 @@ record NodeComponents(NodeFolder folder, NodeFolder.State state, NodeSettings se
         return forGrant(Service.of(NodeServices.KUBELET, "kubelet", command).reading(config, credentials.config()));
     }
 
+    /** A machine with a cgroup root of its own may share the kernel, so its block devices must end with its processes. */
+    Service storage() throws IOException {
+        return forGrant(Host.product(
+                        NodeServices.STORAGE,
+                        "storage service",
+                        "storage-host",
+                        "--node",
+                        state.grant().name(),
+                        "--address",
+                        state.grant().address(),
+                        "--kubeconfig",
+                        folder.kubeconfig().toString(),
+                        "--kubelet-folder",
+                        Places.KUBELET.toString(),
+                        "--data",
+                        Places.DATA.resolve("storage").toString(),
+                        "--shared-kernel",
+                        Boolean.toString(!settings.cgroupRoot().isEmpty()))
+                .withUnitSettings("KillMode=process"));
+    }
+
     private Service product(String role, String description, Object... options) throws IOException {
         return forGrant(Host.product(
                 role, description, role, Stream.of(options).map(String::valueOf).toArray(String[]::new)));
