@@ -12,7 +12,7 @@ is_stale() {
 }
 
 # Trains the AOT caches at the lowest priority, once for each packaged product. Until they exist, processes only start more slowly.
-# The training waits up to a minute for the current command to end, so that it does not slow down the first `up`.
+# The training waits up to three minutes for the current command to end, so that it does not slow down the first `up`.
 train_in_background() {
   [ -z "${STATEMESH_NO_TRAINING:-}" ] && [ -w "$product/aot" ] && [ ! -e "$product/aot/training.pid" ] || return 0
   (
@@ -21,7 +21,7 @@ train_in_background() {
     cd / || exit
     # shellcheck disable=SC2016
     bash -c 'exec 7>> "$1/aot/training.pid" && flock --nonblock 7 || exit; echo $$ >&7
-      timeout --foreground 60 tail --pid="$3" -f /dev/null
+      timeout --foreground 180 tail --pid="$3" -f /dev/null
       exec nice -n 19 "$2" "$1"' training "$product" "$product_scripts/train" $$ < /dev/null > "$product/aot/training.log" 2>&1 9>&- &
   )
 }
