@@ -3,7 +3,6 @@ package net.statemesh.mesh.path;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import net.statemesh.mesh.membership.Endpoint;
 import org.jspecify.annotations.Nullable;
 
@@ -14,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * backwards. Removing the peer and adding it again solves all three. When both ends do this, their handshakes open their NATs.
  */
 public final class Redial {
+    private static final int MILLIS_PER_SECOND = 1_000;
     private static final int SILENT_PERIODS = 3;
     private static final int MAX_RETRY_SECONDS = 20;
 
@@ -48,7 +48,7 @@ public final class Redial {
             return Optional.empty();
         }
         long patienceSeconds = received > 0
-                ? TimeUnit.MILLISECONDS.toSeconds(SILENT_PERIODS * PeerPaths.STANDBY_EVERY_ROUNDS * probeIntervalMillis)
+                ? probeIntervalMillis * SILENT_PERIODS * PeerPaths.STANDBY_EVERY_ROUNDS / MILLIS_PER_SECOND
                 : Math.min(1 + attempts / 2, MAX_RETRY_SECONDS);
         if (current != null && ++silentSeconds < patienceSeconds + extraSeconds) {
             return Optional.empty();
