@@ -11,12 +11,8 @@ import org.junit.jupiter.api.parallel.Isolated;
  * {@code statemesh.binaries} names a folder with the upstream executables; without it, they are downloaded.
  */
 @Tag("kubernetes")
-<<<<<<< tests/acceptance/src/test/java/net/statemesh/acceptance/KubernetesEngineTest.java
-@Isolated("a control plane and two nodes need both CPUs of a small machine")
-=======
 @Tag("machines")
-@Isolated("a control plane and three nodes need both CPUs of a small machine")
->>>>>>> /tmp/team/proposals/to-join.1798426460182162363.cluster/new/tests/acceptance/src/test/java/net/statemesh/acceptance/KubernetesEngineTest.java
+@Isolated("a control plane and two nodes need both CPUs of a small machine")
 class KubernetesEngineTest extends ZoneSubjects<EmbeddedZone> {
     @Override
     EmbeddedZone start() {
