@@ -66,7 +66,6 @@ final class ControlMasterProgram implements Program {
                 Parts parts = new Parts()) {
             KubernetesClient client = parts.keep(RoleClient.of(ControlMachine.LOCAL_API, folder.pki(), NAME));
             Master master = parts.keep(Master.start(client, config));
-            ControlMetrics.start(parts, machine, NAME, client, master);
             if (machine.hasRegistry()) {
                 String registry = machine.settings().registry();
                 parts.keep(new RegistryTokens(
@@ -80,6 +79,8 @@ final class ControlMasterProgram implements Program {
             if (machine.record().ownChain()) {
                 ChainAdmissions.start(machine, client, parts);
             }
+            // The JDK reads its HTTP server's limits once, so the token service must have set them by now.
+            ControlMetrics.start(parts, machine, NAME, client, master);
             Metrics metrics = parts.keep(new Metrics(master.figures()));
             parts.keep(StatusPages.start(
                     new InetSocketAddress(InetAddress.getLoopbackAddress(), STATUS_PORT),
