@@ -22,7 +22,7 @@ record Interval(Duration length) implements Cron {
                         .plusSeconds(amount(parts, 3))
                 : Duration.ZERO;
         if (length.isZero()) {
-            throw new IllegalArgumentException("'" + text + "' is no time like 90s, 15m or 1h30m");
+            throw new IllegalArgumentException("'" + text + "' is not a duration such as 90s, 15m or 1h30m");
         }
         return new Interval(length);
     }

@@ -86,7 +86,7 @@ record SiteFolder(SortedMap<String, Page> files) {
             checkInside(file);
             if (!attributes.isRegularFile()) {
                 throw failure(
-                        "'" + relative(file) + "' is neither a file nor a folder (or lies deeper than " + MAX_DEPTH
+                        "'" + relative(file) + "' is neither a file nor a folder (or is nested deeper than " + MAX_DEPTH
                                 + " folders).",
                         "remove it from the folder");
             }

@@ -220,7 +220,7 @@ public final class StorageService implements AutoCloseable, MeterBinder {
             }
         } else if (!Files.readString(file).equals(founded)) {
             throw new IOException("the voters have lost the catalog of " + Files.readString(file)
-                    + ": bring their folders 'catalog' back; the copies here stay untouched");
+                    + ": bring their folders 'catalog' back; the replicas here stay untouched");
         }
     }
 

@@ -61,7 +61,7 @@ record ClaimTerms(long sizeBytes, int copies, boolean fast) {
 
     private static void require(boolean holds, String field, Object value, String accepted) throws IOException {
         if (!holds) {
-            throw new IOException(field + " is '" + value + "': accepted is " + accepted);
+            throw new IOException(field + " is '" + value + "': the accepted value is " + accepted);
         }
     }
 }

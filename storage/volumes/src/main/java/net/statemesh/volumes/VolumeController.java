@@ -172,7 +172,9 @@ public final class VolumeController implements AutoCloseable {
                 .isPresent();
         if (!isBound && !id.equals(ClaimedVolumes.newId(claim))) {
             new Binding(means.objects())
-                    .explain(claim, "spec.volumeName is '" + id + "': accepted is a deleted volume of this project");
+                    .explain(
+                            claim,
+                            "spec.volumeName is '" + id + "': the accepted value is a deleted volume of this project");
             return false;
         }
         Volume volume = new Volume();

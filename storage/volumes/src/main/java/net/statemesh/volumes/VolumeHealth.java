@@ -102,10 +102,10 @@ record VolumeHealth(VolumeState state, View zone, CopyPlacement placement) {
                         ? "it needs free space on two nodes: " + known + ". Request a smaller size, or add a node"
                         : "";
             case UNAVAILABLE ->
-                "reads and writes wait for two copies: " + known
+                "reads and writes wait for two replicas: " + known
                         + ". Bring those nodes back, or free space on their disks";
             case DEGRADED ->
-                "it serves with fewer copies than requested: " + known + ". A copy that returns catches up; after "
+                "it serves with fewer replicas than requested: " + known + ". A copy that returns catches up; after "
                         + Duration.ofMillis(CopyPlacement.PATIENCE_MILLIS).toMinutes()
                         + " minutes it is rebuilt on another node with free space";
             case HEALTHY, FILLING, DELETED -> "";
@@ -127,7 +127,7 @@ record VolumeHealth(VolumeState state, View zone, CopyPlacement placement) {
     private VolumeStatus.Copy copy(String node) {
         NodeReport report = zone.reports().get(node);
         if (report == null) {
-            return new VolumeStatus.Copy(node, false, "missing, its node does not answer", 0);
+            return new VolumeStatus.Copy(node, false, "missing, its node does not respond", 0);
         }
         Optional<String> trouble = head().map(head -> head.troubles().get(node));
         boolean isWhole = trouble.isEmpty() && state.copies().inStep().containsKey(node);

@@ -411,7 +411,7 @@ class VolumeControllerTest {
                         .editSpec()
                         .withAccessModes("ReadWriteMany")
                         .endSpec(),
-                "accepted is ReadWriteOnce");
+                "the accepted value is ReadWriteOnce");
         assertWaits(claim("endless", "5Ti"), "up to " + Quantities.ofBytes(VolumeNames.MAX_BYTES));
         assertWaits(from("unknown", "https://s3.example/other#"), "AWS_ACCESS_KEY_ID");
     }

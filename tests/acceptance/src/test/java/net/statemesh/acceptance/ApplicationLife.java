@@ -128,7 +128,7 @@ abstract class ApplicationLife extends ZoneSubject<Zone> {
         Shell.Result result = zone.statemesh("apps", "list", "--data", dead.toString());
         assertThat(result.exitCode()).as(result.all()).isEqualTo(2);
         assertThat(result.err())
-                .contains("error SM-CLIENT-001: The zone's API at https://127.0.0.1:9 does not answer.")
+                .contains("error SM-CLIENT-001: The zone's API at https://127.0.0.1:9 does not respond.")
                 .contains("statemesh up");
     }
 

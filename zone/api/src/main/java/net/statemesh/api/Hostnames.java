@@ -30,7 +30,7 @@ public final class Hostnames {
     public static String generated(String application, String id, ZoneSettings zone) {
         String label = application + "-" + id;
         if (!isDnsLabel(label)) {
-            throw new IllegalArgumentException("'" + label + "' is no DNS label: a name has at most "
+            throw new IllegalArgumentException("'" + label + "' is not a DNS label: a name has at most "
                     + MAX_APPLICATION_NAME_LENGTH + " of a-z, 0-9 and -");
         }
         return label + "." + suffix(zone);

@@ -160,7 +160,7 @@ public record Limits(
     private static StateMeshException wrong(String field, long value, String accepted) {
         return new StateMeshException(
                 IngressErrors.BAD_CONFIG,
-                "limits.%s is %d; accepted is %s".formatted(field, value, accepted),
+                "limits.%s is %d; the accepted value is %s".formatted(field, value, accepted),
                 List.of(),
                 List.of("correct the field, or leave it out for the default"));
     }

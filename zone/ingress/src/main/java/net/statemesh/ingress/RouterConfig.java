@@ -69,10 +69,11 @@ public record RouterConfig(
         dnsListen.forEach(ListenAddress::parse);
         limits = limits == null ? Limits.DEFAULTS : limits;
         if (httpsListen.isEmpty()) {
-            throw wrong("httpsListen is empty; accepted is a list of address:port, for example 127.0.0.1:8443");
+            throw wrong(
+                    "httpsListen is empty; the accepted value is a list of address:port, for example 127.0.0.1:8443");
         }
         if (loops < 0) {
-            throw wrong("loops is %d; accepted is a positive number, or 0 for the default".formatted(loops));
+            throw wrong("loops is %d; the accepted value is a positive number, or 0 for the default".formatted(loops));
         }
         httpsListen.forEach(ListenAddress::parse);
         httpListen.forEach(ListenAddress::parse);
@@ -80,8 +81,8 @@ public record RouterConfig(
         if (adminListen != null
                 && kubeconfig != null
                 && !ListenAddress.parse(adminListen).getAddress().isLoopbackAddress()) {
-            throw wrong(
-                    "adminListen is '%s'; accepted is a loopback address such as 127.0.0.1:0".formatted(adminListen));
+            throw wrong("adminListen is '%s'; the accepted value is a loopback address such as 127.0.0.1:0"
+                    .formatted(adminListen));
         }
     }
 
@@ -145,7 +146,7 @@ public record RouterConfig(
 
     private static Path required(String field, @Nullable Path value) {
         if (value == null) {
-            throw wrong(field + " is missing; accepted is a path");
+            throw wrong(field + " is missing; the accepted value is a path");
         }
         return value;
     }

@@ -147,7 +147,7 @@ class RouterUdpTest extends RoutedTest {
         int amplifier = replica((_, _) -> List.of("x".repeat(1000), "small"));
         route(null, "{}", amplifier);
         assertThat(ask(socket(), "a")).isEqualTo("small");
-        assertThat(fixture.refusals()).containsOnlyKeys("127.0.0.1: an answer over maxAmplification");
+        assertThat(fixture.refusals()).containsOnlyKeys("127.0.0.1: a response over maxAmplification");
 
         route(null, "{maxAmplification: 50}", amplifier);
         assertThat(ask(socket(), "a")).hasSize(1000);

@@ -56,7 +56,7 @@ public final class AddRemote implements Callable<Integer> {
         requireLabel("--remote", remote);
         if (!Files.isDirectory(path)) {
             throw new StateMeshException(
-                    CliErrors.USAGE, "--path is '" + path + "': accepted is a folder.", List.of(), List.of());
+                    CliErrors.USAGE, "--path is '" + path + "': the accepted value is a folder.", List.of(), List.of());
         }
         List<String> arguments = new ArrayList<>(List.of(application, "--project", project.name(session)));
         arguments.addAll(flags);
@@ -116,7 +116,7 @@ public final class AddRemote implements Callable<Integer> {
         if (!Hostnames.isDnsLabel(value)) {
             throw new StateMeshException(
                     CliErrors.USAGE,
-                    flag + " is '" + value + "': accepted is a DNS label (a-z, 0-9 and -).",
+                    flag + " is '" + value + "': the accepted value is a DNS label (a-z, 0-9 and -).",
                     List.of(),
                     List.of());
         }

@@ -87,7 +87,7 @@ final class AutoscaleFlags {
         if (spec.autoscaling() == null && max == null && (givesTarget() || !Objects.equals(min, 0))) {
             throw new StateMeshException(
                     CliErrors.USAGE,
-                    "--max is missing: accepted is the most replicas that the application may get.",
+                    "--max is missing: set it to the maximum number of replicas.",
                     List.of(),
                     List.of("statemesh apps scale " + application.name() + " --min 1 --max 5 --requests 50"));
         }
@@ -130,7 +130,7 @@ final class AutoscaleFlags {
             targets.add(spec.requestsPerSecond() + " requests/s each");
         }
         if (spec.cpuPercent() != null) {
-            targets.add(spec.cpuPercent() + "% processor");
+            targets.add(spec.cpuPercent() + "% CPU");
         }
         if (spec.memoryPercent() != null) {
             targets.add(spec.memoryPercent() + "% memory");

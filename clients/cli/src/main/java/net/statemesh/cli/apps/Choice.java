@@ -31,7 +31,8 @@ record Choice<E>(List<E> values, Function<E, String> word) {
     static StateMeshException refusal(String what, String given, String accepted) {
         return new StateMeshException(
                 CliErrors.USAGE,
-                what + " is " + (given.isEmpty() ? "empty" : "'" + given + "'") + ": accepted is " + accepted + ".",
+                what + " is " + (given.isEmpty() ? "empty" : "'" + given + "'") + ": the accepted value is " + accepted
+                        + ".",
                 List.of(),
                 List.of("statemesh apps deploy --help"));
     }

@@ -319,7 +319,8 @@ final class Deployment {
         if (!wrong.isEmpty()) {
             throw new StateMeshException(
                     CliErrors.USAGE,
-                    "NAME is '" + name + "': accepted is " + wrong.getFirst().accepted() + ".",
+                    "NAME is '" + name + "': the accepted value is "
+                            + wrong.getFirst().accepted() + ".",
                     List.of(),
                     List.of());
         }

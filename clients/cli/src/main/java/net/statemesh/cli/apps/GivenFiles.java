@@ -80,7 +80,7 @@ record GivenFiles(Map<String, String> texts, Path folder, List<String> notes) {
         if (manifests.isEmpty() || manifests.size() > MAX_FILES) {
             throw unusable(
                     folder,
-                    "has " + manifests.size() + " manifests: accepted are a compose.yaml, or 1 to " + MAX_FILES
+                    "has " + manifests.size() + " manifests: give a compose.yaml, or 1 to " + MAX_FILES
                             + " files *.yaml, *.yml and *.json",
                     "name each folder below it in a -f of its own");
         }

@@ -157,7 +157,8 @@ public final class LogsCommand implements Callable<Integer> {
         } catch (PatternSyntaxException e) {
             throw new StateMeshException(
                     CliErrors.USAGE,
-                    "--grep is '" + grep + "': accepted is a regular expression (" + e.getDescription() + ").",
+                    "--grep is '" + grep + "': the accepted value is a regular expression (" + e.getDescription()
+                            + ").",
                     List.of(),
                     List.of("quote special characters: \\[ \\( \\*"),
                     e);

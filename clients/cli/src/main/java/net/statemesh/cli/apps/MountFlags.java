@@ -186,7 +186,7 @@ final class MountFlags {
     private static Matcher parts(String option, String text, String form, String accepted) {
         Matcher parts = Pattern.compile(form).matcher(text);
         if (!parts.matches()) {
-            throw usage(option + " is '" + text + "': accepted is " + accepted + ".");
+            throw usage(option + " is '" + text + "': the accepted value is " + accepted + ".");
         }
         return parts;
     }

@@ -48,7 +48,7 @@ public final class Scale extends ChangeVerb {
             throw new StateMeshException(
                     CliErrors.USAGE,
                     "REPLICAS is '" + (number == null ? option : number)
-                            + "': accepted is a count or the options of autoscaling, not both.",
+                            + "': give either a count or autoscaling options, not both.",
                     List.of(),
                     List.of("statemesh apps scale " + application.name() + " --min 1 --max 5 --requests 50"));
         }
@@ -69,7 +69,7 @@ public final class Scale extends ChangeVerb {
                 .ifPresent(violation -> {
                     throw new StateMeshException(
                             CliErrors.USAGE,
-                            "REPLICAS is '" + replicas + "': accepted is " + violation.accepted() + ".",
+                            "REPLICAS is '" + replicas + "': the accepted value is " + violation.accepted() + ".",
                             List.of(),
                             List.of());
                 });
@@ -101,7 +101,7 @@ public final class Scale extends ChangeVerb {
             throw new StateMeshException(
                     CliErrors.USAGE,
                     (given == null ? "REPLICAS is missing" : "REPLICAS is '" + given + "'")
-                            + ": accepted is a whole number from 0 to " + ApplicationSpec.MAX_REPLICAS + ".",
+                            + ": the accepted value is a whole number from 0 to " + ApplicationSpec.MAX_REPLICAS + ".",
                     List.of(),
                     List.of(
                             "statemesh apps stop NAME to end all replicas",

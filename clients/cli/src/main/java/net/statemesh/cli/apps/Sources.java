@@ -67,7 +67,7 @@ sealed interface Sources {
         if (name.isEmpty() || name.length() > Hostnames.MAX_APPLICATION_NAME_LENGTH) {
             throw new StateMeshException(
                     CliErrors.USAGE,
-                    "NAME is missing, and '" + folder + "' makes none: accepted are 1 to "
+                    "NAME is missing, and '" + folder + "' does not yield one: a name has 1 to "
                             + Hostnames.MAX_APPLICATION_NAME_LENGTH + " of a-z, 0-9 and -.",
                     List.of(),
                     List.of("statemesh deploy NAME --path DIR", "statemesh deploy NAME --git URL"));

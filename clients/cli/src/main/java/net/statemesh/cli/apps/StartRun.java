@@ -90,7 +90,7 @@ public final class StartRun implements Callable<Integer> {
             throw usage("IMAGE is missing.");
         }
         if (timeout.toSeconds() < 1 || timeout.toSeconds() > Task.MAX_TIMEOUT_SECONDS) {
-            throw usage("--timeout is " + timeout.toSeconds() + " s: accepted is 1s to "
+            throw usage("--timeout is " + timeout.toSeconds() + " s: the accepted value is 1s to "
                     + Duration.ofSeconds(Task.MAX_TIMEOUT_SECONDS).toDays() + "d.");
         }
         try (ApiClient api = session.api()) {
@@ -130,7 +130,7 @@ public final class StartRun implements Callable<Integer> {
     private static @Nullable Quantity amount(String flag, @Nullable String text) {
         if (text != null && !text.matches(Quantities.PATTERN)) {
             throw usage(flag + " is '" + text
-                    + "': accepted is an amount like 500m or 2 for cores, 128Mi or 2Gi for memory.");
+                    + "': the accepted value is an amount like 500m or 2 for cores, 128Mi or 2Gi for memory.");
         }
         return text == null ? null : new Quantity(text);
     }

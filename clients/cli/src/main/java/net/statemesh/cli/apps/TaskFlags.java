@@ -64,7 +64,7 @@ final class TaskFlags {
             if (!parts.matches()) {
                 throw usage(
                         "--schedule is '" + text
-                                + "': accepted is a name with a colon, five fields of cron or a word like @daily, and a command.");
+                                + "': the accepted value is a name with a colon, five fields of cron or a word like @daily, and a command.");
             }
             byName.compute(
                     parts.group(1),

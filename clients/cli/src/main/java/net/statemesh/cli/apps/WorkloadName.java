@@ -55,7 +55,7 @@ record WorkloadName(Kind kind, String name) {
                 .map(kind -> new WorkloadName(kind, name))
                 .orElseThrow(() -> new StateMeshException(
                         CliErrors.USAGE,
-                        "NAME is '" + text + "': accepted is an application, or KIND/NAME of one of "
+                        "NAME is '" + text + "': the accepted value is an application, or KIND/NAME of one of "
                                 + Stream.of(Kind.values()).map(Kind::singular).collect(Collectors.joining(", ")) + ".",
                         List.of(),
                         List.of("statemesh apps list"))));

@@ -77,7 +77,7 @@ final class ApiFailures {
         URI server = who.server();
         return new StateMeshException(
                 ClientErrors.UNREACHABLE,
-                "The zone's API at " + server + " does not answer.",
+                "The zone's API at " + server + " does not respond.",
                 List.of(detail),
                 List.of("statemesh status", "statemesh up"),
                 cause);

@@ -88,7 +88,7 @@ final class ComposeYaml {
                 Node merged = tuple.getValueNode();
                 for (Node each : merged instanceof SequenceNode several ? several.getValue() : List.of(merged)) {
                     if (!(each instanceof MappingNode)) {
-                        findings.stop(at, "it is no mapping", "name the anchor of one");
+                        findings.stop(at, "it is not a mapping", "name the anchor of one");
                     }
                     value(each, place, depth + 1).fields().forEach(fields::putIfAbsent);
                 }

@@ -37,7 +37,7 @@ final class Findings {
     }
 
     void refuse(Value value, String accepted) {
-        stop(value, "it is " + value.shown(), "accepted is " + accepted);
+        stop(value, "it is " + value.shown(), "the accepted value is " + accepted);
     }
 
     /** A name of something that the file does not have. */

@@ -251,7 +251,7 @@ public final class Translation {
         violations.forEach(violation -> findings.stop(
                 workload.place(),
                 "as an application, its " + violation.field() + " would be '" + violation.value() + "'",
-                "accepted is " + violation.accepted()));
+                "the accepted value is " + violation.accepted()));
     }
 
     private static List<String> labels(Stream<String> names) {

@@ -46,10 +46,10 @@ public record ManifestSet(List<Manifest> manifests, List<String> notes) {
         texts.forEach((source, text) ->
                 YamlTree.parseAnySize(text, source).forEach(document -> found.add(document, source, problems)));
         if (found.manifests().size() > MAX_OBJECTS) {
-            problems.add("there are " + found.manifests().size() + " objects: accepted are " + MAX_OBJECTS);
+            problems.add("there are " + found.manifests().size() + " objects: the accepted number is " + MAX_OBJECTS);
         }
         if (found.manifests().isEmpty() && problems.isEmpty()) {
-            problems.add("there is no object to deploy in " + String.join(", ", texts.keySet()));
+            problems.add("there is not an object to deploy in " + String.join(", ", texts.keySet()));
         }
         refuse(problems);
         return new ManifestSet(
@@ -82,7 +82,7 @@ public record ManifestSet(List<Manifest> manifests, List<String> notes) {
         if (!(value instanceof ObjectNode object
                 && value.path("apiVersion").isTextual()
                 && value.path("kind").isTextual())) {
-            problems.add(origin + ": accepted is an object with apiVersion and kind");
+            problems.add(origin + ": the accepted value is an object with apiVersion and kind");
             return;
         }
         Manifest manifest = new Manifest(object, origin);

@@ -22,7 +22,7 @@ record NodeInstaller(SourceFiles files, PackageJson project, String name, String
             throw SourceErrors.malformed(
                     "package.json",
                     "has the packageManager '" + wanted
-                            + "': accepted are npm, pnpm, yarn and bun with a version, such as pnpm@10.4.1",
+                            + "': the accepted values are npm, pnpm, yarn and bun with a version, such as pnpm@10.4.1",
                     "add a Dockerfile for another one");
         }
         String name = wanted.isEmpty()

@@ -51,7 +51,10 @@ public record Overrides(
     private static void require(String flag, @Nullable String value, String regex, String accepted) {
         if (value != null && !value.matches(regex)) {
             throw new StateMeshException(
-                    CliErrors.USAGE, flag + " is '" + value + "': accepted is " + accepted + ".", List.of(), List.of());
+                    CliErrors.USAGE,
+                    flag + " is '" + value + "': the accepted value is " + accepted + ".",
+                    List.of(),
+                    List.of());
         }
     }
 }

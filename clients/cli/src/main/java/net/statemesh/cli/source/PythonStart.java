@@ -71,7 +71,7 @@ final class PythonStart {
                 .forEach(
                         file -> recipe.notes.add(
                                 "ALLOWED_HOSTS in " + file
-                                        + " is empty, so Django answers 400: fill it from a variable, and deploy with -e 'NAME=$(INGRESS_DOMAIN)'"));
+                                        + " is empty, so Django returns 400: fill it from a variable, and deploy with -e 'NAME=$(INGRESS_DOMAIN)'"));
         return files.matching("(src/)?(\\w+/){0,2}wsgi\\.py").stream()
                 .findFirst()
                 .map(file -> GUNICORN + module(file) + ":application");

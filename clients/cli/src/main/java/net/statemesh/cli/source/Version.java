@@ -55,7 +55,7 @@ record Version(String number, String file) {
     static StateMeshException unknown(Wish wish, String example) {
         return SourceErrors.malformed(
                 wish.file(),
-                "asks for version '" + wish.text() + "': accepted is a version that there is, such as " + example,
+                "asks for version '" + wish.text() + "': it must be an existing version, such as " + example,
                 "write such a version there; --base-image REF then takes any other image");
     }
 

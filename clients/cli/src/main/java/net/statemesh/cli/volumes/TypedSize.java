@@ -28,7 +28,7 @@ public final class TypedSize {
         if (Quantities.bytes(size) == 0 || Quantities.bytes(size) > VolumeNames.MAX_BYTES) {
             throw VolumeErrors.of(
                     CliErrors.USAGE,
-                    what + " is '" + text + "': accepted is a size with its unit, up to 4Ti: 500Mi, 10Gi.");
+                    what + " is '" + text + "': the accepted value is a size with its unit, up to 4Ti: 500Mi, 10Gi.");
         }
         return size;
     }

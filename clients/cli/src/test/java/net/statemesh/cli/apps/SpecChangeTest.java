@@ -149,15 +149,15 @@ class SpecChangeTest {
 
     @ParameterizedTest
     @CsvSource({
-        "--spread, rack, '--spread is ''rack'': accepted is node, operator, zone or region.'",
-        "--spread, operator:always, 'the rule of --spread operator:always is ''always'': accepted is required or"
+        "--spread, rack, '--spread is ''rack'': the accepted value is node, operator, zone or region.'",
+        "--spread, operator:always, 'the rule of --spread operator:always is ''always'': the accepted value is required or"
                 + " preferred.'",
-        "--near, db:rack, '--near db:rack is ''rack'': accepted is node, operator, zone or region, and required or"
+        "--near, db:rack, '--near db:rack is ''rack'': the accepted value is node, operator, zone or region, and required or"
                 + " preferred.'",
-        "--require, disk, '--require is ''disk'': accepted is NAME=VALUE.'",
-        "--require, disk=tape, '--require disk is ''tape'': accepted is nvme, ssd or hdd.'",
-        "--require, colour=red, '--require is ''colour'': accepted is class, disk'",
-        "--require, gpus=some, '--require gpus is ''some'': accepted is a whole number.'",
+        "--require, disk, '--require is ''disk'': the accepted value is NAME=VALUE.'",
+        "--require, disk=tape, '--require disk is ''tape'': the accepted value is nvme, ssd or hdd.'",
+        "--require, colour=red, '--require is ''colour'': the accepted value is class, disk'",
+        "--require, gpus=some, '--require gpus is ''some'': the accepted value is a whole number.'",
     })
     void placementThatMeansNothingIsRefusedWithWhatWouldBeAccepted(String option, String value, String sentence) {
         DeployFlags flags = new DeployFlags();

@@ -77,7 +77,7 @@ class ApiFailuresTest {
     void silentServerIsAPlatformErrorAndNoSecretIsShown() {
         StateMeshException problem = ApiFailures.unreachable(ALICE, new ConnectException("Connection refused"));
         assertThat(problem.code().kind().exitCode()).isEqualTo(2);
-        assertThat(ErrorPage.text(problem, false)).contains("6440 does not answer.", "Connection refused");
+        assertThat(ErrorPage.text(problem, false)).contains("6440 does not respond.", "Connection refused");
         assertThat(ALICE.toString() + ErrorPage.text(problem, false)).doesNotContain("secret-token");
     }
 

@@ -179,8 +179,8 @@ class ComposeProjectTest {
                         .stops())
                 .containsExactly(
                         "compose.yaml:4: services.web.enviroment: this key is not valid here → did you mean 'environment'?",
-                        "compose.yaml:5: services.web.ports: it is '80' → accepted is a list",
-                        "compose.yaml:7: services.web.environment[0]: it is a mapping → accepted is a string (quoted, if it contains ': ')",
+                        "compose.yaml:5: services.web.ports: it is '80' → the accepted value is a list",
+                        "compose.yaml:7: services.web.environment[0]: it is a mapping → the accepted value is a string (quoted, if it contains ': ')",
                         "compose.yaml:8: services.web.image: it is given twice → keep one");
     }
 

@@ -118,11 +118,12 @@ class EndToEndTest extends EndToEndFixture {
             """);
         Run run = run("apps", "deploy", "-f", file.toString());
         assertThat(run.code()).isEqualTo(1);
-        assertThat(run.err()).contains("line 5: spec.replica is 'replica': accepted is 'replicas'");
+        assertThat(run.err()).contains("line 5: spec.replica is 'replica': the accepted value is 'replicas'");
         assertThat(run("apps", "deploy", "never", "--image", "ok:1", "--replicas", "-1")
                         .err())
-                .contains("spec.replicas is '-1': accepted is a whole number from 0 to 1000");
-        assertThat(run("apps", "deploy", "Never", "--image", "ok:1").err()).contains("NAME is 'Never': accepted is");
+                .contains("spec.replicas is '-1': the accepted value is a whole number from 0 to 1000");
+        assertThat(run("apps", "deploy", "Never", "--image", "ok:1").err())
+                .contains("NAME is 'Never': the accepted value is");
         assertThat(run("apps", "deploy", "never", "--image", "NOT AN IMAGE").code())
                 .isEqualTo(1);
         assertThat(run("apps", "deploy", "never", "--image", "ok:1", "--cpu", "much")
@@ -151,7 +152,8 @@ class EndToEndTest extends EndToEndFixture {
         assertThat(run("stop", "cycle").code()).isZero();
         assertThat(run("start", "cycle").err()).contains("✓ Serving  3/3 replicas");
         assertThat(run("apps", "restart", "cycle").err()).contains("✓ Serving  3/3 replicas");
-        assertThat(run("apps", "scale", "cycle", "1001").err()).contains("accepted is a whole number from 0 to 1000");
+        assertThat(run("apps", "scale", "cycle", "1001").err())
+                .contains("the accepted value is a whole number from 0 to 1000");
     }
 
     @Test

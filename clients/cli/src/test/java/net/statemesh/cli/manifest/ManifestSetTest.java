@@ -81,7 +81,7 @@ class ManifestSetTest {
         assertThat(refusal.evidence())
                 .satisfiesExactly(
                         first -> assertThat(first)
-                                .isEqualTo("all.yaml:1: accepted is an object with apiVersion and kind"),
+                                .isEqualTo("all.yaml:1: the accepted value is an object with apiVersion and kind"),
                         second -> assertThat(second).startsWith("all.yaml:3: Job needs a metadata.name"),
                         third -> assertThat(third).startsWith("all.yaml line 11: spec.replica is"));
     }

@@ -60,37 +60,38 @@ class ManifestsTest {
     void unknownFieldIsNamedWithLineAndNearestKnownOne() {
         assertThat(mistakes(GOOD.replace("replicas: 2", "replica: 2")))
                 .containsExactly(
-                        "line 6: spec.replica is 'replica': accepted is 'replicas' (there is no field 'replica')");
+                        "line 6: spec.replica is 'replica': the accepted value is 'replicas' (there is no field 'replica')");
         assertThat(mistakes(GOOD.replace("image: shop:2", "immage: shop:2")))
                 .containsExactly(
-                        "line 9: spec.containers[0].immage is 'immage': accepted is 'image' (there is no field"
+                        "line 9: spec.containers[0].immage is 'immage': the accepted value is 'image' (there is no field"
                                 + " 'immage')",
-                        "line 8: spec.containers[0].image is empty: accepted is a value: it is required");
+                        "line 8: spec.containers[0].image is empty: the accepted value is a value: it is required");
         assertThat(mistakes(GOOD.replace("kind: Application", "kind: Application\nspecs: {}")))
-                .containsExactly("line 3: specs is 'specs': accepted is 'spec' (there is no field 'specs')");
+                .containsExactly("line 3: specs is 'specs': the accepted value is 'spec' (there is no field 'specs')");
     }
 
     @Test
     void wrongValuesAreNamedWithWhatIsAccepted() {
         assertThat(mistakes(GOOD.replace("replicas: 2", "replicas: -1")))
-                .containsExactly("line 6: spec.replicas is '-1': accepted is a whole number from 0 to 1000");
+                .containsExactly("line 6: spec.replicas is '-1': the accepted value is a whole number from 0 to 1000");
         assertThat(mistakes(GOOD.replace("replicas: 2", "replicas: two")))
-                .containsExactly("line 6: spec.replicas is 'two': accepted is a whole number from 0 to 1000");
+                .containsExactly("line 6: spec.replicas is 'two': the accepted value is a whole number from 0 to 1000");
         assertThat(mistakes(GOOD.replace("\"yes\"", "yes is 1").replace("yes is 1", "1")))
                 .containsExactly(
-                        "line 11: spec.containers[0].env[0].value is '1': accepted is a string; put it in quotes");
+                        "line 11: spec.containers[0].env[0].value is '1': the accepted value is a string; put it in quotes");
         assertThat(mistakes(GOOD.replace("port: 8080", "port: 80800")))
                 .containsExactly(
-                        "line 12: spec.containers[0].ports[0].port is '80800': accepted is a whole number from 1 to"
+                        "line 12: spec.containers[0].ports[0].port is '80800': the accepted value is a whole number from 1 to"
                                 + " 65535");
         assertThat(mistakes(GOOD.replace("replicas: 2", "updateStrategy: Quick")))
-                .containsExactly("line 6: spec.updateStrategy is 'Quick': accepted is one of Rolling, Simultaneous");
+                .containsExactly(
+                        "line 6: spec.updateStrategy is 'Quick': the accepted value is one of Rolling, Simultaneous");
     }
 
     @Test
     void wrongKindIsRefused() {
         assertThat(mistakes(GOOD.replace("kind: Application", "kind: Deployment")))
-                .containsExactly("line 2: kind is 'Deployment': accepted is 'Application'");
+                .containsExactly("line 2: kind is 'Deployment': the accepted value is 'Application'");
     }
 
     @Test
@@ -169,20 +170,22 @@ class ManifestsTest {
             """;
         assertThat(mistakes(deployment))
                 .containsExactly(
-                        "line 1: apiVersion is 'apps/v1': accepted is 'statemesh.net/v1alpha1'",
-                        "line 2: kind is 'Deployment': accepted is 'Application'");
+                        "line 1: apiVersion is 'apps/v1': the accepted value is 'statemesh.net/v1alpha1'",
+                        "line 2: kind is 'Deployment': the accepted value is 'Application'");
         assertThat(mistakes("apiVersion: argoproj.io/v1alpha1\nkind: Application\nspec: {project: x}\n"))
-                .containsExactly("line 1: apiVersion is 'argoproj.io/v1alpha1': accepted is 'statemesh.net/v1alpha1'");
+                .containsExactly(
+                        "line 1: apiVersion is 'argoproj.io/v1alpha1': the accepted value is 'statemesh.net/v1alpha1'");
     }
 
     @Test
     void quotesThatMakeATextOfAValueAreNamed() {
         assertThat(mistakes(GOOD.replace("port: 8080", "port: '8080'")))
                 .containsExactly(
-                        "line 12: spec.containers[0].ports[0].port is '8080': accepted is a whole number from 1 to"
+                        "line 12: spec.containers[0].ports[0].port is '8080': the accepted value is a whole number from 1 to"
                                 + " 65535; leave out the quotes");
         assertThat(mistakes(GOOD.replace("replicas: 2", "stopped: \"true\"")))
-                .containsExactly("line 6: spec.stopped is 'true': accepted is true or false; leave out the quotes");
+                .containsExactly(
+                        "line 6: spec.stopped is 'true': the accepted value is true or false; leave out the quotes");
     }
 
     @Test

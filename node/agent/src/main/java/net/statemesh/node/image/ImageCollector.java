@@ -59,7 +59,11 @@ public final class ImageCollector {
     private void remove(ImageView image) {
         try {
             runtime.removeImage(image.id());
-            LOG.info("image={} tags={} bytes={} removed to make room", image.id(), image.tags(), image.sizeBytes());
+            LOG.info(
+                    "image={} tags={} bytes={} removed to free disk space",
+                    image.id(),
+                    image.tags(),
+                    image.sizeBytes());
         } catch (StateMeshException e) {
             LOG.warn("image={} not removed: {}", image.id(), e.sentence());
         }

@@ -41,7 +41,11 @@ record ApiReferences(NodeApi api, KnownReferences known, String namespace) imple
             Optional<Optional<Map<String, byte[]>>> last =
                     silence ? known.recall(kind, namespace, name) : Optional.empty();
             if (last.isPresent()) {
-                LOG.info("{}={}/{} as the API said last: it does not answer", kind, namespace, name);
+                LOG.info(
+                        "{}={}/{} is read from the cache, because the API server does not respond",
+                        kind,
+                        namespace,
+                        name);
                 return last.get();
             }
             throw new StateMeshException(

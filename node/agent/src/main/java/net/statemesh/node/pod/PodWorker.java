@@ -174,7 +174,7 @@ final class PodWorker {
                         node.runtime().observe(pod.getMetadata().getUid()), pod, node.paths());
                 stale = false;
             } catch (StateMeshException e) {
-                LOG.warn("pod={} the runtime does not answer: {}", name(), e.sentence());
+                LOG.warn("pod={} the runtime does not respond: {}", name(), e.sentence());
                 return now.plus(RUNTIME_RETRY);
             }
         }

@@ -139,7 +139,10 @@ public final class PodWorkers implements NodeApi.PodListener {
                 .filter(glance -> !workers.containsKey(glance.podUid()))
                 .filter(glance -> !bound.containsKey(glance.podUid()))
                 .forEach(glance -> {
-                    LOG.info("pod={}/{} runs here and nobody knows it: removing", glance.namespace(), glance.name());
+                    LOG.info(
+                            "pod={}/{} is not in the API or in a checkpoint, and is removed",
+                            glance.namespace(),
+                            glance.name());
                     worker(Strangers.pod(glance, node.runtime().observe(glance.podUid())), Optional.empty())
                             .gone();
                 });

@@ -43,7 +43,7 @@ final class RequestHandler extends ChannelInboundHandlerAdapter {
                 return;
             }
             if (busy) {
-                close(context, "a request came before the answer to the one before it");
+                close(context, "a request came before the response to the previous one");
                 return;
             }
             busy = true;

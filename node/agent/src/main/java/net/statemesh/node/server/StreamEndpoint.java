@@ -31,7 +31,7 @@ final class StreamEndpoint {
         Pod pod = KubeletEndpoints.pod(pods, head)
                 .orElseThrow(() -> new NotFound("no such pod on this node: " + head.path()));
         if (head.header("Upgrade").isEmpty()) {
-            throw new BadRequest(verb + " wants an upgraded connection: Upgrade: SPDY/3.1 or websocket");
+            throw new BadRequest(verb + " requires an upgraded connection: Upgrade: SPDY/3.1 or websocket");
         }
         PodView view = pods.view(pod.getMetadata().getUid());
         String url = switch (verb) {
@@ -64,7 +64,7 @@ final class StreamEndpoint {
     private static List<String> command(RequestHead head) throws BadRequest {
         List<String> command = head.query().getOrDefault("command", List.of());
         if (command.isEmpty()) {
-            throw new BadRequest("exec wants a command: ?command=ls&command=-l");
+            throw new BadRequest("exec requires a command: ?command=ls&command=-l");
         }
         return command;
     }

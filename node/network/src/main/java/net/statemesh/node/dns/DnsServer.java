@@ -97,7 +97,7 @@ public final class DnsServer implements AutoCloseable {
                 }
             } catch (IOException | RuntimeException e) {
                 if (datagrams.isOpen()) {
-                    LOG.warn("a question could not be answered: {}", e.toString());
+                    LOG.warn("a DNS query failed: {}", e.toString());
                 }
             }
         }

@@ -69,7 +69,10 @@ public final class EventQueue implements EventSink, AutoCloseable {
         while (!queue.offer(event)) {
             Event dropped = queue.poll();
             if (dropped != null) {
-                LOG.warn("node={} event={} dropped: the API is away for too long", nodeName, dropped.getReason());
+                LOG.warn(
+                        "node={} event={} dropped: the API server has been unavailable for too long",
+                        nodeName,
+                        dropped.getReason());
             }
         }
     }

@@ -39,7 +39,7 @@ final class CniPlugin {
             }
             # the link goes with the pod's network, and the agent frees the address when it is back
             exit 0 if ($ENV{CNI_COMMAND} // '') eq 'DEL';
-            print qq({"cniVersion": "0.4.0", "code": 11, "msg": "the node's agent does not answer at $path"}\\n);
+            print qq({"cniVersion": "0.4.0", "code": 11, "msg": "the node's agent does not respond at $path"}\\n);
             exit 1;
             """;
 

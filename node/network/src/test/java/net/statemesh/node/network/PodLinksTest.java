@@ -101,7 +101,7 @@ class PodLinksTest {
         SystemProgram.Result asked = plugin("statemesh", "ADD");
         assertThat(asked.exitCode()).isEqualTo(1);
         assertThat(json(asked).path("msg").asText())
-                .isEqualTo("the node's agent does not answer at " + folder.resolve("socket"));
+                .isEqualTo("the node's agent does not respond at " + folder.resolve("socket"));
     }
 
     private SystemProgram.Result plugin(String name, String command) throws IOException, InterruptedException {

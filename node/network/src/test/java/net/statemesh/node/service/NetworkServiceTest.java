@@ -78,7 +78,7 @@ class NetworkServiceTest extends NodeFixture {
 
         killService();
         assertUnchanged.run();
-        assertAddFails("down", late, "does not answer");
+        assertAddFails("down", late, "does not respond");
 
         api.acceptsNode = false;
         startService();

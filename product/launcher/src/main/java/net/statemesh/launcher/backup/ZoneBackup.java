@@ -51,7 +51,7 @@ public final class ZoneBackup {
         }
         if (real.startsWith(folder.root())) {
             throw badDestination(
-                    file + " lies in the zone's folder and would be lost with it.",
+                    file + " is inside the zone's folder and would be lost with it.",
                     "choose a file outside " + folder.root());
         }
         if (!Files.isDirectory(Objects.requireNonNull(real.getParent()))) {

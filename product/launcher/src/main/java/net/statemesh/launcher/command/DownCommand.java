@@ -60,7 +60,7 @@ public final class DownCommand implements Callable<Integer> {
                     LauncherErrors.BAD_OPTION,
                     "--grace is " + graceSeconds + ".",
                     List.of(),
-                    List.of("accepted is 0 to " + MAX_GRACE_SECONDS));
+                    List.of("the accepted value is 0 to " + MAX_GRACE_SECONDS));
         }
         if (purge && !yes) {
             confirm(folder);

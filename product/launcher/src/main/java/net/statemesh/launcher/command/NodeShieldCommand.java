@@ -161,7 +161,7 @@ public final class NodeShieldCommand implements Callable<Integer> {
         if (!holds) {
             throw new StateMeshException(
                     LauncherErrors.BAD_OPTION,
-                    option + " is " + found + "; accepted is " + accepted + ".",
+                    option + " is " + found + "; the accepted value is " + accepted + ".",
                     List.of(),
                     List.of("statemesh node shield --help"));
         }

@@ -62,7 +62,7 @@ public final class ZoneFolderCommand implements Callable<Integer> {
                     LauncherErrors.BAD_OPTION,
                     "--valid-days is " + validDays + ".",
                     List.of(),
-                    List.of("accepted is 1 to " + MAX_DAYS));
+                    List.of("the accepted value is 1 to " + MAX_DAYS));
         }
         ZoneFolder folder = new ZoneFolder(root.toAbsolutePath());
         if (Files.exists(folder.zoneJson())) {

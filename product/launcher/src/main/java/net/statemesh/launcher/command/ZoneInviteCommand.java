@@ -134,7 +134,7 @@ public final class ZoneInviteCommand implements Callable<Integer> {
                     LauncherErrors.BAD_OPTION,
                     "--valid is " + Ages.of(valid) + ".",
                     List.of(),
-                    List.of("accepted is 1m to 30d"));
+                    List.of("the accepted value is 1m to 30d"));
         }
         new Cluster(kubeconfig == null ? ZoneChoice.ofAnyKind(session).kubeconfig() : kubeconfig)
                 .administer(this::invite);

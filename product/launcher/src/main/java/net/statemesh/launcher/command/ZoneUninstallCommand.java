@@ -64,7 +64,7 @@ public final class ZoneUninstallCommand implements Callable<Integer> {
                     LauncherErrors.BAD_OPTION,
                     "--timeout is " + timeoutSeconds + ".",
                     List.of(),
-                    List.of("accepted is 1 to " + MAX_SECONDS));
+                    List.of("the accepted value is 1 to " + MAX_SECONDS));
         }
         new Cluster(kubeconfig).administer(this::uninstall);
         return 0;

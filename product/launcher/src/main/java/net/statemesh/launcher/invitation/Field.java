@@ -51,6 +51,7 @@ record Field(String name, JsonNode value) {
     private StateMeshException wrong(String accepted) {
         String text = value.toString();
         String shown = text.length() > MAX_SHOWN_CHARS ? text.substring(0, MAX_SHOWN_CHARS) + "…" : text;
-        return InvitationJson.malformed(name + " is " + (isAbsent() ? "missing" : shown) + "; accepted is " + accepted);
+        return InvitationJson.malformed(
+                name + " is " + (isAbsent() ? "missing" : shown) + "; the accepted value is " + accepted);
     }
 }

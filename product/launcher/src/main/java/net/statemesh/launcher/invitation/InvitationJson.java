@@ -87,7 +87,7 @@ public final class InvitationJson {
                 BootstrapToken.parse(root.child("token").value().asText())
                         .orElseThrow(
                                 () -> malformed(
-                                        "token is missing or damaged; accepted are 6 and 16 of a-z and 0-9 with a dot between them")),
+                                        "token is missing or damaged; it must have 6 and 16 characters of a-z and 0-9 with a dot between them")),
                 root.child("expires").parsed(InvitationJson::instant, "a time such as 2030-01-31T12:00:00Z"),
                 rpc.list(each -> each.parsed(text -> Addresses.url(text, "http", "https"), "http(s)://HOST:PORT")),
                 registry.isAbsent()
@@ -139,7 +139,7 @@ public final class InvitationJson {
     static void requireOnly(Field root, Set<String> known) {
         for (Map.Entry<String, JsonNode> field : root.value().properties()) {
             if (!known.contains(field.getKey())) {
-                throw malformed("there is no field '" + field.getKey() + "'; accepted are "
+                throw malformed("there is no field '" + field.getKey() + "'; the accepted values are "
                         + known.stream().sorted().collect(Collectors.joining(", ")));
             }
         }

@@ -165,7 +165,7 @@ public final class Inviter {
         return Addresses.url(given, schemes)
                 .orElseThrow(() -> noWayIn(
                         option + " is '" + given + "'.",
-                        "accepted is " + String.join(" or ", schemes) + "://HOST:PORT, without a password"));
+                        "the accepted value is " + String.join(" or ", schemes) + "://HOST:PORT, without a password"));
     }
 
     private static StateMeshException noWayIn(String sentence, String next) {

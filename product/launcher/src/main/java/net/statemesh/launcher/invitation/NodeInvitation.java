@@ -57,7 +57,7 @@ public record NodeInvitation(
                 root.child("authority").parsed(ClusterAuthority::parse, "a certificate in PEM"),
                 InvitationToken.parse(root.child("token").value().asText())
                         .orElseThrow(() -> InvitationJson.malformed(
-                                "token is missing or damaged; accepted are 64 hexadecimal digits")),
+                                "token is missing or damaged; the accepted values are 64 hexadecimal digits")),
                 root.child("expires").parsed(InvitationJson::instant, "a time such as 2030-01-31T12:00:00Z"));
     }
 }

@@ -36,7 +36,8 @@ public final class OuterInterface {
                 || !Files.readString(type).strip().equals(ETHERNET)) {
             throw new StateMeshException(
                     LauncherErrors.BAD_OPTION,
-                    "INTERFACE is '" + name + "'; accepted is the name of an Ethernet interface of this machine.",
+                    "INTERFACE is '" + name
+                            + "'; the accepted value is the name of an Ethernet interface of this machine.",
                     List.of(),
                     List.of("ip route show default"));
         }

@@ -64,7 +64,7 @@ final class VolumesPodProgram implements Program {
                                 () -> Page.verdict(true, "it holds its Lease\n"),
                                 "/readyz",
                                 () -> Page.verdict(
-                                        !membership.directory().founding(), "the voters have to have answered\n"),
+                                        !membership.directory().founding(), "the voters have not responded yet\n"),
                                 Metrics.PATH,
                                 metrics::page))) {
             life.untilSignalledOrFailed(lease.lost());

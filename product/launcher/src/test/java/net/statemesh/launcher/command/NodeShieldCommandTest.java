@@ -18,10 +18,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 class NodeShieldCommandTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
-            --ports 0                | --ports is '0'; accepted is a port from 1 to 65535
+            --ports 0                | --ports is '0'; the accepted value is a port from 1 to 65535
             --ports 443-80           | --ports is '443-80'
             --ports https            | --ports is 'https'
-            --ports 1-3000           | --ports is 3000 ports; accepted is 2048 at most
+            --ports 1-3000           | --ports is 3000 ports; the accepted value is 2048 at most
             --block example.net      | --block is 'example.net'
             --packets-per-second=-1  | --packets-per-second is -1
             --off --ports 443        | --off is combined with other options

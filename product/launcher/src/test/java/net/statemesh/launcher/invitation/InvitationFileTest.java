@@ -34,20 +34,20 @@ class InvitationFileTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            format         | 2                        | format is 2; accepted is 1
+            format         | 2                        | format is 2; the accepted value is 1
             zone           | null                     | zone is missing
             zone           | "Prod"                   | zone is "Prod"
-            agent          | "docker"                 | accepted is kubelet or k3s
-            apiServer      | "http://api.example.net" | accepted is https://
-            apiServer      | "api"                    | accepted is https://
-            authority      | "none"                   | accepted is a certificate
+            agent          | "docker"                 | the accepted value is kubelet or k3s
+            apiServer      | "http://api.example.net" | the accepted value is https://
+            apiServer      | "api"                    | the accepted value is https://
+            authority      | "none"                   | the accepted value is a certificate
             expires        | "tomorrow"               | expires is "tomorrow"
             rpc            | []                       | one URL or more
             rpc            | ["ws://example.net"]     | rpc is "ws://example.net"
             registry       | "../../etc"              | registry is "../../etc"
             labels         | {"a": "b --v=9"}         | labels.a is "b --v=9"
             labels         | {"kubernetes.io/a": "b"} | a kubelet may give itself
-            clusterDns     | ["10.1"]                 | accepted is an IP address
+            clusterDns     | ["10.1"]                 | the accepted value is an IP address
             signedKubelets | "yes"                    | true or false
             lables         | {}                       | there is no field 'lables'
             """)

@@ -36,11 +36,11 @@ class NodeInvitationTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            format  | 3                   | format is 3; accepted is 1 or 2
+            format  | 3                   | format is 3; the accepted value is 1 or 2
             node    | "../etc"            | node is "../etc"
             servers | []                  | servers is []
-            servers | ["http://a:7443"]   | accepted is https://HOST:PORT
-            servers | ["https://a:99999"] | accepted is https://HOST:PORT
+            servers | ["http://a:7443"]   | the accepted value is https://HOST:PORT
+            servers | ["https://a:99999"] | the accepted value is https://HOST:PORT
             token   | "truncated"         | token is missing or damaged
             labels  | {}                  | there is no field 'labels'
             """)

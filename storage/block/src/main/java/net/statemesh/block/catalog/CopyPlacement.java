@@ -121,7 +121,7 @@ public final class CopyPlacement {
 
     private Optional<String> refusal(Host host, VolumeState volume) {
         if (host.isAway()) {
-            return Optional.of(host.name() + " does not answer");
+            return Optional.of(host.name() + " does not respond");
         }
         if (host.use() != Host.Use.OPEN) {
             return Optional.of(host.name() + " takes no new work");
@@ -130,7 +130,7 @@ public final class CopyPlacement {
             return Optional.of(host.name() + " has a disk that is full or fails");
         }
         if (copiesOn.getOrDefault(host.name(), 0) >= MAX_COPIES_PER_NODE) {
-            return Optional.of(host.name() + " has " + MAX_COPIES_PER_NODE + " copies, which is the most");
+            return Optional.of(host.name() + " has " + MAX_COPIES_PER_NODE + " replicas, which is the maximum");
         }
         if (volume.copies().fast() && !host.isFast()) {
             return Optional.of(host.name() + " syncs in " + host.syncMicros() + " µs, and fast is "

@@ -42,7 +42,7 @@ public final class Dependence {
         if (!leaving.contains(node)) {
             return volumes.isEmpty() && !voters.contains(node)
                     ? Optional.empty()
-                    : Optional.of("it has copies of volumes, or their catalog");
+                    : Optional.of("it stores volume replicas or the volume catalog");
         }
         long stopping = volumes.stream()
                 .filter(volume -> stayingOf(volume.copies().inStep().keySet()) < COPIES_THAT_SERVE)

@@ -152,12 +152,12 @@ final class Link {
             return failure;
         }
         if (now() - heardAtMillis >= SILENCE_MILLIS) {
-            return "it does not answer";
+            return "it does not respond";
         }
         if (now() - progressAtMillis < STUCK_MILLIS) {
             return "";
         }
-        return !isOpen ? "it is not ready" : pending.isEmpty() ? "" : "its disk does not answer";
+        return !isOpen ? "it is not ready" : pending.isEmpty() ? "" : "its disk does not respond";
     }
 
     /** Counts so much silence less against the copy, or more. */

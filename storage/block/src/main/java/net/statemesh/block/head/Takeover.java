@@ -96,8 +96,8 @@ public final class Takeover {
     private void decide() {
         stopProbing();
         if (!hasWitness()) {
-            outcome.accept(
-                    new Lost("has no whole copy that answers; silent are " + String.join(", ", new TreeSet<>(silent))));
+            outcome.accept(new Lost("has no complete replica that responds; these nodes are unreachable: "
+                    + String.join(", ", new TreeSet<>(silent))));
             return;
         }
         // the last head has let its promises run out: no need to wait another second for the copy beside it

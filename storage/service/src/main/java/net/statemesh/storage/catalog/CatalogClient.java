@@ -118,7 +118,7 @@ public final class CatalogClient {
         if (!first.isDone()) {
             String names = callers.keySet().stream().map(Voter::node).sorted().collect(Collectors.joining(", "));
             first.completeExceptionally(
-                    new IOException("the catalog of volumes does not answer: it needs most of " + names));
+                    new IOException("the catalog of volumes does not respond: it needs most of " + names));
         }
     }
 

@@ -117,7 +117,7 @@ public final class AttachedVolume implements AutoCloseable {
                     .thenAccept(wentWell -> {
                         if (!wentWell) {
                             throw new CompletionException(
-                                    new IOException("all copies are damaged at byte " + first * BLOCK_BYTES));
+                                    new IOException("all replicas are damaged at byte " + first * BLOCK_BYTES));
                         }
                     }));
             done += count * BLOCK_BYTES;

@@ -67,7 +67,7 @@ final class Tenure {
     private long scrubBegunForMillis;
     private volatile @Nullable VolumeState volume;
     private volatile @Nullable HeadStatus status;
-    private volatile String obstacle = "is out of reach: the catalog of volumes does not answer";
+    private volatile String obstacle = "is out of reach: the catalog of volumes does not respond";
 
     Tenure(Neighbourhood around, Claim claim) {
         this.claim = claim;
@@ -183,7 +183,7 @@ final class Tenure {
                     now.serving(),
                     state.copies().inStep().keySet(),
                     now.troubles());
-            obstacle = "has too few copies that work: " + now.troubles();
+            obstacle = "has too few working replicas: " + now.troubles();
         }
         volume = state;
         status = now;
@@ -210,7 +210,7 @@ final class Tenure {
         } else if (hasHeld && state.term().attachment() != claim.attachment()) {
             end("has been used elsewhere meanwhile");
         } else if (state.copies().placed().isEmpty()) {
-            obstacle = "has no nodes for its copies yet";
+            obstacle = "has no nodes for its replicas yet";
         } else {
             takeover = new Takeover(world, state, RANDOM.nextLong(), claim.attachment(), this::attempted);
         }

@@ -55,7 +55,7 @@ public final class Caller implements AutoCloseable {
                     if (failure != null) {
                         used.close(); // a machine that lost its power says nothing
                         throw new CompletionException(
-                                new IOException(peer.name() + " does not answer at " + peer.address(), failure));
+                                new IOException(peer.name() + " does not respond at " + peer.address(), failure));
                     }
                     return reader.apply(body);
                 });

@@ -118,7 +118,7 @@ public final class CopyCodec {
                         LongStream.range(0, number(in, 0, Request.MAX_EXTENTS))
                                 .map(_ -> in.readLong())
                                 .toArray());
-            default -> throw new IllegalArgumentException("no such answer");
+            default -> throw new IllegalArgumentException("unknown response type");
         };
     }
 

@@ -119,7 +119,7 @@ public final class Transport implements AutoCloseable {
                 loop,
                 (_, peer) -> {
                     if (!peer.equals(to.name())) {
-                        throw new IllegalStateException(peer + " answers in place of " + to);
+                        throw new IllegalStateException(peer + " responds in place of " + to);
                     }
                     return receiver;
                 },

@@ -172,7 +172,7 @@ public record Branch(
 
     private static void require(boolean holds, String found, String accepted) {
         if (!holds) {
-            throw new IllegalArgumentException(found + ": accepted is " + accepted);
+            throw new IllegalArgumentException(found + ": the accepted value is " + accepted);
         }
     }
 }

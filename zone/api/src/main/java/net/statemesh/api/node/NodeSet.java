@@ -81,7 +81,7 @@ public record NodeSet(long epoch, Instant time, Map<String, Seat> seats) {
         Matcher parts = SEAT.matcher(text);
         return Seat.State.ofReason(parts.matches() ? parts.group(1) : "")
                 .map(state -> new Seat(state, Long.parseLong(parts.group(2)), parts.group(3)))
-                .orElseThrow(
-                        () -> new IllegalArgumentException(node + " is '" + text + "'; accepted is REASON HEIGHT WHY"));
+                .orElseThrow(() -> new IllegalArgumentException(
+                        node + " is '" + text + "'; the accepted value is REASON HEIGHT WHY"));
     }
 }

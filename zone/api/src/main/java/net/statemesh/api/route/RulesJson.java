@@ -52,7 +52,7 @@ public final class RulesJson {
     public static <T> T read(String json, Class<T> type) {
         try {
             return Optional.ofNullable(STRICT.readValue(json, type))
-                    .orElseThrow(() -> new IllegalArgumentException("it is no object"));
+                    .orElseThrow(() -> new IllegalArgumentException("it is not an object"));
         } catch (UnrecognizedPropertyException e) {
             throw new IllegalArgumentException("there is no rule '" + e.getPropertyName() + "'", e);
         } catch (MismatchedInputException e) {
@@ -68,7 +68,7 @@ public final class RulesJson {
                 .filter(Objects::nonNull)
                 .collect(Collectors.joining("."));
         if (rule.isEmpty() || e.getTargetType() == null) {
-            return "accepted is one object of JSON";
+            return "it must be one JSON object";
         }
         String accepted = switch (e.getTargetType().getSimpleName()) {
             case "Integer", "Long" -> "a whole number";
@@ -78,7 +78,7 @@ public final class RulesJson {
             default -> "an object with its fields";
         };
         return rule + (e instanceof InvalidFormatException wrong ? " is '" + wrong.getValue() + "'" : "")
-                + ": accepted is " + accepted;
+                + ": the accepted value is " + accepted;
     }
 
     public static String text(Object holder) {

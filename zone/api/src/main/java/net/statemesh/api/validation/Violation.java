@@ -18,6 +18,6 @@ public record Violation(String field, String value, String accepted, String reas
 
     /** One sentence: field, value, accepted. */
     public String sentence() {
-        return field + " is " + (value.isEmpty() ? "empty" : "'" + value + "'") + ": accepted is " + accepted;
+        return field + " is " + (value.isEmpty() ? "empty" : "'" + value + "'") + ": the accepted value is " + accepted;
     }
 }

@@ -57,7 +57,8 @@ class ApplicationValidationTest {
         ApplicationSpec high = ApplicationSpec.of(WEB).priority(Priority.HIGH).build();
         assertThat(ApplicationValidation.abovePriority(high, raised)).isEmpty();
         assertThat(ApplicationValidation.abovePriority(high, usual)).hasValueSatisfying(violation -> {
-            assertThat(violation.sentence()).startsWith("spec.priority is 'High': accepted is Low or Normal, until");
+            assertThat(violation.sentence())
+                    .startsWith("spec.priority is 'High': the accepted value is Low or Normal, until");
             assertThat(violation.reason()).isEqualTo(Reason.PRIORITY_NOT_ALLOWED);
         });
     }
@@ -135,12 +136,12 @@ class ApplicationValidationTest {
         assertThat(check("shop", spec))
                 .extracting(Violation::sentence)
                 .containsExactly(
-                        "spec.placement.spread[1].across is 'Operator': accepted is a domain that no other spread rule"
+                        "spec.placement.spread[1].across is 'Operator': the accepted value is a domain that no other spread rule"
                                 + " names",
-                        "spec.placement.spread[1].maxSkew is '0': accepted is a whole number from 1 to 100",
-                        "spec.placement.near[0].application is 'Data Base': accepted is the name of an application of"
+                        "spec.placement.spread[1].maxSkew is '0': the accepted value is a whole number from 1 to 100",
+                        "spec.placement.near[0].application is 'Data Base': the accepted value is the name of an application of"
                                 + " the same project (a-z, 0-9 and -)",
-                        "spec.placement.gang.timeoutSeconds is '0': accepted is a whole number from 1 to 86400");
+                        "spec.placement.gang.timeoutSeconds is '0': the accepted value is a whole number from 1 to 86400");
     }
 
     @Test

@@ -29,7 +29,7 @@ class EntrypointValidationTest {
             {allowFrom: ['10.1']}                                   | allowFrom is '10.1'
             {allowFrom: ['10.0.0.0/33']}                            | a range such as
             {allowFrom: ['office.example']}                         | a range such as
-            {basicAuth: ['ann:secret']}                             | basicAuth[0] is '…': accepted is a line of htpasswd -nB
+            {basicAuth: ['ann:secret']}                             | basicAuth[0] is '…': the accepted value is a line of htpasswd -nB
             {clientAuthority: 'none'}                               | certificates in PEM form
             {requestHeaders: {set: {x: 'a\\r\\nb: c'}}}             | one line of ASCII
             {requestHeaders: {set: {Content_Length: '1'}}}          | neither frames the message
@@ -83,7 +83,7 @@ class EntrypointValidationTest {
         assertThat(complaints(
                         of(null, Entrypoint.Protocol.PASSTHROUGH).withRules(RulesJson.read("{maintenance: true}"))))
                 .containsExactly(
-                        "spec.entrypoints[0].rules is 'maintenance': accepted is a rule that works with the protocol Passthrough");
+                        "spec.entrypoints[0].rules is 'maintenance': the accepted value is a rule that works with the protocol Passthrough");
     }
 
     @ParameterizedTest

@@ -16,8 +16,10 @@ class ProjectValidationTest {
     void memoryForAProjectIsEnoughForAContainerOrNone() {
         assertThat(check("512m"))
                 .singleElement()
-                .satisfies(violation -> assertThat(violation.sentence())
-                        .startsWith("spec.quota.memory is '512m': accepted is bytes, at least 6Mi, for example 512Mi"));
+                .satisfies(
+                        violation -> assertThat(violation.sentence())
+                                .startsWith(
+                                        "spec.quota.memory is '512m': the accepted value is bytes, at least 6Mi, for example 512Mi"));
         assertThat(check("0")).isEmpty();
         assertThat(check("2Gi")).isEmpty();
         assertThat(ProjectValidation.check(ProjectSpec.ownedBy("alice"))).isEmpty();

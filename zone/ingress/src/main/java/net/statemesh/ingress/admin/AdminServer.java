@@ -96,7 +96,9 @@ public final class AdminServer implements AutoCloseable {
                                 routes.get().table().size(),
                                 source,
                                 watching,
-                                watching ? "" : "reason=the API is away, the last good routes are served\n"));
+                                watching
+                                        ? ""
+                                        : "reason=the API server is unavailable, the last good routes are served\n"));
     }
 
     private Page metrics() {

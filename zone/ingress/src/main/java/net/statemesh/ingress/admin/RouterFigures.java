@@ -45,10 +45,10 @@ final class RouterFigures implements MeterBinder {
                         router -> router.answers(),
                         router -> router.loops.requestMicros(),
                         TimeUnit.MICROSECONDS)
-                .description("From the head of a request to the end of its answer")
+                .description("Time from the request headers to the end of the response")
                 .register(registry);
         counter(registry, "requests.refused", "Requests that the router refused itself", LoopMetrics::requestsRefused);
-        counter(registry, "response.bytes", "Bytes of answers' bodies", LoopMetrics::responseBytes);
+        counter(registry, "response.bytes", "Bytes of response bodies", LoopMetrics::responseBytes);
         counter(registry, "connect.failures", "Replicas that could not be connected to", LoopMetrics::connectFailures);
         counter(registry, "retries", "Requests that went to another replica", LoopMetrics::retries);
         counter(registry, "connections", "Connections of clients", LoopMetrics::connectionsOpened);
@@ -62,7 +62,7 @@ final class RouterFigures implements MeterBinder {
         gauge(
                 registry,
                 "hosts",
-                "Names that are answered for",
+                "Names that the router serves",
                 router -> router.routes.get().table().size());
         gauge(
                 registry,

@@ -156,7 +156,7 @@ final class UdpSession extends ChannelInboundHandlerAdapter {
                             route.project(),
                             route.application(),
                             client.getAddress(),
-                            "an answer over maxAmplification");
+                            "a response over maxAmplification");
         }
         if (bytes > creditBytes || throttle.holds()) {
             data.release();

@@ -269,7 +269,7 @@ class WebhooksTest {
             hook("validating", "v", ALL, "'timeoutSeconds':1,", _ -> DENY);
             client("{'url':'https://127.0.0.1:" + silent.getLocalPort() + "'}");
             assertThat(map(MAPS, "late", "").message())
-                    .contains("no answer within its timeout of 1 s", "delete its configuration \"v\"");
+                    .contains("no response within its timeout of 1 s", "delete its configuration \"v\"");
 
             replace("failurePolicy", "'Ignore'");
             assertThat(map(MAPS, "late", "").code()).isEqualTo(201);

@@ -67,7 +67,7 @@ public final class ElectionController implements AutoCloseable {
             return kept == null ? NodeSet.NONE : NodeSet.from(kept);
         } catch (IllegalArgumentException e) {
             LOG.warn(
-                    "the kept node set is malformed, so all nodes are used until the chain answers: {}",
+                    "the kept node set is malformed, so all nodes are used until the chain responds: {}",
                     e.getMessage());
             return NodeSet.NONE;
         }

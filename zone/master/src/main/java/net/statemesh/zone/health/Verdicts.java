@@ -45,7 +45,7 @@ final class Verdicts {
                         "Unknown",
                         Reason.NODE_AGENT_AWAY,
                         "the node's agent has been silent " + silence
-                                + ", its machine answers: nothing on it is touched");
+                                + ", its machine responds: nothing on it is touched");
             case DEAD ->
                 alive(
                         "False",

@@ -186,7 +186,7 @@ public final class LeaderElection implements AutoCloseable {
         thread.interrupt();
         try {
             if (!thread.join(times.lease())) {
-                LOG.warn("candidate={} waits for an answer and is left to it", candidate);
+                LOG.warn("candidate={} is still waiting for a response", candidate);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

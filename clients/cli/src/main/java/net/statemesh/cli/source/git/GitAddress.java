@@ -80,7 +80,7 @@ public record GitAddress(String url, String ref, String folder, String user, Str
     private static StateMeshException malformed() {
         return new StateMeshException(
                 CliErrors.USAGE,
-                "--git is not a valid address: accepted are https://[USER:PASSWORD@]HOST/PATH, ssh://HOST/PATH, USER@HOST:PATH and a folder, each with #REF, #REF:FOLDER or #:FOLDER.",
+                "--git is not a valid address: the accepted values are https://[USER:PASSWORD@]HOST/PATH, ssh://HOST/PATH, USER@HOST:PATH and a folder, each with #REF, #REF:FOLDER or #:FOLDER.",
                 List.of("it is not shown, as it may have a password in it"),
                 List.of("in a password, write / as %2F, # as %23 and % as %25"));
     }

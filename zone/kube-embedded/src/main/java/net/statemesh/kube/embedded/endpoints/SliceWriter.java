@@ -70,7 +70,7 @@ final class SliceWriter {
                 return next;
             });
         } else {
-            LOG.warn("{} was written by somebody else and stays as it is", key);
+            LOG.warn("{} was written by another controller and stays as it is", key);
         }
     }
 

@@ -80,7 +80,7 @@ public final class LongAnswer implements AutoCloseable {
             while (!to.channel().isWritable()) {
                 boolean inTime = changed.tryAcquire(deadlineNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
                 if (!inTime || !to.channel().isActive()) {
-                    throw ApiException.of(504, "Timeout", "the client did not read the answer in time");
+                    throw ApiException.of(504, "Timeout", "the client did not read the response in time");
                 }
             }
         } catch (InterruptedException e) {

@@ -30,7 +30,7 @@ public final class RequestFigures implements MeterBinder {
     @Override
     public synchronized void bindTo(MeterRegistry registry) {
         Gauge.builder("apiserver.current.inflight.requests", () -> inFlight.getAsInt())
-                .description("Requests that are being answered")
+                .description("Requests in flight")
                 .register(registry);
         meters = registry;
         for (int code = 0; code < CODES; code++) {
@@ -45,7 +45,7 @@ public final class RequestFigures implements MeterBinder {
         if (meters != null) {
             FunctionCounter.builder("apiserver.request", answers, all -> all.get(code))
                     .tag("code", Integer.toString(code))
-                    .description("Requests that were answered, by the code of the answer")
+                    .description("Completed requests, by status code")
                     .register(meters);
         }
     }

@@ -40,12 +40,12 @@ final class KubeletDocument extends SimpleChannelInboundHandler<FullHttpResponse
     record Page(int status, String type, byte[] body) {
         JsonNode json() {
             if (status != 200) {
-                throw ApiException.of(502, "BadGateway", "the node answers " + HttpResponseStatus.valueOf(status));
+                throw ApiException.of(502, "BadGateway", "the node returned " + HttpResponseStatus.valueOf(status));
             }
             try {
                 return Json.parse(body);
             } catch (IOException e) {
-                throw ApiException.of(502, "BadGateway", "the node's answer is no JSON: " + e.getMessage());
+                throw ApiException.of(502, "BadGateway", "the node's response is not JSON: " + e.getMessage());
             }
         }
     }
@@ -104,7 +104,7 @@ final class KubeletDocument extends SimpleChannelInboundHandler<FullHttpResponse
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
         result.completeExceptionally(
                 cause instanceof TooLongHttpContentException
-                        ? new IOException("the node's answer is longer than " + MAX_BYTES + " bytes", cause)
+                        ? new IOException("the node's response is longer than " + MAX_BYTES + " bytes", cause)
                         : new IOException(String.valueOf(cause.getMessage()), cause));
     }
 }

@@ -95,7 +95,7 @@ final class ProxyAnswer extends ChannelInboundHandlerAdapter {
         deadline = pod.eventLoop()
                 .schedule(
                         () -> {
-                            fail("no answer within " + TIMEOUT_SECONDS + " s");
+                            fail("no response within " + TIMEOUT_SECONDS + " s");
                             var _ = pod.close();
                         },
                         TIMEOUT_SECONDS,

@@ -22,7 +22,7 @@ public final class QuotaRules implements KindRules {
                 causes.add(Cause.notSupported(at, each.getKey(), QuotaNames.EXAMPLES));
             } else if (!Quantity.isValid(each.getValue().asText())) {
                 throw ApiException.badRequest("ResourceQuota in version \"v1\" cannot be handled as a ResourceQuota: "
-                        + at + ": '" + each.getValue().asText() + "' is no quantity, for example 500m or 2Gi");
+                        + at + ": '" + each.getValue().asText() + "' is not a quantity, for example 500m or 2Gi");
             } else if (Quantity.milli(each.getValue().asText()).signum() < 0) {
                 causes.add(Cause.invalidText(at, each.getValue().asText(), "must be greater than or equal to 0"));
             } else if (QuotaNames.isCount(each.getKey())

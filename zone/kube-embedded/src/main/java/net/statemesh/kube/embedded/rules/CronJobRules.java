@@ -31,10 +31,11 @@ final class CronJobRules extends SpecRules {
                 spec, "spec", "startingDeadlineSeconds", "successfulJobsHistoryLimit", "failedJobsHistoryLimit");
         String zone = spec.path("timeZone").asText("");
         if (spec.has("timeZone") && Cron.timeZone(zone).isEmpty()) {
-            fields.add(Cause.invalidText(
-                    "spec.timeZone",
-                    zone,
-                    "unknown time zone; accepted are the names of the IANA database, like Europe/Berlin or Etc/UTC"));
+            fields.add(
+                    Cause.invalidText(
+                            "spec.timeZone",
+                            zone,
+                            "unknown time zone; the accepted values are the names of the IANA database, like Europe/Berlin or Etc/UTC"));
         }
         JsonNode job = spec.at("/jobTemplate/spec");
         JobSpecs.check(job, JOB, fields);

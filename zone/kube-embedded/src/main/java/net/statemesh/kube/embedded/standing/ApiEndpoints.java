@@ -65,7 +65,8 @@ public final class ApiEndpoints implements AutoCloseable {
     private void restore() {
         StoredObject present = store.get(key(services));
         if (present != null && !ApiService.isOwn(present.head())) {
-            LOG.warn("pods do not find the API server: the Service default/kubernetes is somebody else's; delete it");
+            LOG.warn(
+                    "pods do not find the API server: the Service default/kubernetes was created by another client; delete it");
             return;
         }
         wanted.forEach(each -> objects.keep(each.type(), key(each.type()), each.object()));

@@ -97,7 +97,7 @@ public final class ViewWrites {
                         throw ApiException.of(
                                 415,
                                 "UnsupportedMediaType",
-                                "accepted are JSON, merge, strategic merge and apply patches");
+                                "the accepted values are JSON, merge, strategic merge and apply patches");
                 });
     }
 

@@ -37,7 +37,7 @@ record ConversionReview(JsonNode webhook, String apiVersion, List<ObjectNode> ob
         JsonNode response = Json.parse(answer).path("response");
         Review.expect("response.uid", uid, response.path("uid"));
         if (!Json.text(response, "result", "status").equals("Success")) {
-            throw new IOException(response.at("/result/message").asText("its result is no success"));
+            throw new IOException(response.at("/result/message").asText("its result is not Success"));
         }
         JsonNode all = response.path("convertedObjects");
         if (all.size() != objects.size()) {
@@ -68,7 +68,7 @@ record ConversionReview(JsonNode webhook, String apiVersion, List<ObjectNode> ob
             } else if (texts.isObject() && texts.valueStream().allMatch(JsonNode::isTextual)) {
                 metadata.set(field, texts);
             } else {
-                throw new IOException(at + "metadata." + field + " is no map of strings");
+                throw new IOException(at + "metadata." + field + " is not a map of strings");
             }
         }
         List<Cause> causes = new ArrayList<>();

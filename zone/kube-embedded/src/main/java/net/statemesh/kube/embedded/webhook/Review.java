@@ -121,7 +121,7 @@ record Review(Hook hook, Proposal proposal, Proposal shown, String version, Stri
                 return Optional.empty();
             }
             if (!(JsonPatch.apply(object.deepCopy(), patch) instanceof ObjectNode changed)) {
-                throw new IOException("its result is no object");
+                throw new IOException("its result is not an object");
             }
             ObjectNode result = back.apply(changed.set("apiVersion", object.get("apiVersion")));
             decode.accept(result);

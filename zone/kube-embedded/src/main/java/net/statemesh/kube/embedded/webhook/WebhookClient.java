@@ -100,7 +100,7 @@ final class WebhookClient {
                 failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
         return "Post \"" + url(config) + "?timeout=" + timeoutSeconds + "s\": "
                 + (cause instanceof TimeoutException
-                        ? "context deadline exceeded: no answer within its timeout of " + timeoutSeconds + " s"
+                        ? "context deadline exceeded: no response within its timeout of " + timeoutSeconds + " s"
                         : cause.getMessage());
     }
 
@@ -169,7 +169,7 @@ final class WebhookClient {
             if (response.status().code() / 100 == 2 && response.decoderResult().isSuccess()) {
                 result.complete(ByteBufUtil.getBytes(response.content()));
             } else {
-                result.completeExceptionally(new IOException("it answers " + response.status()));
+                result.completeExceptionally(new IOException("it returned " + response.status()));
             }
         }
 

@@ -77,7 +77,7 @@ public final class AutoscalerPlanner {
                 ABLE,
                 "FailedGetScale",
                 "spec.scaleTargetRef is " + target.getKind() + "/" + target.getName()
-                        + ", which is not there; accepted is a " + Scalable.KINDS + " in this namespace");
+                        + ", which is not there; the accepted value is a " + Scalable.KINDS + " in this namespace");
     }
 
     private void decide(Scalable target, Map<String, PodMetrics> usage, Damping damping) {
