@@ -122,7 +122,7 @@ class ControlMachinesTest {
         machines.powerOn(1, "replacement");
         machines.run(1, """
                 cd /var/lib/statemesh/zone/pki
-                expire() { openssl x509 -in $1.crt -CA $2.crt -CAkey $2.key -days -1 -out expired; mv expired $1.crt; }
+                expire() { openssl req -new -key $1.key -subj /CN=$1 | openssl x509 -req -CA $2.crt -CAkey $2.key -days -1 -out $1.crt; }
                 expire etcd-server etcd-ca
                 expire kube-apiserver zone-ca
                 expire admin zone-ca

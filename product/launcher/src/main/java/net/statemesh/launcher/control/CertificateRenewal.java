@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
+import net.statemesh.api.error.StateMeshException;
 import net.statemesh.identity.Identity;
 import net.statemesh.identity.PemFiles;
 import net.statemesh.launcher.folder.PrivateFile;
@@ -26,16 +27,21 @@ public record CertificateRenewal(ControlPlane plane) {
         boolean hasTurn =
                 Duration.between(Instant.EPOCH, now).toHours() % ControlMember.MAX_MACHINES == machine.number() - 1;
         ZoneFolder folder = machine.folder();
-        return Files.exists(unfinished(machine))
-                || names(machine).stream()
-                        .map(name -> Identity.load(folder.certificate(name), folder.key(name)))
-                        .anyMatch(identity -> (hasTurn && identity.expiresSoon(now))
-                                || now.plus(URGENT)
-                                        .isAfter(identity.certificate()
-                                                .getNotAfter()
-                                                .toInstant())
-                                || now.isBefore(
-                                        identity.certificate().getNotBefore().toInstant()));
+        try {
+            return Files.exists(unfinished(machine))
+                    || names(machine).stream()
+                            .map(name -> Identity.load(folder.certificate(name), folder.key(name)))
+                            .anyMatch(identity -> (hasTurn && identity.expiresSoon(now))
+                                    || now.plus(URGENT)
+                                            .isAfter(identity.certificate()
+                                                    .getNotAfter()
+                                                    .toInstant())
+                                    || now.isBefore(identity.certificate()
+                                            .getNotBefore()
+                                            .toInstant()));
+        } catch (StateMeshException e) {
+            return true; // A missing or damaged certificate is issued again.
+        }
     }
 
     /** Renews the certificates that are due, and restarts their services one at a time. */

@@ -75,6 +75,16 @@ class ControlPlaneTest {
     }
 
     @Test
+    void damagedCertificateIsIssuedAgain() throws IOException {
+        Files.writeString(machine.folder().certificate("admin"), "");
+        CertificateRenewal renewal = renewal(Duration.ZERO);
+        assertThat(renewal.isDue(machine)).isTrue();
+
+        renewal.plane().issueCertificates(machine);
+        assertThat(renewal.isDue(machine)).isFalse();
+    }
+
+    @Test
     void lostKeysAndLostDataAreNeverRecreated() throws IOException {
         ControlPlane plane = TestMachines.plane(root, CREATED);
         assertThatThrownBy(() -> plane.startApi(machine)).hasMessageContaining("etcd data");
