@@ -4,10 +4,12 @@ package net.statemesh.launcher.power;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import net.statemesh.cluster.service.InstalledServices;
 import net.statemesh.cluster.service.Service;
 import net.statemesh.launcher.folder.ZoneFolder;
+import net.statemesh.launcher.process.Command;
 import net.statemesh.launcher.process.Termination;
 import net.statemesh.launcher.supervisor.ComponentRecord;
 import net.statemesh.launcher.supervisor.SupervisorProcess;
@@ -16,6 +18,7 @@ import net.statemesh.node.pod.PodShutdown;
 /** Stops the processes of a virtual machine in order, and leaves its services installed for the next boot. */
 final class MachineShutdown {
     private static final long GRACE_MILLIS = 5_000;
+    private static final Duration FLUSH_TIMEOUT = Duration.ofSeconds(30);
 
     private MachineShutdown() {}
 
@@ -35,6 +38,18 @@ final class MachineShutdown {
                 Thread.currentThread().interrupt();
             }
         }
+    }
+
+    /** What the containers wrote without a sync is still in the page cache, and needs the storage services. */
+    static void flushVolumes(Path mountNamespace) {
+        Command.attempt(
+                List.of(
+                        "nsenter",
+                        "--mount=" + mountNamespace,
+                        "sh",
+                        "-c",
+                        "sync --file-system /var/lib/kubelet/plugins/kubernetes.io/csi/*/*/globalmount"),
+                FLUSH_TIMEOUT);
     }
 
     static void stopServices(ZoneFolder services) throws IOException {

@@ -119,6 +119,7 @@ public record VirtualMachine(ZoneFolder folder, ZoneRecord zone, NodeRecord node
     public static void shutDownAll(ZoneFolder folder, ZoneRecord zone, Duration grace) throws IOException {
         for (VirtualMachine machine : all(folder, zone)) {
             MachineShutdown.stopPods(machine.services(), grace);
+            MachineShutdown.flushVolumes(folder.mountNamespace(machine.name()));
         }
         for (VirtualMachine machine : all(folder, zone)) {
             MachineShutdown.stopServices(machine.services());
