@@ -46,7 +46,12 @@ final class Consensus {
         record OfNoUse() implements Verdict {}
 
         /** It is invalid if no honest node relays it; otherwise its sender may just have other blocks. */
-        record Refused(String why, boolean isInvalid) implements Verdict {}
+        record Refused(String why, boolean isInvalid) implements Verdict {
+            /** A refusal for which the sender is not at fault. */
+            public Refused(String why) {
+                this(why, false);
+            }
+        }
     }
 
     private final KeyValueStore store;
@@ -213,7 +218,7 @@ final class Consensus {
                 halt = "validators with weight " + halted.cheatersWeight()
                         + " have signed twice, which is more than the " + halted.toleratedWeight()
                         + " that agreement bears: " + halted.cheaters();
-                yield new Verdict.Refused("the chain has stopped: " + halt, false);
+                yield new Verdict.Refused("the chain has stopped: " + halt);
             }
         };
     }
