@@ -128,7 +128,7 @@ public final class ZoneRestoreCommand implements Callable<Integer> {
     private void restoreControlMachine(String secret, BackupManifest backup) throws IOException {
         ZoneFolder folder = ControlOptions.folder(session, command);
         String loss = "Volumes that were created after " + backup.createdAt()
-                + " have no key in the backup, and are deleted after " + VolumeNames.KEPT.toDays() + " days.";
+                + " have no key in the backup, so their data is lost.";
         if (replacesStore && !confirmation.given(session, loss + " Replace the zone's data?")) {
             return;
         }
