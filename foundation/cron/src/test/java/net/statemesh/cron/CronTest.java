@@ -62,8 +62,8 @@ class CronTest {
             0 0 1 foo *    | a name like jan
             0 0 * * 8      | its day of the week is '8'
             @reboot        | none of @hourly
-            @every 0s      | no time like
-            @every soon    | no time like
+            @every 0s      | not a duration
+            @every soon    | not a duration
             """)
     void refusalNamesThePartThatIsWrong(String text, String words) {
         assertThatIllegalArgumentException().isThrownBy(() -> Cron.parse(text)).withMessageContaining(words);

@@ -49,7 +49,7 @@ class DependenceTest {
 
     @ParameterizedTest
     @CsvSource({
-        "abc, abc, -, -, it has copies",
+        "abc, abc, -, -, it stores volume replicas",
         "ab, abc, a, -, need another node",
         "abc, bcd, ab, -, need another node",
         "abc, bcd, a, c, need another node",

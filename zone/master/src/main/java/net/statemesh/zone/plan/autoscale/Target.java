@@ -34,7 +34,7 @@ public enum Target {
                         Locale.ROOT,
                         "replicas use %.0f %% of the %s that they request, and the target is %d %%",
                         total / replicas,
-                        this == CPU ? "CPU usage" : "memory",
+                        this == CPU ? "CPU" : "memory",
                         wanted);
         };
     }

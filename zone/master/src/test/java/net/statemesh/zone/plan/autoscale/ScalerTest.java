@@ -105,7 +105,7 @@ class ScalerTest {
         assertThat(load.changes).singleElement().satisfies(change -> {
             assertThat(change.to()).isEqualTo(4);
             assertThat(change.why())
-                    .isEqualTo("replicas use 95 % of the processor time that they request, and the target is 50 %");
+                    .isEqualTo("replicas use 95 % of the CPU that they request, and the target is 50 %");
         });
     }
 
