@@ -19,12 +19,10 @@ class MetricsObjectsTest {
 
     private static Optional<ObjectNode> measure(String uid, String cpu) throws IOException {
         String summary =
-                "{'pods': [{'podRef': {'uid': '%s'}, 'containers': [{'name': 'main', 'cpu': {'usageNanoCores': %s}, 'memory': {'workingSetBytes': 2048}}]}]}";
+                "{'pods': [{'podRef': {'uid': '%s'}, 'containers': [{'name': 'main', 'cpu': {'usageNanoCores': %s}, 'memory': {'workingSetBytes': 2048}}]}]}"
+                        .formatted(uid, cpu);
         return MetricsObjects.ofPod(
-                POD,
-                json(summary.formatted(uid, cpu)),
-                json("{'u': {'zone': {'sent': 3}, 'internet': {'sent': 4}}}"),
-                Instant.EPOCH);
+                POD, json(summary), json("{'u': {'zone': {'sent': 3}, 'internet': {'sent': 4}}}"), Instant.EPOCH);
     }
 
     private static JsonNode json(String text) throws IOException {
