@@ -84,8 +84,9 @@ abstract class Placement extends ZoneSubject<Zone> {
         await().untilAsserted(() -> assertThat(refusalsOfTheWaiting("batch"))
                 .hasSize(3)
                 .allSatisfy((node, filters) -> assertThat(filters).isEqualTo("Cpu")));
-        String explained = ok("apps", "explain", "batch");
-        assertThat(explained).contains("Unschedulable", "CPU", "Preempted").contains(nodes);
+        await().untilAsserted(() -> assertThat(ok("apps", "explain", "batch"))
+                .contains("Unschedulable", "CPU", "Preempted")
+                .contains(nodes));
 
         ok("apps", "delete", "siren", "--project", URGENT, "--yes");
         await().untilAsserted(() -> assertThat(Replicas.readyOn(zone, "batch")).hasSize(3));
