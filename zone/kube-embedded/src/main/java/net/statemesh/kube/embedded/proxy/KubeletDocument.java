@@ -64,7 +64,13 @@ final class KubeletDocument extends SimpleChannelInboundHandler<FullHttpResponse
                 KubeletConnector.outcome(
                         connected -> ask(connected, kubelet, target, result),
                         why -> result.completeExceptionally(new IOException(why))));
-        return result.orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+        var deadline = loop.schedule(
+                () -> result.completeExceptionally(
+                        new IOException("the node did not respond within " + TIMEOUT_SECONDS + " s")),
+                TIMEOUT_SECONDS,
+                TimeUnit.SECONDS);
+        var _ = result.whenComplete((document, failure) -> deadline.cancel(false));
+        return result;
     }
 
     private static void ask(Channel connected, KubeletAddress kubelet, String target, CompletableFuture<Page> result) {
