@@ -68,7 +68,7 @@ public final class SchedulingController implements AutoCloseable {
         this.cache = cache;
         this.seats = seats;
         this.names = alone ? Set.of(SystemNames.SCHEDULER, DEFAULT_SCHEDULER) : Set.of(SystemNames.SCHEDULER);
-        this.writers = new StepWriters(cache, bindings, this::failed, this::notEvicted);
+        this.writers = new StepWriters(cache, bindings, this::failed, this::notReported, this::notEvicted);
         cache.applications().addEventHandler(ChangeHandler.of(this::applicationChanged, this::applicationGone));
         cache.nodes().addEventHandler(ChangeHandler.of(this::nodeChanged, this::nodeGone));
         cache.pods().addEventHandler(ChangeHandler.of(this::podChanged, this::podGone));
@@ -137,6 +137,10 @@ public final class SchedulingController implements AutoCloseable {
 
     private void failed(PodRequest pod) {
         locked(() -> core.bindFailed(pod, nowMillis()));
+    }
+
+    private void notReported(PodRequest pod) {
+        locked(() -> core.reportFailed(pod, nowMillis()));
     }
 
     private void notEvicted(String uid) {

@@ -30,18 +30,26 @@ final class StepWriters {
     private final ZoneCache cache;
     private final Bindings bindings;
     private final Consumer<PodRequest> notBound;
+    private final Consumer<PodRequest> notReported;
     private final Consumer<String> notEvicted;
     private final Semaphore places = new Semaphore(MAX_WRITES);
     private final Set<Thread> threads = ConcurrentHashMap.newKeySet();
 
     /**
      * @param notBound told of a pod whose binding failed
+     * @param notReported told of a waiting pod whose condition could not be written
      * @param notEvicted told of the uid of a pod that could not be ended
      */
-    StepWriters(ZoneCache cache, Bindings bindings, Consumer<PodRequest> notBound, Consumer<String> notEvicted) {
+    StepWriters(
+            ZoneCache cache,
+            Bindings bindings,
+            Consumer<PodRequest> notBound,
+            Consumer<PodRequest> notReported,
+            Consumer<String> notEvicted) {
         this.cache = cache;
         this.bindings = bindings;
         this.notBound = notBound;
+        this.notReported = notReported;
         this.notEvicted = notEvicted;
     }
 
@@ -95,6 +103,7 @@ final class StepWriters {
             bindings.unschedulable(seen, wait);
         } catch (RuntimeException e) {
             LOG.warn("pod={} could not be told why it has no node: {}", pod.key(), e.toString());
+            notReported.accept(pod);
         }
     }
 

@@ -127,6 +127,11 @@ public final class SchedulingCore {
         freed.ifPresent(node -> roomOn(node, pod.application(), nowMillis));
     }
 
+    /** The reason why the pod waits could not be written. It is decided again after a backoff, so that its owner learns the reason. */
+    public void reportFailed(PodRequest pod, long nowMillis) {
+        queue.park(pod.key(), nowMillis, 0);
+    }
+
     /** The victim stays; it may be chosen again. */
     public void evictionFailed(String uid) {
         ledger.evict(uid, false);

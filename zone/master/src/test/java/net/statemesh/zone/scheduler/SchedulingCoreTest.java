@@ -55,6 +55,18 @@ class SchedulingCoreTest {
     }
 
     @Test
+    void reasonThatCouldNotBeWrittenIsReportedAgainAfterABackoff() {
+        core.put(node("node-1").cpu(100).facts(), now);
+        want(pod("a").cpu(800));
+
+        core.reportFailed(waits().pods().getFirst(), now);
+
+        assertThat(core.next(now)).isEmpty();
+        now += SchedulingQueue.FIRST_BACKOFF_MILLIS;
+        assertThat(waits().message()).contains("lacks 800m CPU");
+    }
+
+    @Test
     void reservedNodeWithoutPolicyEnforcementStillServesItsProject() {
         Node node = enforcement("False");
         node.getMetadata().setLabels(Map.of(Labels.NODE_PROJECT, "shop"));
