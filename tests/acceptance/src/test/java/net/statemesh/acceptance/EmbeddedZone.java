@@ -71,8 +71,9 @@ final class EmbeddedZone implements Zone {
             zone.addOwner();
             return zone;
         } catch (AssertionError e) {
-            zone.close();
-            throw e;
+            try (zone) {
+                throw e;
+            }
         }
     }
 

@@ -35,7 +35,13 @@ public final class Ports {
 
     /** First free port from {@code first} on, among the next hundred. */
     public static OptionalInt firstFree(int first) {
-        return IntStream.range(first, Math.min(first + 100, LAST_PORT))
+        return firstFree(first, 1);
+    }
+
+    /** The same among a hundred ports that are {@code step} apart. */
+    public static OptionalInt firstFree(int first, int step) {
+        return IntStream.iterate(first, port -> port < LAST_PORT, port -> port + step)
+                .limit(100)
                 .filter(Ports::isFree)
                 .findFirst();
     }

@@ -257,9 +257,11 @@ public final class Up {
         return zone;
     }
 
-    /** Each zone of a machine has another number, so two that start at the same moment do not take the same port. */
+    /** Each network has its own series of ports, so two zones that start at the same moment do not take the same port. */
     private static int apiPort(int network) {
-        return Ports.firstFree(FIRST_API_PORT + network - NetworkPlan.FIRST_OCTET)
+        return Ports.firstFree(
+                        FIRST_API_PORT + network - NetworkPlan.FIRST_OCTET,
+                        NetworkPlan.LAST_OCTET - NetworkPlan.FIRST_OCTET + 1)
                 .orElseThrow();
     }
 

@@ -30,6 +30,15 @@ class PortsTest {
     }
 
     @Test
+    void substituteForATakenPortStaysInItsSeries() throws IOException {
+        try (ServerSocket holder = new ServerSocket(0)) {
+            int distance = Ports.firstFree(holder.getLocalPort(), 64).orElseThrow() - holder.getLocalPort();
+            assertThat(distance).isPositive();
+            assertThat(distance % 64).isZero();
+        }
+    }
+
+    @Test
     void portOfTheZoneItselfIsNotRefused() throws IOException {
         try (ServerSocket holder = new ServerSocket(0)) {
             Ports.require(
