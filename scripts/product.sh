@@ -7,7 +7,7 @@ product_scripts=$root/product/launcher/src/main/product
 # The product is stale if a source is newer, if the JDK is gone, or if the checkout was moved: its class path has absolute paths.
 is_stale() {
   [ ! -e "$product/complete" ] || [[ $(< "$product/classpath") != "$product"/* ]] || [ ! -x "$(< "$product/complete")/bin/java" ] \
-    || [ -n "$(find "$root/pom.xml" "$root/examples" "$root"/{foundation,region,zone,node,chain,storage,clients,product}/*/{pom.xml,src/main} \
+    || [ -n "$(find "$root/pom.xml" "$root/examples" "$root"/{foundation,region,zone,node,chain,storage,money,clients,product}/*/{pom.xml,src/main} \
       -newer "$product/complete" -print -quit 2>/dev/null)" ]
 }
 
