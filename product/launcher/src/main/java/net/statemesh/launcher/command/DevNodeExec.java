@@ -8,7 +8,7 @@ import java.util.concurrent.Callable;
 import net.statemesh.cli.Session;
 import net.statemesh.launcher.folder.Engine;
 import net.statemesh.launcher.folder.ZoneFolder;
-import net.statemesh.launcher.power.VirtualMachine;
+import net.statemesh.launcher.power.NamespaceMachine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
@@ -44,7 +44,7 @@ public final class DevNodeExec implements Callable<Integer> {
         RootOnly.require(session, command);
         ZoneFolder folder = ZoneChoice.existing(session);
         Engine.KUBERNETES.require(folder, "dev node exec");
-        return VirtualMachine.named(folder, name)
+        return NamespaceMachine.named(folder, name)
                 .process(words)
                 .inheritIO()
                 .start()

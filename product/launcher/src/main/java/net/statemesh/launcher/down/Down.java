@@ -15,7 +15,7 @@ import net.statemesh.launcher.folder.ZoneFolder;
 import net.statemesh.launcher.folder.ZoneRecord;
 import net.statemesh.launcher.network.NodeMounts;
 import net.statemesh.launcher.network.Underlay;
-import net.statemesh.launcher.power.VirtualMachine;
+import net.statemesh.launcher.power.NamespaceMachine;
 import net.statemesh.launcher.process.ProcessIdentity;
 import net.statemesh.launcher.process.ProcessTable;
 import net.statemesh.launcher.process.Termination;
@@ -63,7 +63,7 @@ public final class Down {
 
     private void stopInOrder(ZoneRecord zone) throws IOException {
         if (Engine.of(folder) == Engine.KUBERNETES) {
-            VirtualMachine.shutDownAll(folder, zone, longestGrace);
+            NamespaceMachine.shutDownAll(folder, zone, longestGrace);
             return;
         }
         Site site = new Site(folder, zone);

@@ -116,7 +116,7 @@ public final class VirtualNode {
     /** Gives back power, link and Tower Service, whatever of them was taken. */
     public NodeState start() throws IOException {
         if (Engine.of(folder) == Engine.KUBERNETES) {
-            new VirtualMachine(folder, zone, node).boot();
+            new NamespaceMachine(folder, zone, node).boot();
         }
         NodeMounts.ensure(folder, List.of(node.name()));
         Underlay.setLink(zone.network(), node, true);

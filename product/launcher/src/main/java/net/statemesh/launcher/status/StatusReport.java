@@ -27,7 +27,7 @@ import net.statemesh.launcher.folder.Engine;
 import net.statemesh.launcher.folder.ZoneFolder;
 import net.statemesh.launcher.folder.ZoneRecord;
 import net.statemesh.launcher.network.Underlay;
-import net.statemesh.launcher.power.VirtualMachine;
+import net.statemesh.launcher.power.NamespaceMachine;
 import net.statemesh.launcher.process.ProcessIdentity;
 import net.statemesh.launcher.process.ProcessTable;
 import net.statemesh.launcher.program.AgentProgram;
@@ -91,13 +91,13 @@ public final class StatusReport {
 
     /** Only root can read the machines' disks, so other users see the nodes and the volumes without the components. */
     private ZoneStatus lookAtMachines(ZoneRecord zone, List<String> problems) throws IOException {
-        List<VirtualMachine> machines = VirtualMachine.all(folder, zone);
+        List<NamespaceMachine> machines = NamespaceMachine.all(folder, zone);
         List<ComponentStatus> components = new ArrayList<>();
         boolean runs = Underlay.existing(folder).isPresent() && Files.exists(folder.kubeconfig());
         if (!runs) {
             problems.add("the zone is stopped or incomplete: statemesh up");
         } else if (Files.isReadable(folder.nodes())) {
-            for (VirtualMachine machine : machines) {
+            for (NamespaceMachine machine : machines) {
                 components.addAll(services(machine, problems));
             }
         }
@@ -118,7 +118,7 @@ public final class StatusReport {
                 volumes);
     }
 
-    private static List<ComponentStatus> services(VirtualMachine machine, List<String> problems) throws IOException {
+    private static List<ComponentStatus> services(NamespaceMachine machine, List<String> problems) throws IOException {
         boolean off = !machine.hasPower();
         if (off) {
             problems.add(machine.name() + " was powered off: statemesh dev node start " + machine.name());

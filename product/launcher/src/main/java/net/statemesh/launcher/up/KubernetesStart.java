@@ -27,14 +27,14 @@ import net.statemesh.launcher.folder.ZoneRecord;
 import net.statemesh.launcher.mesh.MeshService;
 import net.statemesh.launcher.network.NetworkPlan;
 import net.statemesh.launcher.network.Underlay;
-import net.statemesh.launcher.power.VirtualMachine;
+import net.statemesh.launcher.power.NamespaceMachine;
 import net.statemesh.launcher.power.VirtualNode;
 import net.statemesh.launcher.preflight.Ports;
 import net.statemesh.launcher.preflight.RequiredPackage;
 import net.statemesh.launcher.process.DetachedProcess;
 import net.statemesh.launcher.program.NodeShare;
 
-/** Builds a zone in virtual machines with the commands that an administrator and operators would run. */
+/** Builds a zone in namespaces with the commands that an administrator and operators would run. */
 final class KubernetesStart {
     /** Installed on the host, because the machines share its executables and cannot change its package database. */
     static final List<RequiredPackage> PACKAGES = Stream.concat(
@@ -50,8 +50,8 @@ final class KubernetesStart {
     private final ZoneRecord zone;
     private final List<String> installOptions;
     private final Progress progress;
-    private final List<VirtualMachine> machines;
-    private final VirtualMachine control;
+    private final List<NamespaceMachine> machines;
+    private final NamespaceMachine control;
 
     KubernetesStart(ZoneFolder folder, ZoneRecord zone, Optional<Path> binaries, Progress progress) {
         this.folder = folder;
@@ -60,7 +60,7 @@ final class KubernetesStart {
                         Stream.of("--no-install"), binaries.map(path -> "--binaries=" + path.toAbsolutePath()).stream())
                 .toList();
         this.progress = progress;
-        this.machines = VirtualMachine.all(folder, zone);
+        this.machines = NamespaceMachine.all(folder, zone);
         this.control = machines.getFirst();
     }
 
@@ -78,8 +78,8 @@ final class KubernetesStart {
         }
         progress.done(
                 control.name(), "runs the control plane at " + control.node().address());
-        List<VirtualMachine> nodes = machines.subList(1, machines.size());
-        for (VirtualMachine node : nodes) {
+        List<NamespaceMachine> nodes = machines.subList(1, machines.size());
+        for (NamespaceMachine node : nodes) {
             node.boot();
             invite(node, hasChain);
         }
@@ -93,7 +93,7 @@ final class KubernetesStart {
         VirtualNode.restoreAll(folder, zone);
         ZoneCgroups cgroups = new ZoneCgroups(zone.network());
         long machineBytes = NodeShare.memoryBytes(1);
-        cgroups.ensure(machines.stream().map(VirtualMachine::name).toList(), machineBytes, machineBytes);
+        cgroups.ensure(machines.stream().map(NamespaceMachine::name).toList(), machineBytes, machineBytes);
         for (String node : zone.nodeNames()) {
             cgroups.delegatePods(node);
         }
@@ -155,7 +155,7 @@ final class KubernetesStart {
     }
 
     /** A machine keeps its invitation, because joining again with it resumes or repairs the node. */
-    private void invite(VirtualMachine node, boolean hasChain) throws IOException {
+    private void invite(NamespaceMachine node, boolean hasChain) throws IOException {
         if (Files.exists(node.onHost(INVITATION))) {
             return;
         }
@@ -179,12 +179,12 @@ final class KubernetesStart {
         Files.move(control.onHost(INVITATION), node.onHost(INVITATION));
     }
 
-    private void joinAll(List<VirtualMachine> nodes, boolean hasChain) throws IOException {
+    private void joinAll(List<NamespaceMachine> nodes, boolean hasChain) throws IOException {
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            List<Callable<VirtualMachine>> joins = nodes.stream()
-                    .<Callable<VirtualMachine>>map(node -> () -> join(node, hasChain))
+            List<Callable<NamespaceMachine>> joins = nodes.stream()
+                    .<Callable<NamespaceMachine>>map(node -> () -> join(node, hasChain))
                     .toList();
-            for (Future<VirtualMachine> joined : threads.invokeAll(joins)) {
+            for (Future<NamespaceMachine> joined : threads.invokeAll(joins)) {
                 joined.get();
             }
         } catch (ExecutionException e) {
@@ -198,7 +198,7 @@ final class KubernetesStart {
         }
     }
 
-    private VirtualMachine join(VirtualMachine node, boolean hasChain) throws IOException {
+    private NamespaceMachine join(NamespaceMachine node, boolean hasChain) throws IOException {
         List<String> command = new ArrayList<>(List.of(
                 "node",
                 "join",
@@ -212,7 +212,7 @@ final class KubernetesStart {
         return node;
     }
 
-    private void install(VirtualMachine machine, List<String> command) throws IOException {
+    private void install(NamespaceMachine machine, List<String> command) throws IOException {
         machine.statemesh(
                 Stream.concat(command.stream(), installOptions.stream()).toList(), line -> {
                     if (line.matches("\\s+[✓…!].*")) {

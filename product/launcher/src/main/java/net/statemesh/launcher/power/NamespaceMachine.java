@@ -32,7 +32,7 @@ import net.statemesh.node.volume.Mount;
  * A machine of {@code up --engine kubernetes}: a network namespace, a mount namespace and a cgroup. It has its own copies of the folders that
  * StateMesh writes, so the commands for real machines run in it unchanged.
  */
-public record VirtualMachine(ZoneFolder folder, ZoneRecord zone, NodeRecord node) {
+public record NamespaceMachine(ZoneFolder folder, ZoneRecord zone, NodeRecord node) {
     private static final Duration COMMAND_TIMEOUT = Duration.ofMinutes(30);
     private static final int EVIDENCE_LINES = 20;
 
@@ -69,17 +69,17 @@ public record VirtualMachine(ZoneFolder folder, ZoneRecord zone, NodeRecord node
             "while [ \"$1\" != -- ]; do echo $$ > \"$1\" || exit 126; shift; done; shift; exec \"$@\"";
 
     /** The control machine, followed by the nodes. */
-    public static List<VirtualMachine> all(ZoneFolder folder, ZoneRecord zone) {
+    public static List<NamespaceMachine> all(ZoneFolder folder, ZoneRecord zone) {
         return new NetworkPlan(zone.network(), zone.nodes().size())
                 .machines().stream()
-                        .map(node -> new VirtualMachine(folder, zone, node))
+                        .map(node -> new NamespaceMachine(folder, zone, node))
                         .toList();
     }
 
     /** The machine of this name, in a zone that runs. */
-    public static VirtualMachine named(ZoneFolder folder, String name) throws IOException {
+    public static NamespaceMachine named(ZoneFolder folder, String name) throws IOException {
         ZoneRecord zone = ZoneRecord.in(folder);
-        return new VirtualMachine(folder, zone, VirtualNode.find(folder, zone, name));
+        return new NamespaceMachine(folder, zone, VirtualNode.find(folder, zone, name));
     }
 
     public String name() {
@@ -117,11 +117,11 @@ public record VirtualMachine(ZoneFolder folder, ZoneRecord zone, NodeRecord node
 
     /** Stops all machines of a zone in order. Containers get at most {@code grace} to exit. */
     public static void shutDownAll(ZoneFolder folder, ZoneRecord zone, Duration grace) throws IOException {
-        for (VirtualMachine machine : all(folder, zone)) {
+        for (NamespaceMachine machine : all(folder, zone)) {
             MachineShutdown.stopPods(machine.services(), grace);
             MachineShutdown.flushVolumes(folder.mountNamespace(machine.name()));
         }
-        for (VirtualMachine machine : all(folder, zone)) {
+        for (NamespaceMachine machine : all(folder, zone)) {
             MachineShutdown.stopServices(machine.services());
         }
     }
