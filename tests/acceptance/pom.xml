@@ -15,6 +15,18 @@
   <dependencies>
     <dependency>
       <groupId>net.statemesh</groupId>
+      <artifactId>datapath</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>net.statemesh</groupId>
+      <artifactId>datapath</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>net.statemesh</groupId>
       <artifactId>load</artifactId>
       <scope>test</scope>
     </dependency>

@@ -28,7 +28,7 @@ class OneWayTest {
             DetachedProcess.class.getName(),
             "net.statemesh.anvil.Anvil",
             "net.statemesh.launcher.command.DevNodeExec",
-            "net.statemesh.launcher.power.VirtualMachine");
+            "net.statemesh.launcher.power.NamespaceMachine");
 
     @Test
     void filesAreReplacedByAtomicFile() {
