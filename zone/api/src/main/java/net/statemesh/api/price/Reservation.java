@@ -1,0 +1,72 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.api.price;
+
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Quantity;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.ToLongFunction;
+import net.statemesh.api.Annotations;
+import net.statemesh.api.Quantities;
+import net.statemesh.api.Sidecars;
+
+/** The resources that are billed by the second. */
+public record Reservation(long cpuMillis, long memoryMib, long gpus, long storageMib) {
+    public static final Reservation NONE = new Reservation(0, 0, 0, 0);
+
+    // Without a minimum, a pod that requests nothing would be free.
+    private static final long MIN_CPU_MILLIS = 10;
+    private static final long MIN_MEMORY_MIB = 16;
+    private static final long MIB = 1L << 20;
+
+    public static Reservation ofReplica(long cpuMillis, long memoryBytes, long gpus) {
+        return new Reservation(
+                Math.max(MIN_CPU_MILLIS, cpuMillis), Math.max(MIN_MEMORY_MIB, Math.ceilDiv(memoryBytes, MIB)), gpus, 0);
+    }
+
+    /** One replica of a volume. */
+    public static Reservation ofStorage(long sizeBytes) {
+        return new Reservation(0, 0, 0, Math.ceilDiv(sizeBytes, MIB));
+    }
+
+    /** The effective requests of a pod, including its init containers and sidecars. */
+    public static Reservation of(Pod pod) {
+        String gpus = pod.getMetadata().getAnnotations().getOrDefault(Annotations.GPUS, "");
+        return ofReplica(
+                request(pod, "cpu", Quantities::cpuMillis),
+                request(pod, "memory", Quantities::bytes),
+                gpus.matches("[0-9]{1,4}") ? Long.parseLong(gpus) : 0);
+    }
+
+    /** The quantity that one second adds to a meter. */
+    public long size(Meter meter) {
+        return switch (meter) {
+            case CPU -> cpuMillis;
+            case MEMORY -> memoryMib;
+            case GPU -> gpus;
+            case STORAGE -> storageMib;
+            case EGRESS, INTERNET, REGION -> 0;
+        };
+    }
+
+    public Reservation times(long count) {
+        return new Reservation(cpuMillis * count, memoryMib * count, gpus * count, storageMib * count);
+    }
+
+    public Reservation plus(Reservation other) {
+        return new Reservation(
+                cpuMillis + other.cpuMillis,
+                memoryMib + other.memoryMib,
+                gpus + other.gpus,
+                storageMib + other.storageMib);
+    }
+
+    private static long request(Pod pod, String resource, ToLongFunction<Quantity> amount) {
+        Function<Container, Long> requested = container -> Optional.ofNullable(container.getResources())
+                .map(resources -> resources.getRequests().get(resource))
+                .map(amount::applyAsLong)
+                .orElse(0L);
+        return Sidecars.mostAtOneTime(pod.getSpec(), requested, 0L, Long::sum, Long::max);
+    }
+}
