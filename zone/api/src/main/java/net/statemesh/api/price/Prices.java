@@ -69,7 +69,7 @@ public record Prices(Map<Meter, Long> nanos) {
 
     /** Returns the lower price for each meter that either side has. */
     public Prices min(Prices other) {
-        return merge(other, Math::min);
+        return equals(other) ? this : merge(other, Math::min);
     }
 
     /** Returns these prices with some of them replaced. */

@@ -20,9 +20,15 @@ public record Reservation(long cpuMillis, long memoryMib, long gpus, long storag
     private static final long MIN_MEMORY_MIB = 16;
     private static final long MIB = 1L << 20;
 
+    /** Larger than any machine. It keeps an absurd request from overflowing the zone's sums. */
+    private static final long MAX_SIZE = 1L << 26;
+
     public static Reservation ofReplica(long cpuMillis, long memoryBytes, long gpus) {
         return new Reservation(
-                Math.max(MIN_CPU_MILLIS, cpuMillis), Math.max(MIN_MEMORY_MIB, Math.ceilDiv(memoryBytes, MIB)), gpus, 0);
+                Math.clamp(cpuMillis, MIN_CPU_MILLIS, MAX_SIZE),
+                Math.clamp(Math.ceilDiv(memoryBytes, MIB), MIN_MEMORY_MIB, MAX_SIZE),
+                gpus,
+                0);
     }
 
     /** One replica of a volume. */

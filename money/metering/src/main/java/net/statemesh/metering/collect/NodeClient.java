@@ -1,0 +1,96 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.metering.collect;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import net.statemesh.api.error.StateMeshException;
+import net.statemesh.metering.evidence.Evidence;
+import net.statemesh.metering.node.NodeMeter;
+import net.statemesh.metering.zone.MeteredNode;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Reads signed records from nodes. Nodes are not trusted, so the time and size of a response are limited. */
+final class NodeClient implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(NodeClient.class);
+    private static final ObjectMapper JSON =
+            new ObjectMapper().enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+    private final HttpClient http = HttpClient.newBuilder()
+            .proxy(HttpClient.Builder.NO_PROXY)
+            .version(HttpClient.Version.HTTP_1_1)
+            .build();
+    private final int port;
+
+    NodeClient(int port) {
+        this.port = port;
+    }
+
+    /** Returns the node's valid records after a sequence number, or empty if the node does not respond. */
+    Optional<List<Evidence>> read(MeteredNode node, long after) {
+        try {
+            List<String> lines = get(URI.create("http://" + node.address() + ":" + port + NodeMeter.PATH + after))
+                    .lines()
+                    .limit(NodeMeter.MAX_PAGE_RECORDS)
+                    .toList();
+            List<Evidence> valid =
+                    lines.stream().flatMap(line -> parse(node, line).stream()).toList();
+            if (valid.size() < lines.size()) {
+                LOG.warn("event=usage-records-rejected nodeKey={} count={}", node.key(), lines.size() - valid.size());
+            }
+            return Optional.of(valid);
+        } catch (IOException | ExecutionException | TimeoutException | IllegalArgumentException e) {
+            LOG.warn("event=usage-not-collected address={} cause=\"{}\"", node.address(), e.toString());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        return Optional.empty();
+    }
+
+    private String get(URI uri) throws IOException, ExecutionException, TimeoutException, InterruptedException {
+        CompletableFuture<HttpResponse<String>> pending = http.sendAsync(
+                HttpRequest.newBuilder(uri).build(),
+                HttpResponse.BodyHandlers.limiting(HttpResponse.BodyHandlers.ofString(), NodeMeter.MAX_PAGE_BYTES));
+        try {
+            HttpResponse<String> response = pending.get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+            if (response.statusCode() != HttpURLConnection.HTTP_OK) {
+                throw new IOException("status " + response.statusCode());
+            }
+            return response.body();
+        } finally {
+            pending.cancel(true);
+        }
+    }
+
+    private static Optional<Evidence> parse(MeteredNode node, String line) {
+        try {
+            Optional<Evidence> own = Optional.ofNullable(JSON.readValue(line, Evidence.class))
+                    .filter(record -> record.source().equals(node.key()));
+            own.ifPresent(Evidence::verify);
+            return own;
+        } catch (JsonProcessingException | StateMeshException e) {
+            LOG.debug("event=usage-record-rejected nodeKey={}", node.key(), e);
+            return Optional.empty();
+        }
+    }
+
+    @Override
+    public void close() {
+        http.shutdownNow();
+    }
+}

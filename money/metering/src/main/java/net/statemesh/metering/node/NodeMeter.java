@@ -1,0 +1,117 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.metering.node;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Gatherers;
+import net.statemesh.daemon.Daemon;
+import net.statemesh.evm.crypto.SigningKey;
+import net.statemesh.machine.Parts;
+import net.statemesh.metering.evidence.Claim;
+import net.statemesh.metering.evidence.Evidence;
+import org.jspecify.annotations.Nullable;
+
+/** Samples a node's pods and serves its signed records at {@code /usage/AFTER_SEQUENCE}. It records nothing until it is first asked. */
+public final class NodeMeter implements AutoCloseable {
+    public static final int PORT = 10_277;
+    public static final String PATH = "/usage/";
+    public static final int MAX_PAGE_BYTES = 1 << 20;
+    public static final int MAX_PAGE_RECORDS = 300;
+
+    /** Two weeks of five-minute records. */
+    private static final int MAX_RECORDS = 4032;
+
+    private static final int BACKLOG = 16;
+    private static final Duration SAMPLE_INTERVAL = Duration.ofSeconds(1);
+
+    private final Path folder;
+    private final Supplier<SigningKey> key;
+    private final Supplier<Map<String, SentBytes>> running;
+    private final InstantSource clock;
+    private final ClaimRecorder recorder = new ClaimRecorder();
+    private final Parts parts = new Parts();
+    private @Nullable RecordQueue queue;
+
+    /** @param running returns the counters of the running pods, by UID */
+    public NodeMeter(
+            InetSocketAddress address,
+            Path folder,
+            Supplier<SigningKey> key,
+            Supplier<Map<String, SentBytes>> running,
+            InstantSource clock)
+            throws IOException {
+        this.folder = folder;
+        this.key = key;
+        this.running = running;
+        this.clock = clock;
+        HttpServer server = HttpServer.create(address, BACKLOG);
+        server.setExecutor(Thread::startVirtualThread);
+        server.createContext(PATH, this::respond);
+        server.start();
+        parts.keep(this::seal);
+        parts.keep(() -> server.stop(0));
+        parts.keep(Daemon.start("usage-meter", Set.of(IOException.class), this::sample));
+    }
+
+    /** Takes a sample, and returns the time until the next one. */
+    public synchronized Duration sample() throws IOException {
+        if (queue != null || Files.isDirectory(folder)) {
+            store(recorder.sample(clock.instant().getEpochSecond(), running.get()));
+        }
+        return SAMPLE_INTERVAL;
+    }
+
+    private void respond(HttpExchange exchange) throws IOException {
+        try (exchange) {
+            String after = exchange.getRequestURI().getPath().substring(PATH.length());
+            if (!after.matches("[0-9]{1,18}")) {
+                exchange.sendResponseHeaders(HttpURLConnection.HTTP_NOT_FOUND, -1);
+                return;
+            }
+            byte[] page = page(Long.parseLong(after));
+            exchange.sendResponseHeaders(HttpURLConnection.HTTP_OK, page.length);
+            exchange.getResponseBody().write(page);
+        }
+    }
+
+    private synchronized byte[] page(long after) throws IOException {
+        RecordQueue records = queue();
+        sample();
+        seal();
+        return records.after(after);
+    }
+
+    private synchronized void seal() throws IOException {
+        store(recorder.seal());
+    }
+
+    private void store(List<Claim> claims) throws IOException {
+        for (List<Claim> batch :
+                claims.stream().gather(Gatherers.windowFixed(Evidence.MAX_ROWS)).toList()) {
+            queue().add(Evidence.signed(key.get(), queue().nextSequence(clock.millis()), batch));
+        }
+    }
+
+    private RecordQueue queue() throws IOException {
+        if (queue == null) {
+            queue = new RecordQueue(folder, MAX_RECORDS);
+        }
+        return queue;
+    }
+
+    @Override
+    public void close() {
+        parts.close();
+    }
+}

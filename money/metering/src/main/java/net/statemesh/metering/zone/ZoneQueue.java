@@ -1,0 +1,102 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.metering.zone;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
+import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.net.HttpURLConnection;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Consumer;
+import java.util.stream.Gatherers;
+import net.statemesh.api.ApiGroup;
+import net.statemesh.api.price.PriceList;
+import net.statemesh.metering.evidence.Evidence;
+import net.statemesh.metering.evidence.Interval;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Holds the evidence of masters and routers in ConfigMaps until it is collected. A fixed set of names bounds the queue. */
+public final class ZoneQueue {
+    private static final Logger LOG = LoggerFactory.getLogger(ZoneQueue.class);
+    private static final ObjectMapper JSON =
+            new ObjectMapper().enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES);
+    private static final String LABEL = ApiGroup.GROUP + "/evidence";
+    private static final String KEY = "evidence";
+    private static final int SLOTS = 4096;
+    private static final int MAX_PROBES = 16;
+    private static final long PAGE_SIZE = 50;
+
+    private final KubernetesClient client;
+
+    public ZoneQueue(KubernetesClient client) {
+        this.client = client;
+    }
+
+    static List<Evidence> batches(String source, long sequence, Collection<? extends Interval> rows) {
+        return rows.stream()
+                .gather(Gatherers.windowFixed(Evidence.MAX_ROWS))
+                .map(batch -> Evidence.of(source, sequence, batch))
+                .toList();
+    }
+
+    void add(Evidence evidence) {
+        ConfigMapBuilder entry =
+                new ConfigMapBuilder().addToData(KEY, JSON.valueToTree(evidence).toString());
+        for (int probe = 0; probe < MAX_PROBES; probe++) {
+            ObjectMeta slot = MeteringObjects.named(
+                    "evidence-" + ThreadLocalRandom.current().nextInt(SLOTS));
+            slot.setLabels(Map.of(LABEL, "true"));
+            try {
+                client.resource(entry.withMetadata(slot).build()).create();
+                return;
+            } catch (KubernetesClientException e) {
+                if (e.getCode() != HttpURLConnection.HTTP_CONFLICT) {
+                    throw e;
+                }
+            }
+        }
+        throw new KubernetesClientException("the queue of usage evidence is full; check that the billing service runs");
+    }
+
+    /** Passes each entry to {@code store}, and deletes it only after that call has returned. */
+    public void drainTo(Consumer<Evidence> store) {
+        for (int page = 0; page <= SLOTS / PAGE_SIZE; page++) {
+            List<ConfigMap> entries = client.configMaps()
+                    .inNamespace(PriceList.NAMESPACE)
+                    .withLabel(LABEL)
+                    .list(new ListOptionsBuilder().withLimit(PAGE_SIZE).build())
+                    .getItems();
+            for (ConfigMap entry : entries) {
+                try {
+                    Evidence evidence = JSON.readValue(entry.getData().getOrDefault(KEY, ""), Evidence.class);
+                    store.accept(evidence);
+                } catch (JsonProcessingException e) {
+                    LOG.error(
+                            "event=evidence-discarded name={}",
+                            entry.getMetadata().getName(),
+                            e);
+                }
+                client.resource(entry)
+                        .lockResourceVersion(entry.getMetadata().getResourceVersion())
+                        .delete();
+            }
+            if (entries.size() < PAGE_SIZE) {
+                return;
+            }
+        }
+    }
+
+    /** The epoch second up to which the master has queued its observations, or 0. */
+    public long observedUntil() {
+        return Checkpoint.read(client).map(Checkpoint::observedUntil).orElse(0L);
+    }
+}
