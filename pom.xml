@@ -53,6 +53,7 @@
     <module>zone/ingress</module>
     <module>zone/cluster</module>
     <module>node/join</module>
+    <module>money/metering</module>
     <module>clients/cli</module>
     <module>product/launcher</module>
     <module>tests/bench</module>
@@ -269,6 +270,11 @@
       <dependency>
         <groupId>net.statemesh</groupId>
         <artifactId>join</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>net.statemesh</groupId>
+        <artifactId>metering</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
