@@ -2,6 +2,7 @@
 /* Who may talk to whom. */
 #pragma once
 #include "perimeter.h"
+#include "region.h"
 
 #define MAX_RULES 256
 #define DNS_PORT 53
@@ -29,7 +30,7 @@ static __always_inline bool is_beyond_zone(const struct node *node, __be32 addre
  * Whether a ruleset lets a remote address reach a port, or be reached at it. Not static, so that the kernel checks it once and not again
  * for every way that leads here.
  */
-__noinline int allows(__u64 ruleset, __u32 remote, __u32 protocol, __u32 port)
+__noinline int allows(__u64 project, __u64 ruleset, __u32 remote, __u32 protocol, __u32 port)
 {
     if (ruleset == 0)
         return 1;
@@ -38,8 +39,9 @@ __noinline int allows(__u64 ruleset, __u32 remote, __u32 protocol, __u32 port)
     if (!node)
         return 0;
     struct identity *found = bpf_map_lookup_elem(&groups, &remote);
-    __u64 group = found ? found->group : 0;
-    bool outside = (remote & node->zone_mask) != node->zone || is_node(node, remote);
+    __u64 peer = peer_group(project, node, remote);
+    __u64 group = found ? found->group : peer;
+    bool outside = !peer && ((remote & node->zone_mask) != node->zone || is_node(node, remote));
     for (__u32 i = 0; i < MAX_RULES; i++) {
         struct rule_key key = {.ruleset = ruleset, .index = i};
         struct rule *rule = bpf_map_lookup_elem(&rules, &key);
@@ -80,8 +82,8 @@ static __always_inline int refuse(__u32 link, __be32 remote, __u8 protocol, __u1
 static __always_inline bool asks_api(const struct pod *pod, const struct node *node, const struct flow *flow, const struct target *as)
 {
     return pod->reaches_api && as->address == node->api && flow->protocol == IPPROTO_TCP
-        && (allows(pod->egress, flow->remote, IPPROTO_TCP, bpf_ntohs(as->port))
-            || allows(pod->egress, flow->remote, IPPROTO_TCP, bpf_ntohs(flow->remote_port)));
+        && (allows(pod->project, pod->egress, flow->remote, IPPROTO_TCP, bpf_ntohs(as->port))
+            || allows(pod->project, pod->egress, flow->remote, IPPROTO_TCP, bpf_ntohs(flow->remote_port)));
 }
 
 /*
@@ -119,17 +121,17 @@ static __always_inline int decide(__u32 link, const struct pod *pod, const struc
             || (port == DNS_PORT && (packet->protocol == IPPROTO_UDP || packet->protocol == IPPROTO_TCP))
             || asks_api(pod, node, &flow, as);
     } else if (is_node(node, flow.remote)) {
-        allowed = !outgoing && allows(pod->ingress, flow.remote, packet->protocol, port);
+        allowed = !outgoing && allows(pod->project, pod->ingress, flow.remote, packet->protocol, port);
     } else {
-        allowed = allows(outgoing ? pod->egress : pod->ingress, flow.remote, packet->protocol, port);
+        allowed = allows(pod->project, outgoing ? pod->egress : pod->ingress, flow.remote, packet->protocol, port);
         /* a connection that `flows` has forgotten goes on if it could begin now, whoever began it */
         if (!allowed && packet->protocol == IPPROTO_TCP && !packet->opens)
-            allowed = allows(outgoing ? pod->ingress : pod->egress, flow.remote, packet->protocol,
+            allowed = allows(pod->project, outgoing ? pod->ingress : pod->egress, flow.remote, packet->protocol,
                              bpf_ntohs(packet->source_port));
     }
     if (!allowed)
         return refuse(link, flow.remote, packet->protocol, port, outgoing ? OUTGOING : INCOMING);
-    if (outgoing && is_beyond_zone(node, flow.remote)) {
+    if (outgoing && is_beyond_zone(node, flow.remote) && !peer_group(pod->project, node, flow.remote)) {
         if (is_blocked_mail(node, packet))
             return refuse(link, flow.remote, packet->protocol, port, BLOCKED_MAIL);
         /* one record for each pod, so that a scan does not evict the records of others */

@@ -57,12 +57,17 @@ __noinline int leave(struct __sk_buff *skb)
     } else if (is_error(&packet) && is_beyond_zone(node, packet.target)) {
         error_to_router(skb, link, &packet);
     }
+    bool regional = peer_group(pod->project, node, packet.target);
     /* after the translation, because the endpoints of a Service can be any address */
-    if (is_beyond_zone(node, packet.target) && is_blocked(packet.target))
+    if (!regional && is_beyond_zone(node, packet.target) && is_blocked(packet.target))
         return refuse(link, packet.target, packet.protocol, bpf_ntohs(packet.target_port), BLOCKED_RANGE);
     int verdict = decide(link, pod, node, &packet, true, &as);
-    if (verdict == TC_ACT_OK)
+    if (verdict == TC_ACT_OK && regional) {
+        skb->mark = REGION_MARK;
+        add_regional(pod->counter, true, wire_bytes(skb, packet.headers));
+    } else if (verdict == TC_ACT_OK) {
         add(pod->counter, true, traffic_with(pod, node, packet.target), wire_bytes(skb, packet.headers));
+    }
     return verdict;
 }
 
@@ -86,7 +91,10 @@ __noinline int enter(struct __sk_buff *skb, __u32 link)
     struct target as = {};
     if (decide(link, pod, node, &packet, false, &as) != TC_ACT_OK)
         return TC_ACT_SHOT;
-    add(pod->counter, false, traffic_with(pod, node, packet.source), wire_bytes(skb, packet.headers));
+    if (peer_group(pod->project, node, packet.source))
+        add_regional(pod->counter, false, wire_bytes(skb, packet.headers));
+    else
+        add(pod->counter, false, traffic_with(pod, node, packet.source), wire_bytes(skb, packet.headers));
     if (may_be_relayed)
         find_other(link, packet.source, packet.source_port, packet.target_port, &as);
     struct fragment fragment = fragment_of(link, &packet, false);

@@ -81,7 +81,15 @@ public final class Authority {
             return Optional.of(answer(
                     names, new Question(question, path(question, services.labels() - 1), type, turn)));
         }
-        return Optional.empty();
+        return remote(names, new Question(question, path(question, 1), type, turn));
+    }
+
+    /** Resolves {@code NAME.PROJECT.svc.ZONE} for a Service that was imported from another zone. */
+    private static Optional<Answer> remote(ZoneNames names, Question question) {
+        return question.path().size() == 4 && question.at(1).equals("svc")
+                ? names.service(ServiceNames.remoteNamespace(question.at(0), question.at(2)), question.at(3))
+                        .map(service -> service(service, question))
+                : Optional.empty();
     }
 
     /** {@code path} from the right, below the domain: svc, project, service, and so on. */

@@ -24,6 +24,15 @@ public record ServiceNames(
         endpoints = List.copyOf(endpoints);
     }
 
+    /** Returns the namespace under which the Services of a project in another zone are known. No local namespace has a dot. */
+    public static String remoteNamespace(String zone, String project) {
+        return project + '.' + zone;
+    }
+
+    boolean isRemote() {
+        return namespace.contains(".");
+    }
+
     /** A port with a name; {@code protocol} in lower case. */
     public record Port(String name, String protocol, int number) {}
 

@@ -26,6 +26,9 @@ public final class ZoneNames {
         for (ServiceNames service : all) {
             String name = service.name() + '.' + service.namespace();
             services.put(name, service);
+            if (service.isRemote()) {
+                continue;
+            }
             service.addresses().forEach(address -> pointers.put(address, name));
             for (Endpoint endpoint : service.endpoints()) {
                 // of several Services that lead to a replica, always the same one

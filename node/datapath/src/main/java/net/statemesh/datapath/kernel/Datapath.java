@@ -57,6 +57,7 @@ public final class Datapath {
     private final KernelMap rules;
     private final KernelMap refusals;
     private final KernelMap blocked;
+    private final KernelMap peers;
     private final TrafficCounters traffic;
     private final ServiceMaps services;
 
@@ -89,10 +90,12 @@ public final class Datapath {
         traffic = new TrafficCounters(
                 object.map("counters", 4, TrafficCounters.BYTES * processors),
                 object.map("traffic", 4, TrafficCounters.BYTES * processors),
+                object.map("region_bytes", 4, RegionMaps.COUNTER_BYTES * processors),
                 processors,
                 pods.present());
         services = new ServiceMaps(object::map);
         blocked = object.map("blocked", 8, 1);
+        peers = object.map("peers", 16, 8);
         object.map("place", 4, PLACE_BYTES).put(Map.of(Layout.number(0), place(place, perimeter)));
         forgetEarlier(pins);
     }
@@ -160,6 +163,13 @@ public final class Datapath {
         if (isAnyGone) {
             hooks.forgetGone();
         }
+    }
+
+    /** Replaces the pods of other zones that local projects may reach. The namespace of each group is the local project. */
+    public synchronized void peer(List<PodGroup> remote) {
+        Map<ByteBuffer, ByteBuffer> wanted = RegionMaps.peers(remote);
+        peers.keepOnly(wanted);
+        peers.put(wanted);
     }
 
     /** Where connections to Services go from now on; those that are open stay with their replicas. */

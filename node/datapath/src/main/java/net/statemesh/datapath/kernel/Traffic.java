@@ -7,13 +7,20 @@ package net.statemesh.datapath.kernel;
  * @param project to or from pods of its own project
  * @param zone to or from the rest of the zone
  * @param internet to or from everywhere else
+ * @param region to or from pods in other zones of the region
  */
-public record Traffic(Bytes project, Bytes zone, Bytes internet) {
+public record Traffic(Bytes project, Bytes zone, Bytes internet, Bytes region) {
+    /** Traffic that has not reached another zone. */
+    public Traffic(Bytes project, Bytes zone, Bytes internet) {
+        this(project, zone, internet, new Bytes(0, 0));
+    }
+
     public record Bytes(long sent, long received) {}
 
     /** All kinds together. */
     public Bytes total() {
         return new Bytes(
-                project.sent + zone.sent + internet.sent, project.received + zone.received + internet.received);
+                project.sent + zone.sent + internet.sent + region.sent,
+                project.received + zone.received + internet.received + region.received);
     }
 }

@@ -17,6 +17,8 @@ final class TrafficCounters {
     private final KernelMap counters;
     private final KernelMap earlier;
     private final ByteBuffer none;
+    private final KernelMap regional;
+    private final ByteBuffer noneRegional;
     private final Map<ByteBuffer, Integer> taken = new HashMap<>();
 
     /**
@@ -25,9 +27,16 @@ final class TrafficCounters {
      * @param earlier where versions without them counted, by link
      * @param pods as the programs know them, by link
      */
-    TrafficCounters(KernelMap counters, KernelMap earlier, int processors, Map<ByteBuffer, ByteBuffer> pods) {
+    TrafficCounters(
+            KernelMap counters,
+            KernelMap earlier,
+            KernelMap regional,
+            int processors,
+            Map<ByteBuffer, ByteBuffer> pods) {
         this.counters = counters;
         this.earlier = earlier;
+        this.regional = regional;
+        this.noneRegional = Layout.struct(RegionMaps.COUNTER_BYTES * processors);
         this.none = Layout.struct(BYTES * processors);
         pods.forEach((link, pod) -> {
             int counter = pod.duplicate().order(ByteOrder.nativeOrder()).getInt(COUNTER_AT);
@@ -48,6 +57,7 @@ final class TrafficCounters {
                 throw new KernelException("this node counts the bytes of no more than " + (COUNTERS - 1) + " pods");
             }
             counters.write(Layout.number(free), earlier.find(added).orElse(none));
+            regional.write(Layout.number(free), noneRegional);
             return free;
         });
     }
@@ -61,15 +71,17 @@ final class TrafficCounters {
         Map<Integer, Traffic> found = new HashMap<>();
         taken.forEach((link, counter) -> found.put(
                 link.duplicate().order(ByteOrder.nativeOrder()).getInt(),
-                sum(counters.find(Layout.number(counter))
-                        .orElse(none)
-                        .duplicate()
-                        .order(ByteOrder.nativeOrder()))));
+                sum(
+                        counters.find(Layout.number(counter))
+                                .orElse(none)
+                                .duplicate()
+                                .order(ByteOrder.nativeOrder()),
+                        RegionMaps.sum(regional.find(Layout.number(counter)).orElse(noneRegional)))));
         return found;
     }
 
     /** Each processor has counted for itself. */
-    private static Traffic sum(ByteBuffer counted) {
+    private static Traffic sum(ByteBuffer counted, Traffic.Bytes region) {
         long[] sums = new long[BYTES / Long.BYTES];
         for (int i = 0; counted.hasRemaining(); i++) {
             sums[i % sums.length] += counted.getLong();
@@ -77,6 +89,7 @@ final class TrafficCounters {
         return new Traffic(
                 new Traffic.Bytes(sums[0], sums[3]),
                 new Traffic.Bytes(sums[1], sums[4]),
-                new Traffic.Bytes(sums[2], sums[5]));
+                new Traffic.Bytes(sums[2], sums[5]),
+                region);
     }
 }

@@ -77,7 +77,8 @@ public final class GrantStore {
                     grant.address(),
                     grant.podRange(),
                     grant.role(),
-                    grant.endpoint())));
+                    grant.endpoint(),
+                    grant.gateway())));
         });
     }
 

@@ -13,6 +13,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
+import net.statemesh.api.region.RegionNames;
 import net.statemesh.dns.ServiceNames;
 import net.statemesh.dns.ServiceNames.Port;
 import org.jspecify.annotations.Nullable;
@@ -35,9 +36,14 @@ final class ServicesRead {
     /** @param lostNodes whose replicas answer nobody, whatever their slices say */
     static ServiceNames of(Service service, List<EndpointSlice> slices, Set<String> lostNodes) {
         String address = text(service.getSpec().getClusterIP());
+        String remoteName = RegionNames.imported(service, RegionNames.PEER_SERVICE);
         return new ServiceNames(
-                service.getMetadata().getNamespace(),
-                service.getMetadata().getName(),
+                remoteName.isEmpty()
+                        ? service.getMetadata().getNamespace()
+                        : ServiceNames.remoteNamespace(
+                                RegionNames.imported(service, RegionNames.PEER_ZONE),
+                                RegionNames.imported(service, RegionNames.PEER_PROJECT)),
+                remoteName.isEmpty() ? service.getMetadata().getName() : remoteName,
                 address.isEmpty() || address.equals("None") ? List.of() : List.of(address),
                 "ExternalName".equals(service.getSpec().getType())
                         ? text(service.getSpec().getExternalName())

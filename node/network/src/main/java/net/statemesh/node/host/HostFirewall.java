@@ -4,6 +4,7 @@ package net.statemesh.node.host;
 import java.util.List;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.api.node.ZoneAddresses;
+import net.statemesh.machine.RegionTraffic;
 import net.statemesh.node.NodeErrors;
 import net.statemesh.node.process.SystemCommand;
 import org.slf4j.Logger;
@@ -29,6 +30,7 @@ public final class HostFirewall {
                 type filter hook prerouting priority raw;
                 iifname $mesh ip daddr != { $node, $pods } counter drop
                 ip saddr $pods iifname "veth*" ip daddr $zone ip daddr != { $node, $gateway } notrack
+                ip saddr $pods iifname "veth*" meta mark $region notrack
                 ip saddr $pods iifname "veth*" accept
                 iifname $mesh ip daddr $pods notrack
                 iifname $mesh accept
@@ -55,6 +57,7 @@ public final class HostFirewall {
                 oifname $mesh accept
                 ip daddr $pods accept
                 ip daddr $zone counter drop comment "never in plaintext by the default route"
+                meta mark $region counter drop
                 ct state invalid counter drop comment "would leave without masquerading"
                 ct state new add @connections { ip saddr ct count over %d } counter drop
                 tcp flags syn tcp option maxseg size set rt mtu
@@ -80,6 +83,7 @@ public final class HostFirewall {
                 define node = %s
                 define gateway = %s
                 define pods = %s
+                define region = %d
                 table %s {
                 %s}
                 """.formatted(
@@ -89,6 +93,7 @@ public final class HostFirewall {
                                 node.address(),
                                 node.gateway(),
                                 node.pods(),
+                                RegionTraffic.MARK,
                                 TABLE,
                                 CHAINS);
     }

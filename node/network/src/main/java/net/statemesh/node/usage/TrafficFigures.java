@@ -81,7 +81,14 @@ public final class TrafficFigures implements MeterBinder, AutoCloseable {
     private List<Meter> meters(MeterRegistry into, Pod pod) {
         List<Meter> made = new ArrayList<>();
         Map.<String, java.util.function.Function<Traffic, Traffic.Bytes>>of(
-                        "project", Traffic::project, "zone", Traffic::zone, "internet", Traffic::internet)
+                        "project",
+                        Traffic::project,
+                        "zone",
+                        Traffic::zone,
+                        "internet",
+                        Traffic::internet,
+                        "region",
+                        Traffic::region)
                 .forEach((kind, bytes) -> {
                     made.add(meter(
                             into,

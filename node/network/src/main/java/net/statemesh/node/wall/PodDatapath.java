@@ -22,6 +22,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.daemon.Daemon;
 import net.statemesh.datapath.kernel.Datapath;
@@ -296,6 +297,8 @@ public class PodDatapath
         List<NetworkPolicy> wanted = rules.all().get();
         List<Namespace> projects = rules.namespaces().get();
         List<Object> material = new ArrayList<>(members);
+        List<EndpointSlice> imported = RemotePods.slices(known.get());
+        material.addAll(imported);
         material.addAll(wanted);
         material.addAll(projects);
         links.forEach((uid, link) -> material.addAll(List.of(link, Objects.requireNonNull(byUid.get(uid)))));
@@ -309,7 +312,12 @@ public class PodDatapath
         projects.forEach(namespace -> namespaces.put(
                 namespace.getMetadata().getName(),
                 Objects.requireNonNullElse(namespace.getMetadata().getLabels(), Map.of())));
-        PolicyCompiler latest = new PolicyCompiler(namespaces, wanted, groups, excluded);
+        List<PodGroup> remote = imported.stream().map(RemotePods::group).toList();
+        PolicyCompiler latest = new PolicyCompiler(
+                namespaces,
+                wanted,
+                Stream.concat(groups.stream(), remote.stream()).toList(),
+                excluded);
         List<Walled> walled = new ArrayList<>();
         links.forEach((uid, link) -> {
             Pod pod = Objects.requireNonNull(byUid.get(uid));
@@ -320,6 +328,7 @@ public class PodDatapath
         });
         kernel.apply(walled, groups, latest.sets());
         compiler = latest;
+        kernel.peer(remote);
         builtOf = material;
         unprotectedWhenBuilt = excluded;
     }

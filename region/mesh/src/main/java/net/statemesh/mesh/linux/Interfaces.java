@@ -78,7 +78,7 @@ public record Interfaces(String implementation, int mtuCeiling) {
     }
 
     /** Returns whether the kernel implements the new interface. */
-    private static boolean create(String device) throws IOException {
+    public static boolean create(String device) throws IOException {
         try {
             Tool.run("ip link add " + device + " type wireguard");
             return true;

@@ -8,6 +8,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import net.statemesh.machine.Ipv4Range;
+import net.statemesh.machine.RegionTraffic;
 import net.statemesh.mesh.path.Link;
 import net.statemesh.mesh.path.MtuSearch;
 import net.statemesh.mesh.path.Topology;
@@ -37,7 +38,11 @@ public final class PacketFilter {
               chain forwarded {
                 type filter hook forward priority -10;
                 <relaying>
-                # Members must not use this machine as a gateway to its network.
+                # The region service filters the traffic to other zones.
+                    iifname $mesh oifname $region accept
+                    # Members accept any source address from the gateway.
+                    oifname $mesh iifname != $region ip saddr != $zone drop
+                    # Members must not use this machine as a gateway to its network.
                 iifname $mesh ip daddr != $own drop
                 oifname $mesh tcp flags & (syn | rst) == syn tcp option maxseg size set rt mtu
                 iifname $mesh tcp flags & (syn | rst) == syn tcp option maxseg size set rt mtu
@@ -68,6 +73,8 @@ public final class PacketFilter {
                         "\"" + Link.PREFIX + "*\"",
                         "relay",
                         "\"" + Link.device(Link.RELAY_SLOT) + "\"",
+                        "region",
+                        "\"" + RegionTraffic.INTERFACE_PREFIX + "*\"",
                         "address",
                         config.address(),
                         "zone",

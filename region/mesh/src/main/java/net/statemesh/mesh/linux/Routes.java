@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import net.statemesh.machine.Ipv4Range;
+import net.statemesh.machine.RegionTraffic;
 import net.statemesh.mesh.membership.Grant;
 import net.statemesh.mesh.path.Link;
 import net.statemesh.mesh.path.MtuSearch;
@@ -65,6 +66,9 @@ public final class Routes {
                 commands.add("rule add priority " + (FIRST + slot) + " " + rule);
             }
         }
+        if (!present.contains(RegionTraffic.MARK)) {
+            commands.add("rule add priority %1$s fwmark %1$s lookup %1$s".formatted(RegionTraffic.MARK));
+        }
         Tool.ipBatch(commands);
         installed = read();
     }
@@ -80,6 +84,16 @@ public final class Routes {
                     .forEach(link -> wanted.put(
                             new Key(range, FIRST + link.slot(), 0), Target.through(link, source, MtuSearch.MAX)));
         }
+        // Only marked packets of pods use this table, so other zones cannot attract the machine's own traffic.
+        topology.gateway()
+                .ifPresent(gateway -> wanted.put(
+                        new Key(DEFAULT, RegionTraffic.MARK, 0),
+                        paths.selected(gateway)
+                                .filter(path -> topology.upstream(path.link())
+                                        .orElse(gateway)
+                                        .equals(gateway))
+                                .map(path -> Target.through(path.link(), source, path.mtu()))
+                                .orElse(Target.through(Link.DIRECT, source, MtuSearch.BASE))));
         topology.ownPods().ifPresent(pods -> {
             wanted.put(new Key(pods, MAIN_TABLE, LAST_RESORT_METRIC), Target.UNREACHABLE);
             wanted.put(new Key(pods, FIRST + Link.RELAY_SLOT, 0), Target.NEXT_TABLE);
@@ -134,7 +148,8 @@ public final class Routes {
     private static Set<Integer> rules() throws IOException {
         return Tool.json("ip -4 -json rule show").findValues("priority").stream()
                 .map(JsonNode::asInt)
-                .filter(priority -> priority >= FIRST && priority <= FIRST + Link.SLOTS)
+                .filter(priority ->
+                        (priority >= FIRST && priority <= FIRST + Link.SLOTS) || priority == RegionTraffic.MARK)
                 .collect(Collectors.toSet());
     }
 }

@@ -11,7 +11,7 @@ import net.statemesh.machine.SystemProgram;
 import net.statemesh.mesh.membership.MeshJson;
 
 /** Runs one of the system's network tools. */
-final class Tool {
+public final class Tool {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final int MAX_OUTPUT_BYTES = 16 << 20;
     private static final Map<String, String> PACKAGES =
@@ -20,12 +20,12 @@ final class Tool {
     private Tool() {}
 
     /** Spaces separate the words of {@code command}. */
-    static String run(String command) throws IOException {
+    public static String run(String command) throws IOException {
         return run(command, "");
     }
 
     /** A failure quotes only the error stream, because the input and the output may contain private keys. */
-    static String run(String command, String input) throws IOException {
+    public static String run(String command, String input) throws IOException {
         List<String> words = List.of(command.split(" ", -1));
         String program = words.getFirst();
         SystemProgram.Result result;
@@ -49,12 +49,12 @@ final class Tool {
         return result.output();
     }
 
-    static JsonNode json(String command) throws IOException {
+    public static JsonNode json(String command) throws IOException {
         return MeshJson.read(run(command).getBytes(StandardCharsets.UTF_8), JsonNode.class);
     }
 
     /** Runs all commands of {@code ip}, even if one of them fails. */
-    static void ipBatch(List<String> commands) throws IOException {
+    public static void ipBatch(List<String> commands) throws IOException {
         if (!commands.isEmpty()) {
             run("ip -force -batch -", String.join("\n", commands) + "\n");
         }

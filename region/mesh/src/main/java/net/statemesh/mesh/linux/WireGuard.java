@@ -39,10 +39,15 @@ public final class WireGuard {
 
     /** Returns the mesh's interfaces by name. The format is that of {@code dump} in wg(8). */
     public static Map<String, Device> read() throws IOException {
+        return read(Link.PREFIX);
+    }
+
+    /** Returns the interfaces whose names start with {@code prefix}. */
+    public static Map<String, Device> read(String prefix) throws IOException {
         Map<String, Device> devices = new HashMap<>();
         Tool.run("wg show all dump")
                 .lines()
-                .filter(line -> line.startsWith(Link.PREFIX))
+                .filter(line -> line.startsWith(prefix))
                 .forEach(line -> {
                     String[] fields = line.split("\t", -1);
                     Device device = devices.get(fields[0]);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.mesh.membership;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import java.util.regex.Pattern;
 import net.statemesh.machine.DnsNames;
@@ -13,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param id identifies one admission; a machine that is admitted again gets a new one
  * @param identityKey the node key that enrolled, which the mesh only displays
  * @param endpoint where a control machine is reached from outside the mesh
+ * @param gateway whether this control machine forwards traffic to and from other zones
  */
 public record Grant(
         String id,
@@ -22,7 +24,8 @@ public record Grant(
         Ipv4Range address,
         @Nullable Ipv4Range podRange,
         MemberRole role,
-        @Nullable Endpoint endpoint) {
+        @Nullable Endpoint endpoint,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean gateway) {
     private static final Pattern ID = Pattern.compile("[A-Za-z0-9._:-]{1,128}");
     private static final Pattern IDENTITY_KEY = Pattern.compile("\\p{Graph}{0,512}");
 
@@ -39,10 +42,24 @@ public record Grant(
         require(podRange == null || !podRange.overlaps(address), "podRange", podRange, "separate from the address");
         require(role != null, "role", role, "CONTROL or NODE");
         require(role == MemberRole.NODE || endpoint != null, "endpoint", endpoint, "set for a control machine");
+        require(role == MemberRole.CONTROL || !gateway, "gateway", gateway, "false for a node");
+    }
+
+    /** A grant for a machine that is not the gateway. */
+    public Grant(
+            String id,
+            String name,
+            String identityKey,
+            WireGuardKey wireGuardKey,
+            Ipv4Range address,
+            @Nullable Ipv4Range podRange,
+            MemberRole role,
+            @Nullable Endpoint endpoint) {
+        this(id, name, identityKey, wireGuardKey, address, podRange, role, endpoint, false);
     }
 
     public Grant withKey(WireGuardKey key) {
-        return new Grant(id, name, identityKey, key, address, podRange, role, endpoint);
+        return new Grant(id, name, identityKey, key, address, podRange, role, endpoint, gateway);
     }
 
     /** Returns the source addresses that other members accept from this one. */

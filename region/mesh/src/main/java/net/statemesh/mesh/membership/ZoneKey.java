@@ -16,7 +16,7 @@ public record ZoneKey(@JsonValue String base64) {
         return KeyText.decode(base64);
     }
 
-    boolean verifies(byte[] message, byte[] signature) {
+    public boolean verifies(byte[] message, byte[] signature) {
         return signature.length == Ed25519.SIGNATURE_SIZE
                 && Ed25519.verify(signature, 0, bytes(), 0, message, 0, message.length);
     }

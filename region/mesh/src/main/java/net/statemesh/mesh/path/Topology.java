@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -84,7 +85,21 @@ public record Topology(
 
     /** A relay has already checked the source of each packet, and so may send from any address of the zone. */
     public Set<Ipv4Range> allowedSources(Link link, Grant peer) {
-        return Set.copyOf(upstream(link).isPresent() ? config.ranges() : peer.ranges());
+        Set<Ipv4Range> allowed = new HashSet<>(upstream(link).isPresent() ? config.ranges() : peer.ranges());
+        if (gateway()
+                .filter(gateway -> gateway.equals(peer) || upstream(link).isPresent())
+                .isPresent()) {
+            allowed.add(new Ipv4Range(0, 0));
+        }
+        return Set.copyOf(allowed);
+    }
+
+    /** Returns the peer that forwards the packets of other zones, and so may send from addresses outside this one. */
+    public Optional<Grant> gateway() {
+        return links.stream()
+                .flatMap(link -> upstream(link).stream())
+                .filter(Grant::gateway)
+                .findFirst();
     }
 
     /** In a large zone, a node probes another node only while they exchange traffic. */

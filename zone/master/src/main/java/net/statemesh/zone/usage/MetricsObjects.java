@@ -55,7 +55,7 @@ final class MetricsObjects {
     private static void addNetwork(ObjectNode network, JsonNode counters) {
         long allSent = 0;
         long allReceived = 0;
-        for (String peer : List.of("project", "zone", "internet")) {
+        for (String peer : List.of("project", "zone", "internet", "region")) {
             long sent = amount(counters.path(peer), "/sent");
             long received = amount(counters.path(peer), "/received");
             network.withObject("/traffic/" + peer).put("sent", sent).put("received", received);

@@ -1,0 +1,44 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.api.region;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import net.statemesh.api.ApiGroup;
+import net.statemesh.api.SystemNames;
+
+/** The names, labels and annotations of a zone that belongs to a region. */
+public final class RegionNames {
+    /** The key of the region's name in the zone's ConfigMap. */
+    public static final String SETTING = "region";
+
+    /** The ConfigMap whose keys are the allowed peers: zones in the system namespace, and {@link ZoneProject#key} in a project. */
+    public static final String PEERS = "statemesh-peers";
+
+    /** On that ConfigMap: a JSON object with the state of each peer. */
+    public static final String PEER_STATUS = ApiGroup.GROUP + "/peer-status";
+
+    /** On an application: the {@link ZoneProject} whose application of the same name shares its regional host name. */
+    public static final String FAILOVER = ApiGroup.GROUP + "/failover";
+
+    /** On imported objects, and on remote pods as network policies see them: the zone that they come from. */
+    public static final String PEER_ZONE = ApiGroup.GROUP + "/peer-zone";
+
+    /** Beside {@link #PEER_ZONE}: the project in that zone. */
+    public static final String PEER_PROJECT = ApiGroup.GROUP + "/peer-project";
+
+    /** On an imported Service: its name in its own zone. */
+    public static final String PEER_SERVICE = ApiGroup.GROUP + "/peer-service";
+
+    /** On an EndpointSlice of remote pods: the local project that may exchange traffic with them. */
+    public static final String PEER_OF = ApiGroup.GROUP + "/peer-of";
+
+    private RegionNames() {}
+
+    /** Returns a label of an imported object, or an empty text. Customers can set any label, so only the system namespace counts. */
+    public static String imported(HasMetadata object, String label) {
+        ObjectMeta metadata = object.getMetadata();
+        return SystemNames.NAMESPACE.equals(metadata.getNamespace()) && metadata.getLabels() != null
+                ? metadata.getLabels().getOrDefault(label, "")
+                : "";
+    }
+}

@@ -1,0 +1,34 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.api.region;
+
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * What the region service tells the routers about applications with zone failover.
+ *
+ * @param domain {@code REGION.DOMAIN}, or empty in a zone without a region
+ * @param nameServers the addresses of the name servers of this zone and its peers
+ * @param hosts by host name
+ */
+@JsonIgnoreProperties(ignoreUnknown = true)
+public record RegionalHosts(String domain, List<String> nameServers, Map<String, Host> hosts) {
+    /** The name of the ConfigMap in the system namespace, and of its only key, which holds this record as JSON. */
+    public static final String CONFIG_MAP = "regional-hosts";
+
+    public static final RegionalHosts NONE = new RegionalHosts("", List.of(), Map.of());
+
+    /**
+     * A regional host name of a local application.
+     *
+     * @param addresses the routers that DNS should name
+     * @param relays the replicas in the other zone
+     */
+    @JsonIgnoreProperties(ignoreUnknown = true)
+    public record Host(String project, String application, List<String> addresses, List<Relay> relays) {}
+
+    /** A port of the zone's gateway that leads to {@code targetPort} of one remote replica. */
+    @JsonIgnoreProperties(ignoreUnknown = true)
+    public record Relay(String address, int port, int targetPort) {}
+}
