@@ -149,6 +149,8 @@ final class Rollout {
             case Reason.IMAGE_PULL_FAILED,
                     Reason.UNSCHEDULABLE,
                     Reason.QUOTA_EXCEEDED,
+                    Reason.OUT_OF_FUNDS,
+                    Reason.SPEND_LIMIT_REACHED,
                     Reason.SECRET_MISSING,
                     Reason.HOST_TAKEN,
                     Reason.PRIORITY_NOT_ALLOWED,
@@ -164,6 +166,7 @@ final class Rollout {
             case Reason.PORT_NOT_LISTENING -> "it is running, but not listening on its declared port";
             case Reason.UNSCHEDULABLE -> "no node has enough capacity for it";
             case Reason.QUOTA_EXCEEDED -> "the project's quota does not allow it";
+            case Reason.OUT_OF_FUNDS, Reason.SPEND_LIMIT_REACHED -> "billing has paused its project";
             case Reason.SECRET_MISSING -> "a Secret that it references does not exist";
             case Reason.HOST_TAKEN -> "another application has its address";
             case Reason.PRIORITY_NOT_ALLOWED -> "its project is not allowed to use this priority";

@@ -2,6 +2,7 @@
 package net.statemesh.cli.apps;
 
 import net.statemesh.api.Reason;
+import net.statemesh.api.billing.BillingErrors;
 import net.statemesh.api.error.ErrorCode;
 import net.statemesh.api.error.ErrorKind;
 
@@ -41,6 +42,7 @@ public final class RolloutErrors {
             case Reason.PORT_NOT_LISTENING -> PORT_NOT_LISTENING;
             case Reason.UNSCHEDULABLE -> NO_CAPACITY;
             case Reason.QUOTA_EXCEEDED -> QUOTA_EXCEEDED;
+            case Reason.OUT_OF_FUNDS, Reason.SPEND_LIMIT_REACHED -> BillingErrors.PAUSED;
             case Reason.SECRET_MISSING -> SECRET_MISSING;
             case Reason.HOST_TAKEN -> HOST_TAKEN;
             case Reason.PRIORITY_NOT_ALLOWED -> PRIORITY_NOT_ALLOWED;

@@ -24,6 +24,8 @@ sealed interface RolloutVerdict {
             Reason.CRASH_LOOPING,
             Reason.UNSCHEDULABLE,
             Reason.QUOTA_EXCEEDED,
+            Reason.OUT_OF_FUNDS,
+            Reason.SPEND_LIMIT_REACHED,
             Reason.SECRET_MISSING,
             Reason.HOST_TAKEN,
             Reason.INVALID,
@@ -47,7 +49,13 @@ sealed interface RolloutVerdict {
     }
 
     /** Of these, those that are no fault of a release, so that the master does not go back to another one soon. */
-    Set<String> NOT_ITS_FAULT = Set.of(Reason.UNSCHEDULABLE, Reason.QUOTA_EXCEEDED, Reason.HOST_TAKEN, Reason.INVALID);
+    Set<String> NOT_ITS_FAULT = Set.of(
+            Reason.UNSCHEDULABLE,
+            Reason.QUOTA_EXCEEDED,
+            Reason.OUT_OF_FUNDS,
+            Reason.SPEND_LIMIT_REACHED,
+            Reason.HOST_TAKEN,
+            Reason.INVALID);
 
     /** It is as it was asked for. */
     record Reached(List<String> urls) implements RolloutVerdict {}

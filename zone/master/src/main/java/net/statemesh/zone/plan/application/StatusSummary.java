@@ -20,6 +20,7 @@ import net.statemesh.api.application.Phase;
 import net.statemesh.api.application.ReleaseFailure;
 import net.statemesh.api.application.ReplicaState;
 import net.statemesh.api.application.ReplicaStatus;
+import net.statemesh.api.billing.Pause;
 import net.statemesh.api.validation.Violation;
 import net.statemesh.zone.plan.Conditions;
 import org.jspecify.annotations.Nullable;
@@ -128,7 +129,11 @@ final class StatusSummary {
 
     private static boolean waitsForRoom(Trouble trouble) {
         return switch (trouble.reason()) {
-            case Reason.UNSCHEDULABLE, Reason.GANG_TIMED_OUT, Reason.QUOTA_EXCEEDED -> true;
+            case Reason.UNSCHEDULABLE,
+                    Reason.GANG_TIMED_OUT,
+                    Reason.QUOTA_EXCEEDED,
+                    Reason.OUT_OF_FUNDS,
+                    Reason.SPEND_LIMIT_REACHED -> true;
             default -> false;
         };
     }
@@ -174,6 +179,10 @@ final class StatusSummary {
     }
 
     private Optional<Trouble> creationTrouble() {
+        Optional<Pause> paused = Pause.inRefusal(seen.refusal());
+        if (paused.isPresent()) {
+            return paused.map(pause -> new Trouble(pause.reason(), pause.message(), true));
+        }
         if (!seen.refusal().isEmpty()) {
             boolean quota = seen.refusal().contains("exceeded quota");
             return Optional.of(new Trouble(

@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import net.statemesh.api.Reason;
 import net.statemesh.api.StatusConditions;
+import net.statemesh.api.billing.Pause;
 import net.statemesh.api.node.NodeLife;
 import net.statemesh.api.run.Run;
 import net.statemesh.api.run.RunPhase;
@@ -72,6 +73,10 @@ public final class RunPlanner {
         }
         if (wanted instanceof RunPod.Impossible(String why)) {
             return new RunPlan(Step.NOTHING, pending(Reason.INVALID, why));
+        }
+        Pause pause = Pause.inRefusal(refusal).orElse(null);
+        if (pause != null) {
+            return new RunPlan(Step.NOTHING, pending(pause.reason(), pause.message()));
         }
         if (!refusal.isEmpty()) {
             String reason = refusal.contains("exceeded quota") ? Reason.QUOTA_EXCEEDED : Reason.INVALID;

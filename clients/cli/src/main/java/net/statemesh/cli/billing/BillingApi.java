@@ -1,0 +1,136 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.cli.billing;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import net.statemesh.api.billing.BillingErrors;
+import net.statemesh.api.billing.BillingNames;
+import net.statemesh.api.error.ErrorCode;
+import net.statemesh.api.error.ErrorKind;
+import net.statemesh.api.error.StateMeshException;
+import net.statemesh.api.price.PriceList;
+import net.statemesh.cli.client.ApiClient;
+import net.statemesh.cli.client.ClientErrors;
+import net.statemesh.cli.client.ClientTls;
+import net.statemesh.cli.client.Kubeconfig;
+
+/** Calls the billing service with the credentials of the zone's API. Every failure is a {@link StateMeshException}. */
+public final class BillingApi implements AutoCloseable {
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(15);
+    private static final Duration RESPONSE_TIMEOUT = Duration.ofMinutes(2);
+    private static final int MAX_RESPONSE_BYTES = 128 << 20;
+
+    private final String url;
+    private final Kubeconfig who;
+    private final HttpClient http;
+
+    public BillingApi(String url, Kubeconfig who) {
+        this.url = url;
+        this.who = who;
+        this.http = HttpClient.newBuilder()
+                .version(HttpClient.Version.HTTP_1_1)
+                .connectTimeout(CONNECT_TIMEOUT)
+                .sslContext(ClientTls.context(who))
+                .build();
+    }
+
+    /** Returns empty if the zone is not billed. */
+    public static Optional<BillingApi> find(ApiClient api) {
+        try {
+            return api.findPath("/api/v1/namespaces/" + PriceList.NAMESPACE + "/configmaps/" + BillingNames.CONFIG_MAP)
+                    .map(found -> found.path("data").path(BillingNames.URL_KEY).asText())
+                    .filter(url -> url.startsWith("https://"))
+                    .map(url -> new BillingApi(url, api.who()));
+        } catch (StateMeshException e) {
+            // The permission to read the ConfigMap is installed with it.
+            if (e.code().equals(ClientErrors.FORBIDDEN)) {
+                return Optional.empty();
+            }
+            throw e;
+        }
+    }
+
+    public static BillingApi require(ApiClient api) {
+        return find(api)
+                .orElseThrow(() -> new StateMeshException(
+                        BillingErrors.NOT_ENABLED,
+                        "Billing is not enabled in this zone.",
+                        List.of(),
+                        List.of("in a local zone: statemesh up --billing", "otherwise ask the zone administrator")));
+    }
+
+    public JsonNode get(String path) {
+        return get(path, RESPONSE_TIMEOUT);
+    }
+
+    /** For optional information, which must not delay a command. */
+    public JsonNode get(String path, Duration timeout) {
+        return send(request(path).timeout(timeout).GET());
+    }
+
+    public JsonNode post(String path, JsonNode body) {
+        return send(request(path)
+                .timeout(RESPONSE_TIMEOUT)
+                .header("Content-Type", "application/json")
+                .POST(HttpRequest.BodyPublishers.ofString(body.toString())));
+    }
+
+    private HttpRequest.Builder request(String path) {
+        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(url + path));
+        return who.token() == null ? request : request.header("Authorization", "Bearer " + who.token());
+    }
+
+    private JsonNode send(HttpRequest.Builder request) {
+        try {
+            HttpResponse<byte[]> response =
+                    http.send(request.build(), BodyHandlers.limiting(BodyHandlers.ofByteArray(), MAX_RESPONSE_BYTES));
+            JsonNode body = JSON.readTree(response.body());
+            if (response.statusCode() >= 400) {
+                throw refusal(response.statusCode(), body);
+            }
+            return body;
+        } catch (IOException e) {
+            throw unavailable(e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw unavailable(e);
+        }
+    }
+
+    private static StateMeshException refusal(int status, JsonNode body) {
+        ErrorKind kind = switch (status) {
+            case 401, 403 -> ErrorKind.NOT_AUTHORISED;
+            default -> status < 500 ? ErrorKind.USER : ErrorKind.PLATFORM;
+        };
+        return new StateMeshException(
+                new ErrorCode(body.path("code").asText(BillingErrors.UNAVAILABLE.code()), kind),
+                body.path("message").asText("The billing service returned status " + status + "."),
+                body.path("evidence").valueStream().map(JsonNode::asText).toList(),
+                body.path("next").valueStream().map(JsonNode::asText).toList());
+    }
+
+    private StateMeshException unavailable(Exception cause) {
+        return new StateMeshException(
+                BillingErrors.UNAVAILABLE,
+                "The billing service at " + url + " does not respond. Workloads keep running.",
+                List.of(Objects.toString(cause.getMessage(), "the connection failed")),
+                List.of("try again later", "as the zone administrator: statemesh logs billing"),
+                cause);
+    }
+
+    @Override
+    public void close() {
+        http.shutdownNow();
+    }
+}

@@ -1,0 +1,85 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.postgres;
+
+import com.zaxxer.hikari.HikariDataSource;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import net.statemesh.api.error.StateMeshException;
+
+/** A pool of connections. It connects on demand, so it outlives restarts of the server. */
+public final class Database implements AutoCloseable {
+    private static final int MAX_CONNECTIONS = 8;
+    private static final int OLDEST_MAJOR_VERSION = 14;
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration RESPONSE_TIMEOUT = Duration.ofMinutes(10);
+
+    private final HikariDataSource pool = new HikariDataSource();
+
+    public Database(DatabaseUrl url) {
+        pool.setJdbcUrl(url.jdbc());
+        pool.setUsername(url.user());
+        pool.setPassword(url.password());
+        pool.setMaximumPoolSize(MAX_CONNECTIONS);
+        pool.setMinimumIdle(0);
+        pool.setIdleTimeout(IDLE_TIMEOUT.toMillis());
+        pool.setConnectionTimeout(CONNECT_TIMEOUT.toMillis());
+        pool.setInitializationFailTimeout(-1);
+        pool.setAutoCommit(false);
+        pool.setTransactionIsolation("TRANSACTION_READ_COMMITTED");
+        pool.addDataSourceProperty("socketTimeout", Long.toString(RESPONSE_TIMEOUT.toSeconds()));
+    }
+
+    /** Runs one transaction. After {@link PostgresErrors#FAILED}, it may or may not have been committed. */
+    public <T> T transaction(Function<Sql, T> work) {
+        // The pool rolls back a connection that is returned without a commit.
+        try (Connection connection = pool.getConnection()) {
+            T result = work.apply(new Sql(connection));
+            connection.commit();
+            return result;
+        } catch (SQLException e) {
+            throw PostgresErrors.failed(e);
+        }
+    }
+
+    public void write(Consumer<Sql> work) {
+        transaction(sql -> {
+            work.accept(sql);
+            return true;
+        });
+    }
+
+    /** Runs queries that all see the same snapshot. */
+    public <T> T read(Function<Sql, T> work) {
+        return transaction(sql -> {
+            sql.update("set transaction isolation level repeatable read, read only");
+            return work.apply(sql);
+        });
+    }
+
+    /** Throws if the server is too old, or may lose a committed transaction in a crash. */
+    public void requireDurable() {
+        List<String> faults = read(sql -> sql.list("""
+                select name || ' is ' || setting from pg_settings
+                where name in ('fsync', 'synchronous_commit') and setting = 'off'
+                   or name = 'server_version' and current_setting('server_version_num')::int / 10000 < ?
+                """, row -> row.getString(1), OLDEST_MAJOR_VERSION));
+        if (!faults.isEmpty()) {
+            throw new StateMeshException(
+                    PostgresErrors.UNSUITABLE,
+                    "The PostgreSQL server is not suitable: " + String.join(", ", faults) + ".",
+                    List.of("accepted: version " + OLDEST_MAJOR_VERSION
+                            + " or later, with fsync and synchronous_commit on"),
+                    List.of("change the server's settings"));
+        }
+    }
+
+    @Override
+    public void close() {
+        pool.close();
+    }
+}

@@ -1,0 +1,44 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.postgres;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.net.URL;
+import java.net.URLDecoder;
+import java.util.List;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import net.statemesh.api.error.StateMeshException;
+
+/** The address of a database, and the credentials for it. */
+public record DatabaseUrl(String jdbc, String user, String password) {
+    private static final Pattern URL =
+            Pattern.compile("postgres(?:ql)?://([^:@/\\s]+)(?::([^@\\s]*))?@([^@/\\s]+/[^/?\\s]+(?:\\?\\S*)?)");
+
+    /** Parses a connection URI as {@code psql} accepts it. The error omits the text, because it may hold a password. */
+    public static DatabaseUrl parse(String field, String text) {
+        Matcher parts = URL.matcher(text.replace("\uFEFF", "").strip());
+        if (!parts.matches()
+                || Pattern.compile("%(?!\\p{XDigit}{2})").matcher(text).find()) {
+            throw new StateMeshException(
+                    PostgresErrors.BAD_URL,
+                    field + " does not hold the URL of a PostgreSQL database.",
+                    List.of("accepted: postgresql://USER:PASSWORD@HOST:PORT/DATABASE?sslmode=verify-full"),
+                    List.of("correct the URL, and percent-encode special characters in the password"));
+        }
+        return new DatabaseUrl(
+                "jdbc:postgresql://" + parts.group(3),
+                decode(parts.group(1)),
+                decode(Objects.toString(parts.group(2), "")));
+    }
+
+    private static String decode(String text) {
+        return URLDecoder.decode(text.replace("+", "%2B"), UTF_8);
+    }
+
+    @Override
+    public String toString() {
+        return jdbc.replaceFirst("\\?.*", "");
+    }
+}
