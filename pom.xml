@@ -18,6 +18,7 @@
     <module>foundation/cron</module>
     <module>foundation/machine</module>
     <module>foundation/daemon</module>
+    <module>foundation/postgres</module>
     <module>zone/api</module>
     <module>foundation/identity</module>
     <module>zone/kube-embedded</module>
@@ -170,6 +171,11 @@
       <dependency>
         <groupId>net.statemesh</groupId>
         <artifactId>daemon</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>net.statemesh</groupId>
+        <artifactId>postgres</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

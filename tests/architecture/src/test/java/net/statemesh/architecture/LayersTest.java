@@ -31,6 +31,7 @@ class LayersTest {
             Map.entry("machine", List.of()),
             Map.entry("daemon", List.of()),
             Map.entry("cron", List.of()),
+            Map.entry("postgres", List.of("api.error", "machine")),
             Map.entry("vdf", List.of()),
             Map.entry("evm", List.of("vdf")),
             Map.entry("contracts", List.of("evm", "vdf")),

@@ -21,6 +21,16 @@ public final class Reason {
     public static final String MAKING_ROOM = "MakingRoom";
 
     public static final String QUOTA_EXCEEDED = "QuotaExceeded";
+    /** Billing has paused the project, because its funds do not cover two billing periods. */
+    public static final String OUT_OF_FUNDS = "OutOfFunds";
+    /** Billing has paused the project, because its monthly limit does not cover two more billing periods. */
+    public static final String SPEND_LIMIT_REACHED = "SpendLimitReached";
+    /** The project's funds or its spend limit last less than a week. */
+    public static final String FUNDS_LOW = "FundsLow";
+    /** The last warning before billing pauses a project. */
+    public static final String PAUSE_PENDING = "PausePending";
+    /** The project has enough funds again. */
+    public static final String FUNDED = "Funded";
     /** Its priority is above what its project may have. */
     public static final String PRIORITY_NOT_ALLOWED = "PriorityNotAllowed";
 
