@@ -42,14 +42,19 @@ public final class ChainClient {
 
     /** The result, which may be null's node; {@link ChainClientErrors#REFUSED} with the node's own words. */
     public JsonNode call(String method, Object... params) {
-        ObjectNode request =
-                JSON.createObjectNode().put("jsonrpc", "2.0").put("id", 1).put("method", method);
-        request.set("params", JSON.valueToTree(params));
-        JsonNode answer = post(request);
+        JsonNode answer = exchange(method, params);
         if (answer.hasNonNull("error")) {
             throw Refusals.of(answer.get("error"), method + " at " + url);
         }
         return answer.path("result");
+    }
+
+    /** The whole response, for callers that decode errors themselves. */
+    public JsonNode exchange(String method, Object... params) {
+        ObjectNode request =
+                JSON.createObjectNode().put("jsonrpc", "2.0").put("id", 1).put("method", method);
+        request.set("params", JSON.valueToTree(params));
+        return post(request);
     }
 
     /** Waits until a transaction is final; {@link ChainClientErrors#NOT_IN_TIME} after a minute. */

@@ -10,8 +10,10 @@ import com.esaulpaugh.headlong.abi.TupleType;
 import java.lang.reflect.Array;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -24,36 +26,55 @@ import net.statemesh.evm.type.Word;
  * The functions of a contract, as its compiled ABI declares them. The headlong library encodes and decodes; this class converts our types.
  * A struct or an array is a {@link List}. A value that does not fit its type is an {@link IllegalArgumentException}.
  */
-final class Abi {
+public final class Abi {
     private final Map<String, List<Function>> overloads;
 
-    Abi(SystemContract contract) {
+    public Abi(SystemContract contract) {
         overloads =
                 ABIJSON.parseNormalFunctions(contract.abi()).stream().collect(Collectors.groupingBy(Function::getName));
     }
 
     /** The input of a call. */
-    Bytes call(String name, Object... arguments) {
+    public Bytes call(String name, Object... arguments) {
         Function function = function(name, arguments.length);
         return Bytes.wrap(function.encodeCall(tuple(function.getInputs(), List.of(arguments)))
                 .array());
     }
 
     /** Calls a view; {@code contract} maps the input of a call to its output. */
-    AbiValues view(UnaryOperator<Bytes> contract, String name, Object... arguments) {
+    public AbiValues view(UnaryOperator<Bytes> contract, String name, Object... arguments) {
         return AbiValues.decode(
                 function(name, arguments.length).getOutputs(),
                 contract.apply(call(name, arguments)).shared());
     }
 
     /** Solidity's {@code keccak256(abi.encode(values))}, for types such as {@code (uint256,address)}. */
-    static Word digest(String types, Object... values) {
+    public static Word digest(String types, Object... values) {
+        return Keccak256.hash(encode(types, values));
+    }
+
+    /** Solidity's {@code abi.encode(values)}. */
+    public static byte[] encode(String types, Object... values) {
         TupleType<Tuple> type = TupleType.parse(types);
-        return Keccak256.hash(type.encode(tuple(type, List.of(values))).array());
+        return type.encode(tuple(type, List.of(values))).array();
+    }
+
+    /** The arguments in an input, if it is a well-formed call of this function. */
+    public Optional<AbiValues> arguments(String name, Bytes input) {
+        try {
+            return overloads.getOrDefault(name, List.of()).stream()
+                    .filter(function -> input.toString().startsWith("0x" + function.selectorHex()))
+                    .findFirst()
+                    .map(function -> AbiValues.decode(
+                            function.getInputs(),
+                            Arrays.copyOfRange(input.shared(), Function.SELECTOR_LEN, input.size())));
+        } catch (IllegalArgumentException _) {
+            return Optional.empty();
+        }
     }
 
     /** Solidity's {@code keccak256(bytes(text))}. */
-    static Word hash(String text) {
+    public static Word hash(String text) {
         return Keccak256.hash(text.getBytes(StandardCharsets.UTF_8));
     }
 

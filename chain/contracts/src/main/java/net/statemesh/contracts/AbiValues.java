@@ -16,7 +16,7 @@ import net.statemesh.evm.type.Bytes;
 import net.statemesh.evm.type.Word;
 
 /** A decoded value. The fields of a struct, and the results of a function, are found by their names in the Solidity source. */
-record AbiValues(ABIType<?> type, Object value) {
+public record AbiValues(ABIType<?> type, Object value) {
     /** @throws IllegalArgumentException if the bytes do not encode this type */
     static AbiValues decode(TupleType<?> type, byte[] encoded) {
         try {
@@ -27,11 +27,11 @@ record AbiValues(ABIType<?> type, Object value) {
     }
 
     /** The result of a function that has one. */
-    AbiValues only() {
+    public AbiValues only() {
         return at(0);
     }
 
-    AbiValues get(String name) {
+    public AbiValues get(String name) {
         TupleType<?> fields = type.asTupleType();
         for (int i = 0; i < fields.size(); i++) {
             if (name.equals(fields.getElementName(i))) {
@@ -41,16 +41,16 @@ record AbiValues(ABIType<?> type, Object value) {
         throw new IllegalArgumentException(type + " has no field " + name);
     }
 
-    AbiValues at(int index) {
+    public AbiValues at(int index) {
         return new AbiValues(type.asTupleType().get(index), ((Tuple) value).get(index));
     }
 
-    Stream<AbiValues> items() {
+    public Stream<AbiValues> items() {
         ABIType<?> item = ((ArrayType<?, ?, ?>) type).getElementType();
         return IntStream.range(0, Array.getLength(value)).mapToObj(i -> new AbiValues(item, Array.get(value, i)));
     }
 
-    Word asWord() {
+    public Word asWord() {
         return switch (value) {
             case byte[] bytes -> Word.ofBytes(bytes);
             case BigInteger number -> Word.of(number);
@@ -58,18 +58,18 @@ record AbiValues(ABIType<?> type, Object value) {
         };
     }
 
-    long asLong() {
+    public long asLong() {
         return ((Number) value).longValue();
     }
 
-    int asInt() {
+    public int asInt() {
         if (asLong() > Integer.MAX_VALUE) {
             throw new IllegalArgumentException(value + " is not below 2^31");
         }
         return (int) asLong();
     }
 
-    boolean asBoolean() {
+    public boolean asBoolean() {
         return (Boolean) value;
     }
 
@@ -77,19 +77,19 @@ record AbiValues(ABIType<?> type, Object value) {
         return (byte[]) value;
     }
 
-    Address asAddress() {
+    public Address asAddress() {
         return Address.of(Word.of(((com.esaulpaugh.headlong.abi.Address) value).value()));
     }
 
     /** The constants are in the contract's order. */
-    <E> E asEnum(E[] constants) {
+    public <E> E asEnum(E[] constants) {
         if (asInt() >= constants.length) {
             throw new IllegalArgumentException(value + " is not one of " + Arrays.toString(constants));
         }
         return constants[asInt()];
     }
 
-    String asText() {
+    public String asText() {
         if (value instanceof byte[] bytes) {
             return Bytes.wrap(bytes).toString();
         }

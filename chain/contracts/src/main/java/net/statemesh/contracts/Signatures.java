@@ -9,13 +9,13 @@ import net.statemesh.evm.type.Bytes;
 import net.statemesh.evm.type.Word;
 
 /** Signatures in the form that contracts check: r, s and v in 65 bytes. */
-final class Signatures {
+public final class Signatures {
     private static final int FIRST_RECOVERY_ID = 27;
     private static final byte[] MESSAGE_PREFIX = "\031Ethereum Signed Message:\n32".getBytes(StandardCharsets.US_ASCII);
 
     private Signatures() {}
 
-    static Bytes ofDigest(SigningKey key, Word digest) {
+    public static Bytes ofDigest(SigningKey key, Word digest) {
         SigningKey.Signature signature = key.sign(digest);
         return Bytes.wrap(ByteBuffer.allocate(2 * Word.BYTES + 1)
                 .put(signature.r().toBytes())

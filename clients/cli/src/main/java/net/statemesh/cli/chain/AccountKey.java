@@ -14,7 +14,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Mixin: {@code --key}. Keys are read from files only: arguments can be seen by all users of a machine. */
-final class AccountKey {
+public final class AccountKey {
     private static final String FILE = "account.key";
 
     @Option(
@@ -28,11 +28,11 @@ final class AccountKey {
     @Mixin
     final KeyPassword password = new KeyPassword();
 
-    SigningKey read(Session session) {
+    public SigningKey read(Session session) {
         return open(session, password::unlock);
     }
 
-    Address address(Session session) {
+    public Address address(Session session) {
         return open(session, password::address);
     }
 

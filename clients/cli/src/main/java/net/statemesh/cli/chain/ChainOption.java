@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** Mixin: {@code --rpc}. */
-final class ChainOption {
+public final class ChainOption {
     /** Foundry's tools read it as well. */
     private static final String VARIABLE = "ETH_RPC_URL";
 
@@ -27,7 +27,7 @@ final class ChainOption {
     @Nullable
     private String rpc;
 
-    ChainClient client(Session session) {
+    public ChainClient client(Session session) {
         return new ChainClient(url(session));
     }
 

@@ -11,18 +11,18 @@ import picocli.CommandLine.Mixin;
 
 /** A command whose result is printed either as text or as a document. */
 @Command(mixinStandardHelpOptions = true)
-abstract class ResultCommand implements Callable<Integer> {
-    final Session session;
+public abstract class ResultCommand implements Callable<Integer> {
+    protected final Session session;
 
     @Mixin
     private final OutputOption output = new OutputOption();
 
-    ResultCommand(Session session) {
+    protected ResultCommand(Session session) {
         this.session = session;
     }
 
     /** Returns the exit code of success. */
-    int report(JsonNode document, String text) {
+    protected int report(JsonNode document, String text) {
         session.console().result(output.format().isDocument() ? Documents.text(document, output.format()) : text);
         return 0;
     }

@@ -1,0 +1,21 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.payments.contract;
+
+import net.statemesh.evm.type.Address;
+import net.statemesh.evm.type.Word;
+import net.statemesh.payments.evm.Json;
+
+/**
+ * Identifies a zone's escrow.
+ *
+ * @param zone the hash of the owner's address and the zone's name
+ */
+public record Pot(long chainId, Address payments, Address token, Word zone) {
+    public static Pot parse(String json) {
+        return Json.parse("The description of the pot", json, Pot.class);
+    }
+
+    public String toJson() {
+        return Json.tree(this).toString();
+    }
+}

@@ -1,0 +1,64 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.payments.contract;
+
+import java.math.BigInteger;
+import net.statemesh.evm.crypto.SigningKey;
+import net.statemesh.evm.type.Address;
+import net.statemesh.evm.type.Word;
+import net.statemesh.payments.evm.Artifact;
+import net.statemesh.payments.evm.Call;
+import net.statemesh.payments.evm.Chain;
+import net.statemesh.payments.evm.Contract;
+import net.statemesh.payments.evm.Transactor;
+import net.statemesh.payments.evm.TypedData;
+
+/** An ERC-20 token. Amounts are in its own units. */
+public record Token(Contract contract) {
+    private static final Artifact STABLECOIN = Artifact.load(Token.class, "Stablecoin");
+    private static final String AUTHORIZATION =
+            "ReceiveWithAuthorization(address from,address to,uint256 value,uint256 validAfter,uint256 validBefore,bytes32 nonce)";
+    private static final int FIRST_RECOVERY_ID = 27;
+
+    /** An EIP-3009 signature. */
+    public record Authorization(int v, Word r, Word s) {}
+
+    public Token(Chain chain, Address address) {
+        this(new Contract(chain, address, STABLECOIN));
+    }
+
+    /** The deployment of a {@code Stablecoin}, whose installer receives the unbacked supply. */
+    public static Call creation(String name, String symbol, Address installer, long unbackedMicros) {
+        return STABLECOIN.creation("(string,string,address,uint256)", name, symbol, installer, unbackedMicros);
+    }
+
+    public BigInteger balance(Address wallet) {
+        return contract.view("balanceOf", wallet).asWord().toBigInteger();
+    }
+
+    /** Raises an allowance if it is too low. Tokens such as USDT require a reset to zero first. */
+    public void allow(Transactor owner, Address spender, BigInteger amount) {
+        BigInteger allowed =
+                contract.view("allowance", owner.address(), spender).asWord().toBigInteger();
+        if (allowed.compareTo(amount) < 0) {
+            if (allowed.signum() > 0) {
+                owner.send(contract.call("approve", spender, 0));
+            }
+            owner.send(contract.call("approve", spender, amount));
+        }
+    }
+
+    /** Lets a contract take an amount of a {@code Stablecoin} once. */
+    public Authorization authorize(SigningKey owner, Address receiver, long micros, long deadline, Word nonce) {
+        TypedData domain =
+                new TypedData(contract.view("name").asText(), contract.chain().id(), contract.address());
+        SigningKey.Signature signature = owner.sign(domain.digest(
+                AUTHORIZATION,
+                owner.address().toWord(),
+                receiver.toWord(),
+                Word.of(micros),
+                Word.ZERO,
+                Word.of(deadline),
+                nonce));
+        return new Authorization(FIRST_RECOVERY_ID + signature.yParity(), signature.r(), signature.s());
+    }
+}

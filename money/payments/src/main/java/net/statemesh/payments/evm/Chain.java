@@ -1,0 +1,110 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.payments.evm;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.math.BigInteger;
+import java.util.Optional;
+import java.util.function.Function;
+import net.statemesh.client.ChainClient;
+import net.statemesh.client.ChainClientErrors;
+import net.statemesh.evm.type.Address;
+import net.statemesh.evm.type.Bytes;
+import net.statemesh.evm.type.Word;
+import net.statemesh.payments.PaymentErrors;
+
+/**
+ * A chain as one node reports it.
+ *
+ * @param tag the block whose state is read
+ */
+public record Chain(Rpc rpc, String tag) {
+    private static final int MAX_MESSAGE_CHARACTERS = 300;
+
+    /** The parts of a block header that clients need. */
+    public record Block(long number, Word hash, long timeSeconds) {}
+
+    public Chain(Rpc rpc) {
+        this(rpc, "latest");
+    }
+
+    public static Chain at(String url) {
+        return new Chain(new ChainClient(url)::exchange);
+    }
+
+    public Chain atBlock(long number) {
+        return new Chain(rpc, Hex.quantity(number));
+    }
+
+    public Chain finalized() {
+        return new Chain(rpc, "finalized");
+    }
+
+    public long id() {
+        return number("eth_chainId").longValue();
+    }
+
+    /** Returns this chain if it has the given ID. */
+    public Chain require(long chainId) {
+        long actual = id();
+        if (actual != chainId) {
+            throw PaymentErrors.error(
+                    PaymentErrors.WRONG_CHAIN,
+                    "The node serves chain " + actual + ", but the contracts are on chain " + chainId + ".",
+                    "use the JSON-RPC URL of a node of chain " + chainId);
+        }
+        return this;
+    }
+
+    public Block block() {
+        JsonNode block = request("eth_getBlockByNumber", tag, false);
+        if (!block.hasNonNull("hash")) {
+            throw PaymentErrors.error(ChainClientErrors.NO_CHAIN, "The node does not have the block '" + tag + "'.");
+        }
+        return new Block(
+                ChainClient.number(block.path("number")).longValue(),
+                Word.ofHex(block.path("hash").asText()),
+                ChainClient.number(block.path("timestamp")).longValue());
+    }
+
+    public boolean hasCode(Address account) {
+        return !Bytes.ofHex(request("eth_getCode", account.toString(), tag).asText())
+                .isEmpty();
+    }
+
+    public BigInteger balanceWei(Address account) {
+        return number("eth_getBalance", account.toString(), tag);
+    }
+
+    /** Runs a call without a transaction, and throws {@link PaymentErrors#REVERTED} if it fails. */
+    public Bytes simulate(Address sender, Call call) {
+        return Bytes.ofHex(result(rpc.exchange("eth_call", call.from(sender), tag), call.errors())
+                .asText());
+    }
+
+    long estimateGas(Address sender, Call call) {
+        return ChainClient.number(result(rpc.exchange("eth_estimateGas", call.from(sender)), call.errors()))
+                .longValue();
+    }
+
+    public JsonNode request(String method, Object... params) {
+        return result(rpc.exchange(method, params), _ -> Optional.empty());
+    }
+
+    BigInteger number(String method, Object... params) {
+        return ChainClient.number(request(method, params));
+    }
+
+    private static JsonNode result(JsonNode response, Function<String, Optional<String>> errors) {
+        if (response.has("result") && !response.hasNonNull("error")) {
+            return response.path("result");
+        }
+        String message = response.path("error").path("message").asText("the response has no result");
+        Optional<String> decoded =
+                errors.apply(response.path("error").path("data").asText());
+        String reason = decoded.orElse(message).replaceAll("\\P{Print}", "?");
+        reason = reason.substring(0, Math.min(reason.length(), MAX_MESSAGE_CHARACTERS));
+        throw decoded.isPresent() || message.contains("revert")
+                ? PaymentErrors.error(PaymentErrors.REVERTED, "The contract rejects the call: " + reason + ".")
+                : PaymentErrors.error(ChainClientErrors.REFUSED, "The chain node rejects the request: " + reason + ".");
+    }
+}

@@ -1,0 +1,157 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.payments.evm;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.math.BigInteger;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
+import net.statemesh.api.error.StateMeshException;
+import net.statemesh.client.ChainClientErrors;
+import net.statemesh.daemon.Backoff;
+import net.statemesh.evm.crypto.Keccak256;
+import net.statemesh.evm.crypto.SigningKey;
+import net.statemesh.evm.transaction.TransactionDraft;
+import net.statemesh.evm.type.Address;
+import net.statemesh.evm.type.Bytes;
+import net.statemesh.evm.type.Word;
+import net.statemesh.payments.PaymentErrors;
+
+/** Sends the transactions of one account, one at a time. A call that would fail is rejected before it costs gas. */
+public final class Transactor {
+    /** The CREATE2 proxy that is in every StateMesh genesis and on most other chains. */
+    static final Address DEPLOYER = Address.ofHex("4e59b44847b379578588920ca78fbf26c0b4956c");
+
+    private static final Duration RECEIPT_TIMEOUT = Duration.ofMinutes(2);
+    private static final Backoff RECEIPT_POLLS = new Backoff(Duration.ofMillis(50), Duration.ofMillis(500));
+    /** The state can change between the estimate and the block. */
+    private static final long MARGIN_GAS = 80_000;
+
+    private final Chain chain;
+    private final SigningKey key;
+    private final String nonceTag;
+
+    private Transactor(Chain chain, SigningKey key, String nonceTag) {
+        this.chain = chain;
+        this.key = key;
+        this.nonceTag = nonceTag;
+    }
+
+    /** For a person's key: transactions queue behind those that are pending. */
+    public static Transactor shared(Chain chain, SigningKey key) {
+        return new Transactor(chain, key, "pending");
+    }
+
+    /** For a service's own key: a retry replaces a stuck transaction, so duplicates cannot pile up. */
+    public static Transactor exclusive(Chain chain, SigningKey key) {
+        return new Transactor(chain, key, "latest");
+    }
+
+    public Address address() {
+        return key.address();
+    }
+
+    public Chain chain() {
+        return chain;
+    }
+
+    /** Waits until the call has succeeded, and returns its receipt. */
+    public synchronized JsonNode send(Call call) {
+        long gas = chain.estimateGas(address(), call) + MARGIN_GAS;
+        BigInteger tip = chain.number("eth_maxPriorityFeePerGas");
+        BigInteger price = chain.number("eth_gasPrice").shiftLeft(1).max(tip);
+        BigInteger cost = price.multiply(BigInteger.valueOf(gas)).add(call.wei());
+        if (chain.balanceWei(address()).compareTo(cost) < 0) {
+            throw PaymentErrors.error(
+                    PaymentErrors.INSUFFICIENT,
+                    "The account " + address() + " cannot pay for gas on chain " + chain.id() + ".",
+                    "send it at least " + cost + " wei of that chain's coin");
+        }
+        long nonce = chain.number("eth_getTransactionCount", address().toString(), nonceTag)
+                .longValue();
+        Bytes signed = new TransactionDraft(
+                        chain.id(),
+                        nonce,
+                        Word.of(tip),
+                        Word.of(price),
+                        gas,
+                        call.to(),
+                        Word.of(call.wei()),
+                        call.input())
+                .sign(key);
+        String hash = Keccak256.hash(signed.shared()).toString();
+        JsonNode receipt = submit(signed, hash);
+        if (!receipt.path("status").asText().equals("0x1")) {
+            throw PaymentErrors.error(
+                    PaymentErrors.REVERTED,
+                    "The transaction " + hash + " failed, because the chain's state changed after it was checked.");
+        }
+        return receipt;
+    }
+
+    /** Deploys a contract unless it exists. Its address depends only on the code, the arguments and the salt. */
+    public Address deploy(Call creation, Word salt) {
+        Address address = addressOf(creation, salt);
+        if (!chain.hasCode(address)) {
+            checkDeployable(creation);
+            byte[] input = ByteBuffer.allocate(Word.BYTES + creation.input().size())
+                    .put(salt.toBytes())
+                    .put(creation.input().shared())
+                    .array();
+            send(new Call(Optional.of(DEPLOYER), Bytes.wrap(input), BigInteger.ZERO, creation.errors()));
+        }
+        return address;
+    }
+
+    /** Runs the constructor directly, because the proxy hides its errors. */
+    private void checkDeployable(Call creation) {
+        if (!chain.hasCode(DEPLOYER)) {
+            throw PaymentErrors.error(
+                    PaymentErrors.WRONG_CHAIN,
+                    "Chain " + chain.id() + " has no deterministic deployment proxy at " + DEPLOYER + ".",
+                    "deploy that proxy first");
+        }
+        chain.simulate(address(), creation);
+    }
+
+    /** The address that {@link #deploy} returns (EIP-1014). */
+    public static Address addressOf(Call creation, Word salt) {
+        return Address.of(Keccak256.hash(ByteBuffer.allocate(1 + Address.BYTES + 2 * Word.BYTES)
+                .put((byte) 0xff)
+                .put(DEPLOYER.toBytes())
+                .put(salt.toBytes())
+                .put(Keccak256.hash(creation.input().shared()).toBytes())
+                .array()));
+    }
+
+    private JsonNode submit(Bytes signed, String hash) {
+        boolean accepted = false;
+        List<String> evidence = List.of();
+        try {
+            chain.request("eth_sendRawTransaction", signed.toString());
+            accepted = true;
+            long deadline = System.nanoTime() + RECEIPT_TIMEOUT.toNanos();
+            for (int polls = 1;
+                    System.nanoTime() - deadline < 0 && !Thread.currentThread().isInterrupted();
+                    polls++) {
+                JsonNode receipt = chain.request("eth_getTransactionReceipt", hash);
+                if (!receipt.isNull()) {
+                    return receipt;
+                }
+                LockSupport.parkNanos(RECEIPT_POLLS.after(polls).toNanos());
+            }
+        } catch (StateMeshException e) {
+            if (!accepted && e.code().equals(ChainClientErrors.REFUSED)) {
+                throw e;
+            }
+            evidence = List.of(e.sentence());
+        }
+        throw new StateMeshException(
+                ChainClientErrors.NOT_IN_TIME,
+                "The transaction " + hash + " is not confirmed, but it may still succeed.",
+                evidence,
+                List.of("look the transaction up before you send it again"));
+    }
+}

@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.payments.settle;
+
+import net.statemesh.payments.contract.PaymentsContract;
+
+/** Copies a pot's finalized events into the ledger. */
+final class Follower {
+    private static final long MAX_BLOCKS = 10_000;
+
+    private final PaymentsContract payments;
+    private final SettlementLedger ledger;
+    private long span = MAX_BLOCKS;
+
+    Follower(PaymentsContract payments, SettlementLedger ledger) {
+        this.payments = payments;
+        this.ledger = ledger;
+    }
+
+    void catchUp() {
+        long head = payments.chain()
+                .require(payments.pot().chainId())
+                .finalized()
+                .block()
+                .number();
+        long followed = ledger.followedBlock();
+        long from = followed == 0 ? payments.state().openedBlock() : followed + 1;
+        while (from <= head && !Thread.currentThread().isInterrupted()) {
+            long to = Math.min(head, from + span - 1);
+            // The span stays halved if the node rejects the query as too large.
+            span = Math.max(1, (to - from + 1) / 2);
+            ledger.apply(payments.events(from, to), to);
+            span = MAX_BLOCKS;
+            from = to + 1;
+        }
+    }
+}
