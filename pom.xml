@@ -33,6 +33,7 @@
     <module>chain/lachesis</module>
     <module>chain/validator</module>
     <module>chain/tower</module>
+    <module>money/payments</module>
     <module>tests/chain-clients</module>
     <module>tests/lachesis-simulator</module>
     <module>tests/chain-simulator</module>
@@ -221,6 +222,11 @@
       <dependency>
         <groupId>net.statemesh</groupId>
         <artifactId>tower</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>net.statemesh</groupId>
+        <artifactId>payments</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -36,6 +36,7 @@ class LayersTest {
             Map.entry("evm", List.of("vdf")),
             Map.entry("contracts", List.of("evm", "vdf")),
             Map.entry("client", List.of("api.error", "contracts", "evm", "machine")),
+            Map.entry("payments", List.of("api.error", "client", "contracts", "daemon", "evm", "machine")),
             Map.entry("tower", List.of("api.error", "client", "contracts", "daemon", "evm", "machine", "vdf")),
             Map.entry("anvil", List.of("evm", "machine")),
             Map.entry("load", List.of()),
