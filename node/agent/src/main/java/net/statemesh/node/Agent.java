@@ -56,6 +56,7 @@ import net.statemesh.node.state.PodPaths;
 import net.statemesh.node.state.PrivateFiles;
 import net.statemesh.node.usage.AgentFigures;
 import net.statemesh.node.usage.CgroupLayout;
+import net.statemesh.node.usage.NodeUsage;
 import net.statemesh.node.usage.PodCgroups;
 import net.statemesh.node.usage.TrafficFigures;
 import net.statemesh.node.usage.UsageMeter;
@@ -79,6 +80,7 @@ public final class Agent implements AutoCloseable {
 
     private final Parts parts = new Parts();
     private int port;
+    private NodeUsage usage = new NodeUsage(List::of, Map::of);
     private volatile @Nullable NodeWalls walls;
 
     private Agent() {}
@@ -145,6 +147,7 @@ public final class Agent implements AutoCloseable {
                 events,
                 isolation::unprotectedProjects));
         this.walls = walls;
+        usage = new NodeUsage(pods::all, walls::traffic);
         isolation.start(walls.stand(), () -> {
             walls.refresh();
             pods.evictRefusedByNetwork();
@@ -277,6 +280,10 @@ public final class Agent implements AutoCloseable {
     /** Port of the kubelet API, also when the configuration left the choice to the system. */
     public int port() {
         return port;
+    }
+
+    public NodeUsage usage() {
+        return usage;
     }
 
     private static ContainerRuntime.RuntimeVersion awaitRuntime(

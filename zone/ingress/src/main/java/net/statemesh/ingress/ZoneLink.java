@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 /** All that a router has to do with the zone's API. */
 final class ZoneLink implements AutoCloseable {
     private final Parts parts = new Parts();
+    private final KubernetesClient client;
     private final KubernetesRoutes routes;
     private final SharedIndexInformer<Secret> secrets;
     private final IssuedCertificates issued;
@@ -32,7 +33,7 @@ final class ZoneLink implements AutoCloseable {
             Refusals refusals,
             RouterEnvironment environment) {
         this.issued = issued;
-        KubernetesClient client = parts.keep(
+        client = parts.keep(
                 new KubernetesClientBuilder().withConfig(access(kubeconfig)).build());
         String name = "router-" + Long.toHexString(environment.random().nextLong());
         parts.keep(new TrafficReporter(client, live.demands(), name));
@@ -51,6 +52,10 @@ final class ZoneLink implements AutoCloseable {
         // the client takes PKCS #8 keys for RSA unless told
         access.setClientKeyAlgo("EC");
         return access;
+    }
+
+    KubernetesClient client() {
+        return client;
     }
 
     KubernetesRoutes routes() {

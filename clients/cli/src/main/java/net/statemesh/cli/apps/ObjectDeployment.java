@@ -150,7 +150,7 @@ final class ObjectDeployment {
         imageVolumes.ofReplicas(view);
         console.done(view.name() + "  " + view.phaseOrPending().toLowerCase(Locale.ROOT) + "  " + view.ready()
                 + " replicas");
-        return new Deployment.Outcome(view, outcome.change(), outcome.manifest());
+        return new Deployment.Outcome(view, outcome.change(), outcome.manifest(), null, outcome.maxHourlyMicros());
     }
 
     private ApplicationView awaited(ApplicationView written, int toleratedRestarts) {

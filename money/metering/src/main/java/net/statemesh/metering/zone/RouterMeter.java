@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.Supplier;
+import net.statemesh.api.price.PriceListReader;
 import net.statemesh.daemon.Daemon;
 import net.statemesh.metering.evidence.Delivery;
 import net.statemesh.metering.evidence.Evidence;
@@ -41,7 +42,7 @@ public final class RouterMeter implements Daemon.Turn {
         long now = clock.instant().getEpochSecond();
         prices.read(now).ifPresent(list -> {
             delivered.get().forEach((pod, bytes) -> count(pod, bytes, now));
-            if (sealed.isEmpty() && PriceListReader.windowEnded(list, sealedAt, now)) {
+            if (sealed.isEmpty() && ZoneQueue.windowEnded(list, sealedAt, now)) {
                 sealed.addAll(ZoneQueue.batches(source, now, open.values()));
                 open.clear();
                 sealedAt = now;

@@ -15,6 +15,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import net.statemesh.api.application.Application;
 import net.statemesh.api.price.PriceList;
+import net.statemesh.api.price.PriceListReader;
 import net.statemesh.api.project.Project;
 import net.statemesh.api.volume.Volume;
 import net.statemesh.daemon.Daemon;
@@ -97,7 +98,7 @@ public final class ZoneObserver implements Daemon.Turn, AutoCloseable {
                     .flatMap(List::stream)
                     .filter(each -> projects.byName().containsKey(each.project()));
             recorder.sample(now, list.cap(), nodes.byName(), applications.byName(), billables);
-            if (PriceListReader.windowEnded(list, flushedAt, now)) {
+            if (ZoneQueue.windowEnded(list, flushedAt, now)) {
                 recorder.flush(new ZoneQueue(client)::add);
                 recorder.checkpoint().write(client);
                 flushedAt = now;

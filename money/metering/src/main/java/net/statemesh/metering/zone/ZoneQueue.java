@@ -41,6 +41,12 @@ public final class ZoneQueue {
         this.client = client;
     }
 
+    /** Whether a billing period or an evidence window has ended between two times. */
+    static boolean windowEnded(PriceList list, long before, long now) {
+        return before / list.periodSeconds() != now / list.periodSeconds()
+                || before / Evidence.WINDOW_SECONDS != now / Evidence.WINDOW_SECONDS;
+    }
+
     static List<Evidence> batches(String source, long sequence, Collection<? extends Interval> rows) {
         return rows.stream()
                 .gather(Gatherers.windowFixed(Evidence.MAX_ROWS))

@@ -33,8 +33,10 @@ import net.statemesh.launcher.role.Role;
 import net.statemesh.launcher.role.RoleLife;
 import net.statemesh.launcher.role.RoleOptions;
 import net.statemesh.launcher.supervisor.ComponentSpec;
+import net.statemesh.metering.node.NodeMeter;
 import net.statemesh.node.Agent;
 import net.statemesh.node.AgentConfig;
+import net.statemesh.tower.Operator;
 
 /** The agent of a node: runs the pods that are placed there, in the node's containerd. */
 public final class AgentProgram implements Program {
@@ -89,9 +91,12 @@ public final class AgentProgram implements Program {
         return Optional.of(Role.ofFile(AgentProgram::run));
     }
 
-    private static void run(RoleOptions options) throws InterruptedException {
+    private static void run(RoleOptions options) throws IOException, InterruptedException {
+        AgentConfig config = AgentConfig.read(options.file("--config"));
+        Path nodeKey = config.stateDirectory().resolveSibling("tower").resolve(Operator.NODE_KEY);
         try (RoleLife life = new RoleLife();
-                Agent _ = Agent.start(AgentConfig.read(options.file("--config")))) {
+                Agent agent = Agent.start(config);
+                NodeMeter _ = Meters.onNode(config.address(), config.stateDirectory(), nodeKey, agent.usage())) {
             life.untilSignalled();
         }
     }
@@ -177,11 +182,8 @@ public final class AgentProgram implements Program {
         private Map<String, String> labels() {
             Map<String, String> labels =
                     new HashMap<>(Map.of(Labels.OPERATOR, site.zone().operatorOf(node)));
-            if (site.chain().elections()) {
-                labels.put(
-                        Labels.NODE_KEY,
-                        TowerProgram.operator(site, node).nodeKey().toString());
-            }
+            labels.put(
+                    Labels.NODE_KEY, TowerProgram.operator(site, node).nodeKey().toString());
             return labels;
         }
 

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import net.statemesh.api.ZoneSettings;
 import net.statemesh.cli.client.ApiClient;
+import net.statemesh.daemon.Daemon;
 import net.statemesh.identity.Subject;
 import net.statemesh.identity.Usage;
 import net.statemesh.ingress.Limits;
@@ -113,7 +114,8 @@ public final class IngressProgram implements Program {
 
     private static void run(RoleOptions options) throws InterruptedException {
         try (RoleLife life = new RoleLife();
-                Router _ = Router.start(RouterConfig.read(options.file("--config")))) {
+                Router router = Router.start(RouterConfig.read(options.file("--config")));
+                Daemon _ = Meters.inRouter(router)) {
             life.untilSignalled();
         }
     }

@@ -50,6 +50,7 @@ import net.statemesh.launcher.supervisor.ComponentSpec;
 import net.statemesh.launcher.supervisor.Listening;
 import net.statemesh.launcher.up.Progress;
 import net.statemesh.machine.Ipv4Range;
+import net.statemesh.machine.Parts;
 import net.statemesh.node.network.ZoneRanges;
 import net.statemesh.node.pod.PodSupport;
 import net.statemesh.zone.Master;
@@ -141,6 +142,7 @@ public final class MasterProgram implements Program {
                                     .asOnlyScheduler()
                                     .following(new ChainNodeSets()));
                     Daemon _ = VolumesProgram.alarm(url, folder);
+                    Parts _ = Meters.inMaster(client, master);
                     RegistryClearing _ =
                             RegistryClearing.start(client, file.zone().registry(), folder.registryImages())) {
                 server.metrics().add(master.figures());

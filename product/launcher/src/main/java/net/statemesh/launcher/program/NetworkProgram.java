@@ -9,6 +9,7 @@ import net.statemesh.launcher.role.NetworkOptions;
 import net.statemesh.launcher.role.Role;
 import net.statemesh.launcher.role.RoleLife;
 import net.statemesh.launcher.role.RoleOptions;
+import net.statemesh.metering.node.NodeMeter;
 import net.statemesh.node.service.NetworkService;
 
 /** The pod network of a machine that runs an upstream kubelet. */
@@ -22,9 +23,9 @@ public final class NetworkProgram implements Program {
     public Optional<Role> role() {
         return Optional.of(new Role(
                 Set.of("--node", "--zone", "--range", "--address", "--pod-range", "--kubeconfig", "--state", "--cni"),
-                Set.of("--allow-egress", "--deny-egress", "--allow-smtp", "--connection-rate"),
+                Set.of("--allow-egress", "--deny-egress", "--allow-smtp", "--connection-rate", "--node-key"),
                 "--node NAME --zone NAME --range CIDR --address IP --pod-range CIDR --kubeconfig FILE --state DIR --cni DIR"
-                        + " [--allow-egress CIDR,...] [--deny-egress CIDR,...] [--allow-smtp true|false] [--connection-rate N]",
+                        + " [--allow-egress CIDR,...] [--deny-egress CIDR,...] [--allow-smtp true|false] [--connection-rate N] [--node-key FILE]",
                 NetworkProgram::run));
     }
 
@@ -35,7 +36,14 @@ public final class NetworkProgram implements Program {
 
     private static void run(RoleOptions options) throws IOException, InterruptedException {
         try (RoleLife life = new RoleLife();
-                NetworkService _ = start(options)) {
+                NetworkService service = start(options);
+                NodeMeter _ = options.text("--node-key") == null
+                        ? null
+                        : Meters.onNode(
+                                options.required("--address"),
+                                options.file("--state"),
+                                options.file("--node-key"),
+                                service.usage())) {
             life.untilSignalled();
         }
     }

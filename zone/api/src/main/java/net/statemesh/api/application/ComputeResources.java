@@ -5,6 +5,9 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.kubernetes.api.model.Quantity;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** CPU and memory of one container: what it is sure to get, and what it cannot exceed. */
@@ -33,5 +36,25 @@ public record ComputeResources(
     public static ComputeResources exactly(@Nullable Quantity cpu, @Nullable Quantity memory) {
         Amounts amounts = new Amounts(cpu, memory);
         return new ComputeResources(amounts, amounts);
+    }
+
+    /** Returns what a container reserves: its requests, or else its limits, or else a small default. */
+    public static Amounts effectiveRequests(@Nullable ComputeResources resources) {
+        List<Amounts> given = resources == null
+                ? List.of()
+                : Stream.of(resources.requests, resources.limits)
+                        .filter(Objects::nonNull)
+                        .toList();
+        return new Amounts(
+                given.stream()
+                        .map(Amounts::cpu)
+                        .filter(Objects::nonNull)
+                        .findFirst()
+                        .orElseGet(() -> new Quantity("20m")),
+                given.stream()
+                        .map(Amounts::memory)
+                        .filter(Objects::nonNull)
+                        .findFirst()
+                        .orElseGet(() -> new Quantity("32Mi")));
     }
 }

@@ -10,6 +10,10 @@ import java.util.function.ToLongFunction;
 import net.statemesh.api.Annotations;
 import net.statemesh.api.Quantities;
 import net.statemesh.api.Sidecars;
+import net.statemesh.api.application.ApplicationSpec;
+import net.statemesh.api.application.ComputeResources;
+import net.statemesh.api.application.ContainerSpec;
+import net.statemesh.api.application.Requirements;
 
 /** The resources that are billed by the second. */
 public record Reservation(long cpuMillis, long memoryMib, long gpus, long storageMib) {
@@ -45,6 +49,14 @@ public record Reservation(long cpuMillis, long memoryMib, long gpus, long storag
                 gpus.matches("[0-9]{1,4}") ? Long.parseLong(gpus) : 0);
     }
 
+    /** What {@link #of(Pod)} will return for each replica of an application. */
+    public static Reservation perReplica(ApplicationSpec spec) {
+        return ofReplica(
+                request(spec, requests -> Quantities.cpuMillis(requests.cpu())),
+                request(spec, requests -> Quantities.bytes(requests.memory())),
+                Optional.ofNullable(spec.requirements()).map(Requirements::gpus).orElse(0));
+    }
+
     /** The quantity that one second adds to a meter. */
     public long size(Meter meter) {
         return switch (meter) {
@@ -68,11 +80,22 @@ public record Reservation(long cpuMillis, long memoryMib, long gpus, long storag
                 storageMib + other.storageMib);
     }
 
+    private static long request(ApplicationSpec spec, ToLongFunction<ComputeResources.Amounts> amount) {
+        ToLongFunction<ContainerSpec> requested =
+                container -> amount.applyAsLong(ComputeResources.effectiveRequests(container.resources()));
+        return Math.max(
+                spec.containers().stream().mapToLong(requested).sum(),
+                spec.initContainers().stream().mapToLong(requested).max().orElse(0));
+    }
+
     private static long request(Pod pod, String resource, ToLongFunction<Quantity> amount) {
         Function<Container, Long> requested = container -> Optional.ofNullable(container.getResources())
                 .map(resources -> resources.getRequests().get(resource))
                 .map(amount::applyAsLong)
                 .orElse(0L);
-        return Sidecars.mostAtOneTime(pod.getSpec(), requested, 0L, Long::sum, Long::max);
+        return Optional.ofNullable(pod.getSpec().getResources())
+                .map(whole -> whole.getRequests().get(resource))
+                .map(amount::applyAsLong)
+                .orElseGet(() -> Sidecars.mostAtOneTime(pod.getSpec(), requested, 0L, Long::sum, Long::max));
     }
 }

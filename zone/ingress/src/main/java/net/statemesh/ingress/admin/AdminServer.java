@@ -47,7 +47,17 @@ public final class AdminServer implements AutoCloseable {
         this.figures = new RouterFigures(routes, this::isWatching);
         this.metrics = new Metrics(figures);
         this.pages = StatusPages.start(
-                address, Map.of("/livez", this::alive, "/readyz", this::ready, Metrics.PATH, this::metrics));
+                address,
+                Map.of(
+                        "/livez",
+                        this::alive,
+                        "/readyz",
+                        this::ready,
+                        Metrics.PATH,
+                        this::metrics,
+                        Metrics.PATH + "/applications",
+                        () -> new Page(
+                                200, Metrics.TYPE, loops.getFirst().usage().metrics())));
     }
 
     /**

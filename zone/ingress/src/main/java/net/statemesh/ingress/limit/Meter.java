@@ -4,7 +4,11 @@ package net.statemesh.ingress.limit;
 import java.time.InstantSource;
 
 /** What all event loops count in. */
-public record Meter(Buckets buckets, ClientRates clients, Refusals refusals) {
+public record Meter(Buckets buckets, ClientRates clients, Refusals refusals, ApplicationUsage usage) {
+    public Meter(Buckets buckets, ClientRates clients, Refusals refusals) {
+        this(buckets, clients, refusals, new ApplicationUsage());
+    }
+
     public static Meter of(InstantSource clock, long seed) {
         Buckets buckets = new Buckets(clock, seed);
         return new Meter(buckets, new ClientRates(buckets), new Refusals());

@@ -290,6 +290,7 @@ final class GrpcRelay {
             ReferenceCountUtil.release(waiting.poll());
         }
         String replica = pool == null ? "-" : pool.endpoint().replica();
+        loop.count(route, pool == null ? null : pool.endpoint(), status, sentBytes);
         leavePool();
         long micros = (System.nanoTime() - startNanos) / 1000;
         loop.metrics().response(status, micros, sentBytes);

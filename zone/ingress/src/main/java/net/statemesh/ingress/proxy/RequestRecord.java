@@ -96,6 +96,7 @@ final class RequestRecord {
     void end(ByteBuf head, RouterLoop loop) {
         long micros = (System.nanoTime() - startNanos) / 1000;
         loop.metrics().response(status, micros, responseBytes);
+        loop.count(path, endpoint, status, responseBytes);
         AccessLogBuffer log = loop.accessLog();
         if (!log.isOn()) {
             return;

@@ -20,6 +20,7 @@ import net.statemesh.api.route.AddressRange;
 import net.statemesh.ingress.Limits;
 import net.statemesh.ingress.http1.RequestHead;
 import net.statemesh.ingress.http1.ResponseHead;
+import net.statemesh.ingress.limit.ApplicationUsage;
 import net.statemesh.ingress.limit.Meter;
 import net.statemesh.ingress.route.Endpoint;
 import net.statemesh.ingress.route.PathRoute;
@@ -259,6 +260,17 @@ public final class RouterLoop {
 
     Meter meter() {
         return meter;
+    }
+
+    /** The counters that all loops share. */
+    public ApplicationUsage usage() {
+        return meter.usage();
+    }
+
+    void count(@Nullable PathRoute route, @Nullable Endpoint replica, int status, long sentBytes) {
+        if (route != null) {
+            meter.usage().count(route.owner(), replica == null ? null : replica.replica(), status, sentBytes);
+        }
     }
 
     Executor passwordWork() {

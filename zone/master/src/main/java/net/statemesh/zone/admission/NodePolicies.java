@@ -11,6 +11,7 @@ import net.statemesh.api.ApiGroup;
 import net.statemesh.api.ConditionTypes;
 import net.statemesh.api.Labels;
 import net.statemesh.api.node.NodeGrant;
+import net.statemesh.api.price.Prices;
 
 /** Holds each node to the grant that it received at enrollment. NodeRestriction already limits it to its own Node and pods. */
 final class NodePolicies {
@@ -46,12 +47,12 @@ final class NodePolicies {
                 .forbid(
                         "annotations",
                         """
-                        %s.filter(k, k.contains('%s/') && k != '%s'
+                        %s.filter(k, k.contains('%s/') && !(k in %s)
                           && !(k in %s && object.metadata.?annotations[?k].orValue('') != ''))
                         """.formatted(
                                         Cel.changedKeys("metadata.?annotations"),
                                         ApiGroup.GROUP,
-                                        Annotations.WALLS,
+                                        Cel.list(List.of(Annotations.WALLS, Prices.ANNOTATION)),
                                         Cel.list(DRAIN_ANNOTATIONS)),
                         "a node may not change its annotation ${found}; ask the zone's administrator")
                 .require(

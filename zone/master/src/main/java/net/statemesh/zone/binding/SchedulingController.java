@@ -3,7 +3,9 @@ package net.statemesh.zone.binding;
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -13,14 +15,19 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import net.statemesh.api.SystemNames;
 import net.statemesh.api.application.Application;
+import net.statemesh.api.price.PriceList;
+import net.statemesh.api.price.PriceListReader;
+import net.statemesh.api.price.Prices;
 import net.statemesh.api.project.Profile;
 import net.statemesh.api.project.Project;
+import net.statemesh.daemon.Daemon;
 import net.statemesh.zone.cache.ChangeHandler;
 import net.statemesh.zone.cache.ObjectKey;
 import net.statemesh.zone.cache.SettingsView;
 import net.statemesh.zone.cache.ZoneCache;
 import net.statemesh.zone.election.Seats;
 import net.statemesh.zone.event.EventRecorder;
+import net.statemesh.zone.plan.workload.Metadata;
 import net.statemesh.zone.scheduler.PodRequest;
 import net.statemesh.zone.scheduler.SchedulingCore;
 import net.statemesh.zone.scheduler.Step;
@@ -33,6 +40,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class SchedulingController implements AutoCloseable {
     private static final Duration GRACE = Duration.ofSeconds(5);
+    private static final Duration PRICE_INTERVAL = Duration.ofSeconds(2);
     private static final Logger LOG = LoggerFactory.getLogger(SchedulingController.class);
 
     /** What Kubernetes writes into a pod that names no scheduler. */
@@ -88,6 +96,25 @@ public final class SchedulingController implements AutoCloseable {
         });
         settings.onChange(update);
         var _ = settings.first().thenRun(update);
+    }
+
+    /** Polls the zone's price cap while any node has an offer, until the result is closed. */
+    public Daemon followPrices(KubernetesClient client) {
+        PriceListReader prices = new PriceListReader(client);
+        return Daemon.start("price-cap", Set.of(), () -> {
+            if (cache.nodes().getIndexer().list().stream()
+                    .anyMatch(node -> Metadata.annotations(node).containsKey(Prices.ANNOTATION))) {
+                Prices cap = prices.read(Instant.now().getEpochSecond())
+                        .map(PriceList::cap)
+                        .orElse(Prices.NONE);
+                locked(() -> {
+                    if (core.usePriceCap(cap)) {
+                        putAllNodes();
+                    }
+                });
+            }
+            return PRICE_INTERVAL;
+        });
     }
 
     private void run() {

@@ -19,6 +19,7 @@ import net.statemesh.api.node.NodeIsolation;
 import net.statemesh.api.node.NodeLife;
 import net.statemesh.api.node.NodeUse;
 import net.statemesh.api.node.Seat;
+import net.statemesh.api.price.Prices;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param pressures what the node is short of, for people: {@code memory}, {@code disk}, {@code process ids}
  * @param cordonedBy who cordoned it, for people; empty when nobody is known
  * @param soleProject the only project that the node serves because it does not enforce network policies; empty when there is no such limit
+ * @param discount how far the node's prices are below the zone's cap, from 0 to 1
  */
 public record NodeFacts(
         String name,
@@ -39,10 +41,27 @@ public record NodeFacts(
         Resources allocatable,
         Set<String> images,
         Seat seat,
-        String soleProject) {
+        String soleProject,
+        double discount) {
     /** Conditions of a node that ask for no more pods, and what they mean. */
     private static final Map<String, String> PRESSURES =
             Map.of("MemoryPressure", "memory", "DiskPressure", "disk", "PIDPressure", "process ids");
+
+    /** A node that charges the zone's cap. */
+    public NodeFacts(
+            String name,
+            Map<String, String> labels,
+            boolean ready,
+            Set<String> pressures,
+            boolean cordoned,
+            String cordonedBy,
+            List<Taint> taints,
+            Resources allocatable,
+            Set<String> images,
+            Seat seat,
+            String soleProject) {
+        this(name, labels, ready, pressures, cordoned, cordonedBy, taints, allocatable, images, seat, soleProject, 0);
+    }
 
     /** A node that may run the pods of several projects. */
     public NodeFacts(
@@ -83,10 +102,10 @@ public record NodeFacts(
     }
 
     static NodeFacts of(Node node, Seat seat) {
-        return of(node, seat, false);
+        return of(node, seat, false, Prices.NONE);
     }
 
-    static NodeFacts of(Node node, Seat seat, boolean allowUnisolated) {
+    static NodeFacts of(Node node, Seat seat, boolean allowUnisolated, Prices cap) {
         NodeStatus status = Objects.requireNonNullElseGet(node.getStatus(), NodeStatus::new);
         NodeSpec spec = Objects.requireNonNullElseGet(node.getSpec(), NodeSpec::new);
         NodeUse use = NodeUse.of(node);
@@ -102,7 +121,8 @@ public record NodeFacts(
                 allocatable(status, labels),
                 images(status),
                 seat,
-                !allowUnisolated && NodeIsolation.isMissing(node) ? NodeIsolation.soleProject(node) : "");
+                !allowUnisolated && NodeIsolation.isMissing(node) ? NodeIsolation.soleProject(node) : "",
+                Discount.of(Prices.offeredBy(orEmpty(node.getMetadata().getAnnotations())), cap));
     }
 
     /** The node's domain of this kind; null when the node does not say. */

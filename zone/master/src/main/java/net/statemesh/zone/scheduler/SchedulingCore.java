@@ -13,6 +13,7 @@ import java.util.function.Predicate;
 import net.statemesh.api.Reason;
 import net.statemesh.api.StatusConditions;
 import net.statemesh.api.node.Seat;
+import net.statemesh.api.price.Prices;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +25,14 @@ public final class SchedulingCore {
     private final SchedulingQueue queue = new SchedulingQueue();
     private final Map<String, Waiting> waiting = new HashMap<>();
     private final Gangs gangs = new Gangs();
+    private Prices priceCap = Prices.NONE;
+
+    /** Sets the cap with which the offers of nodes are compared when they are put, and returns whether it changed. */
+    public boolean usePriceCap(Prices cap) {
+        boolean changed = !cap.equals(priceCap);
+        priceCap = cap;
+        return changed;
+    }
 
     public void putNode(Node node, long nowMillis) {
         put(NodeFacts.of(node), nowMillis);
@@ -36,7 +45,7 @@ public final class SchedulingCore {
 
     /** The same with the zone setting that lets nodes without network policy enforcement serve all projects. */
     public void putNode(Node node, Seat seat, boolean allowUnisolated, long nowMillis) {
-        put(NodeFacts.of(node, seat, allowUnisolated), nowMillis);
+        put(NodeFacts.of(node, seat, allowUnisolated, priceCap), nowMillis);
     }
 
     void put(NodeFacts node, long nowMillis) {

@@ -28,6 +28,9 @@ record Score(String name, double weight, BiPredicate<PodRequest, NodeState> appl
             (pod, node) -> node.facts().seat().state() == Seat.State.ELECTED,
             (pod, node, around) ->
                     Math.min(1, Math.log1p((double) node.facts().seat().height()) / FULL_HEIGHT_LOG));
+    /** A discount closes up to this share of the gap to a perfect score. That is less than a second replica on the node costs. */
+    private static final double PRICE_WEIGHT = 0.25;
+
     private static final Score IMAGE_LOCALITY =
             new Score("ImageLocality", 1, Score::always, (pod, node, around) -> images(pod, node));
     /** Reads need no network where a copy is. */
@@ -75,7 +78,8 @@ record Score(String name, double weight, BiPredicate<PodRequest, NodeState> appl
                 weights += score.weight;
             }
         }
-        return total / weights;
+        double mean = total / weights;
+        return mean + (1 - mean) * PRICE_WEIGHT * node.facts().discount();
     }
 
     /** By name of the score; those that say nothing about this pod are left out. */
@@ -85,6 +89,9 @@ record Score(String name, double weight, BiPredicate<PodRequest, NodeState> appl
             if (score.applies.test(pod, node)) {
                 rates.put(score.name, score.rate.of(pod, node, around));
             }
+        }
+        if (node.facts().discount() > 0) {
+            rates.put("Price", node.facts().discount());
         }
         return rates;
     }

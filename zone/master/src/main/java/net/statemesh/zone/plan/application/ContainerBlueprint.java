@@ -10,7 +10,6 @@ import io.fabric8.kubernetes.api.model.EnvVarBuilder;
 import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.Probe;
 import io.fabric8.kubernetes.api.model.ProbeBuilder;
-import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import io.fabric8.kubernetes.api.model.ResourceRequirementsBuilder;
 import io.fabric8.kubernetes.api.model.VolumeMount;
@@ -18,7 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import net.statemesh.api.Quantities;
+import net.statemesh.api.application.ComputeResources;
 import net.statemesh.api.application.ComputeResources.Amounts;
 import net.statemesh.api.application.ContainerOverrides;
 import net.statemesh.api.application.ContainerSpec;
@@ -32,10 +31,6 @@ final class ContainerBlueprint {
     /** Of the runtime's defaults: raw packets could forge a neighbour's address, and nobody makes devices or audit records. */
     private static final List<String> UNNEEDED_CAPABILITIES = List.of("NET_RAW", "MKNOD", "AUDIT_WRITE");
 
-    /** Reserved for a container that asks for nothing, so that load can be counted at all. */
-    static final long DEFAULT_CPU_MILLIS = 20;
-    /** Reserved for a container that asks for nothing. */
-    static final long DEFAULT_MEMORY_BYTES = 32L << 20;
     /** How often a port behind an entrypoint is tried when the customer gave no readiness probe. */
     static final int DEFAULT_PROBE_PERIOD_SECONDS = 2;
 
@@ -116,13 +111,10 @@ final class ContainerBlueprint {
         Amounts limits = spec.resources() == null || spec.resources().limits() == null
                 ? none
                 : spec.resources().limits();
-        Amounts requests = spec.resources() == null || spec.resources().requests() == null
-                ? none
-                : spec.resources().requests();
+        Amounts requests = ComputeResources.effectiveRequests(spec.resources());
         ResourceRequirementsBuilder builder = new ResourceRequirementsBuilder()
-                .addToRequests("cpu", first(requests.cpu(), limits.cpu(), Quantities.ofCpuMillis(DEFAULT_CPU_MILLIS)))
-                .addToRequests(
-                        "memory", first(requests.memory(), limits.memory(), Quantities.ofBytes(DEFAULT_MEMORY_BYTES)));
+                .addToRequests("cpu", requests.cpu())
+                .addToRequests("memory", requests.memory());
         if (limits.cpu() != null) {
             builder.addToLimits("cpu", limits.cpu());
         }
@@ -130,10 +122,6 @@ final class ContainerBlueprint {
             builder.addToLimits("memory", limits.memory());
         }
         return builder.build();
-    }
-
-    private static Quantity first(@Nullable Quantity request, @Nullable Quantity limit, Quantity otherwise) {
-        return request != null ? request : limit != null ? limit : otherwise;
     }
 
     private static ContainerPort port(PortSpec spec) {

@@ -1,17 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
-package net.statemesh.metering.zone;
+package net.statemesh.api.price;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.Optional;
 import net.statemesh.api.error.StateMeshException;
-import net.statemesh.api.price.PriceList;
-import net.statemesh.metering.evidence.Evidence;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Polls the price list. A watch is not possible, because the permission to read it exists only in a metered zone. */
-final class PriceListReader {
+public final class PriceListReader {
     private static final Logger LOG = LoggerFactory.getLogger(PriceListReader.class);
     private static final int REFRESH_SECONDS = 5;
 
@@ -19,12 +17,12 @@ final class PriceListReader {
     private Optional<PriceList> latest = Optional.empty();
     private long readAt;
 
-    PriceListReader(KubernetesClient client) {
+    public PriceListReader(KubernetesClient client) {
         this.client = client;
     }
 
     /** Empty in a zone that is not metered. While the list is unreadable or malformed, the previous one applies. */
-    Optional<PriceList> read(long now) {
+    public Optional<PriceList> read(long now) {
         if (Math.abs(now - readAt) >= REFRESH_SECONDS) {
             readAt = now;
             try {
@@ -40,11 +38,5 @@ final class PriceListReader {
             }
         }
         return latest;
-    }
-
-    /** Whether a billing period or an evidence window has ended between two times. */
-    static boolean windowEnded(PriceList list, long before, long now) {
-        return before / list.periodSeconds() != now / list.periodSeconds()
-                || before / Evidence.WINDOW_SECONDS != now / Evidence.WINDOW_SECONDS;
     }
 }

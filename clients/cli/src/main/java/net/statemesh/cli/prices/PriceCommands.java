@@ -1,0 +1,61 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.cli.prices;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import net.statemesh.api.error.StateMeshException;
+import net.statemesh.api.price.PriceErrors;
+import net.statemesh.api.price.PriceList;
+import net.statemesh.api.price.Prices;
+import net.statemesh.cli.CommandEntry;
+import net.statemesh.cli.client.ApiClient;
+import net.statemesh.cli.client.ClientErrors;
+
+/** The {@code prices} group, and access to the zone's price list. */
+public final class PriceCommands {
+    static final String PATH = "/api/v1/namespaces/" + PriceList.NAMESPACE + "/configmaps/" + PriceList.NAME;
+
+    private PriceCommands() {}
+
+    public static CommandEntry group() {
+        return CommandEntry.group(
+                "prices",
+                "Show and set the prices of the zone and its nodes.",
+                CommandEntry.leaf("list", "Show the zone's price cap and the offers of nodes.", ListPrices::new),
+                CommandEntry.leaf("set", "Set the prices of a node, or the zone's cap.", SetPrices::new));
+    }
+
+    /** Empty in a zone without billing, where nobody has the permission to read the list. */
+    static Optional<PriceList> find(ApiClient api) {
+        try {
+            return api.findPath(PATH).map(found -> PriceList.of(strings(found.path("data"))));
+        } catch (StateMeshException e) {
+            if (e.code().equals(ClientErrors.FORBIDDEN)) {
+                return Optional.empty();
+            }
+            throw e;
+        }
+    }
+
+    static PriceList require(ApiClient api) {
+        return find(api)
+                .orElseThrow(() -> new StateMeshException(
+                        PriceErrors.NOT_BILLED,
+                        "This zone has no prices, because billing is not enabled.",
+                        List.of(),
+                        List.of("ask the zone administrator to enable billing")));
+    }
+
+    static Prices offerOf(JsonNode node) {
+        return Prices.offeredBy(strings(node.at("/metadata/annotations")));
+    }
+
+    private static Map<String, String> strings(JsonNode object) {
+        return object.propertyStream()
+                .collect(Collectors.toMap(
+                        Map.Entry::getKey, entry -> entry.getValue().asText()));
+    }
+}

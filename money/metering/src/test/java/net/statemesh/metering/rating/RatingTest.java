@@ -1,0 +1,89 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.metering.rating;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import net.statemesh.api.error.StateMeshException;
+import net.statemesh.api.price.Prices;
+import net.statemesh.api.price.Reservation;
+import net.statemesh.evm.crypto.SigningKey;
+import net.statemesh.metering.evidence.Allocation;
+import net.statemesh.metering.evidence.Claim;
+import net.statemesh.metering.evidence.Evidence;
+import net.statemesh.metering.evidence.Observation;
+import org.junit.jupiter.api.Test;
+
+class RatingTest {
+    private static final SigningKey KEY = SigningKey.ofText("1".repeat(64));
+    private static final Reservation SIZE = Reservation.ofReplica(100, 256L << 20, 0);
+    private static final Evidence OBSERVED = Evidence.of(
+            Evidence.MASTER,
+            1,
+            List.of(new Observation(
+                    new Allocation(
+                            "uid",
+                            "shop",
+                            "web",
+                            "web-a",
+                            "node-1",
+                            KEY.address().toString(),
+                            SIZE,
+                            Prices.DEFAULT),
+                    0,
+                    3600)));
+
+    @Test
+    void anHourCostsWhatWasEstimatedHoweverItIsSampled() {
+        List<Evidence> evidence = new ArrayList<>(List.of(OBSERVED));
+        for (int from = 0; from < 3600; from += 150) {
+            evidence.add(claim(KEY, from, from + 150));
+        }
+
+        List<ChargeLine> lines =
+                Audit.recompute(0, 3600, 250, Disclosure.forNode(KEY.address().toString(), evidence));
+
+        assertThat(lines)
+                .isEqualTo(Rating.rate(0, 3600, 250, evidence))
+                .extracting(ChargeLine::chargeMicros, ChargeLine::feeMicros)
+                .containsExactly(tuple(350L, 8L), tuple(125L, 3L));
+        assertThat(Prices.DEFAULT.hourlyMicros(SIZE)).isEqualTo(475);
+    }
+
+    @Test
+    void anotherNodeCannotClaimAPod() {
+        assertThat(Rating.rate(0, 3600, 0, List.of(OBSERVED, claim(SigningKey.ofText("2".repeat(64)), 0, 60))))
+                .isEmpty();
+    }
+
+    @Test
+    void otherProjectsLearnNothing() {
+        assertThat(Disclosure.forProjects(Set.of("other"), List.of(OBSERVED, claim(KEY, 0, 60))))
+                .isEmpty();
+    }
+
+    @Test
+    void alteredUnsignedAndOversizedRecordsAreRejected() {
+        Evidence real = claim(KEY, 0, 60);
+        for (Evidence bad : List.of(
+                new Evidence(real.source(), 0, 0, 90, claim(KEY, 0, 90).payload(), real.signature()),
+                new Evidence(real.source(), 0, 0, 60, real.payload(), ""),
+                new Evidence(real.source(), 0, 0, 60, real.payload(), "0".repeat(130)),
+                claim(KEY, 0, 3600),
+                claim(KEY, 60, 0),
+                claim(KEY, Long.MIN_VALUE, 1),
+                Evidence.signed(KEY, 0, List.of(new Claim("x".repeat(1 << 20), 0, 1, 0, 0, 0))))) {
+            assertThatThrownBy(() -> Audit.recompute(0, 3600, 0, List.of(OBSERVED, bad)))
+                    .isInstanceOf(StateMeshException.class)
+                    .hasMessageContaining("is not valid");
+        }
+    }
+
+    private static Evidence claim(SigningKey key, long from, long to) {
+        return Evidence.signed(key, from, List.of(new Claim("uid", from, to, 0, 0, 0)));
+    }
+}

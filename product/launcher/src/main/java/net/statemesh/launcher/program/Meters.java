@@ -1,0 +1,74 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.launcher.program;
+
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import net.statemesh.client.KeyFile;
+import net.statemesh.daemon.Daemon;
+import net.statemesh.datapath.kernel.Traffic;
+import net.statemesh.ingress.Router;
+import net.statemesh.machine.Parts;
+import net.statemesh.metering.node.NodeMeter;
+import net.statemesh.metering.node.SentBytes;
+import net.statemesh.metering.zone.Billable;
+import net.statemesh.metering.zone.RouterMeter;
+import net.statemesh.metering.zone.ZoneObserver;
+import net.statemesh.node.usage.NodeUsage;
+import net.statemesh.zone.Master;
+import org.jspecify.annotations.Nullable;
+
+/** Starts metering inside the processes of nodes, masters and routers. Each meter is idle in a zone without billing. */
+final class Meters {
+    private static final Set<Class<? extends Exception>> API_FAILURES = Set.of(KubernetesClientException.class);
+
+    private Meters() {}
+
+    static NodeMeter onNode(String address, Path state, Path nodeKey, NodeUsage usage) throws IOException {
+        return new NodeMeter(
+                new InetSocketAddress(address, NodeMeter.PORT),
+                state.resolve("usage"),
+                () -> KeyFile.read(nodeKey),
+                () -> running(usage),
+                InstantSource.system());
+    }
+
+    static Parts inMaster(KubernetesClient client, Master master) {
+        Parts parts = new Parts();
+        parts.keep(Daemon.start(
+                "zone-observer",
+                API_FAILURES,
+                parts.keep(new ZoneObserver(client, master::leads, InstantSource.system()))));
+        return parts;
+    }
+
+    static Daemon inRouter(Router router) {
+        return Daemon.start(
+                "router-meter",
+                API_FAILURES,
+                new RouterMeter(router.api(), router::takeDeliveredBytes, InstantSource.system()));
+    }
+
+    private static Map<String, SentBytes> running(NodeUsage usage) {
+        Map<String, Traffic> traffic = usage.traffic().get();
+        return usage.pods().get().stream()
+                .filter(Billable::isRunning)
+                .map(pod -> pod.getMetadata().getUid())
+                .collect(Collectors.toMap(uid -> uid, uid -> sent(traffic.get(uid))));
+    }
+
+    private static SentBytes sent(@Nullable Traffic traffic) {
+        return traffic == null
+                ? SentBytes.NONE
+                : new SentBytes(
+                        traffic.zone().sent(),
+                        traffic.region().sent(),
+                        traffic.internet().sent());
+    }
+}
