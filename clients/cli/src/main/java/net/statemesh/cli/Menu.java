@@ -46,6 +46,7 @@ import net.statemesh.cli.nodes.ListNodes;
 import net.statemesh.cli.nodes.NodeHistory;
 import net.statemesh.cli.nodes.NodeInfo;
 import net.statemesh.cli.nodes.Uncordon;
+import net.statemesh.cli.prices.PriceCommands;
 import net.statemesh.cli.projects.CreateProject;
 import net.statemesh.cli.projects.DeleteProject;
 import net.statemesh.cli.projects.ListProjects;
@@ -137,6 +138,7 @@ final class Menu {
                 RUNS,
                 VolumeCommands.group(),
                 DomainCommands.group(),
+                PriceCommands.group(),
                 PROJECTS,
                 TOKENS,
                 UserCommands.group(),

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.ingress;
 
+import io.fabric8.kubernetes.client.KubernetesClient;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
@@ -79,6 +80,7 @@ public final class Router implements AutoCloseable {
     private int tick;
     private volatile boolean listening;
     private @Nullable AdminServer admin;
+    private @Nullable KubernetesClient api;
 
     private Router(RouterConfig config, RouterEnvironment environment) {
         this.environment = environment;
@@ -189,6 +191,7 @@ public final class Router implements AutoCloseable {
         admin = AdminServer.start(
                 ListenAddress.parse(adminListen), routes, watch, List.copyOf(loops.values()), () -> listening);
         if (zone != null) {
+            api = zone.client();
             learn(zone);
         }
         ConnectionLimits limits = ConnectionLimits.of(config.limits());
@@ -291,6 +294,7 @@ public final class Router implements AutoCloseable {
      */
     void sweep() {
         int now = ++tick;
+        meter.usage().sweep(now);
         loops.values().forEach(loop -> loop.eventLoop().execute(() -> loop.sweep(now)));
         udpPorts.follow();
         if (store.isStale() && slowWork.getQueue().isEmpty()) {
@@ -316,6 +320,16 @@ public final class Router implements AutoCloseable {
 
     Refusals refusals() {
         return meter.refusals();
+    }
+
+    /** The router's API client, which other parts of its process may share. */
+    public KubernetesClient api() {
+        return java.util.Objects.requireNonNull(api, "started");
+    }
+
+    /** Returns the bytes that replicas have sent to clients since the previous call, by {@code PROJECT/POD}. */
+    public Map<String, Long> takeDeliveredBytes() {
+        return meter.usage().takeBytes();
     }
 
     public List<InetSocketAddress> http3Addresses() {

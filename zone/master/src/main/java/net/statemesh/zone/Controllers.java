@@ -160,9 +160,10 @@ final class Controllers implements AutoCloseable {
             }
             return AUTHORITY_LOOKS;
         }));
-        parts.keep(new SchedulingController(
-                        cache, new Bindings(guarded, events, clock), seats, config.onlyScheduler() || runsWorkloads))
-                .follow(view.settings());
+        SchedulingController scheduler = parts.keep(new SchedulingController(
+                cache, new Bindings(guarded, events, clock), seats, config.onlyScheduler() || runsWorkloads));
+        scheduler.follow(view.settings());
+        parts.keep(scheduler.followPrices(guarded));
         if (runsWorkloads) {
             seats.listen(workloads::nodesChanged);
             parts.keep(new WorkloadController(guarded, view.workloads(), workloads, news, replacements, events, clock));

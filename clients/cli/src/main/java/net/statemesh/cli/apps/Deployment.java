@@ -25,6 +25,7 @@ import net.statemesh.cli.client.ApiPaths;
 import net.statemesh.cli.client.ClientErrors;
 import net.statemesh.cli.manifest.Schema;
 import net.statemesh.cli.output.Console;
+import net.statemesh.cli.prices.CostEstimate;
 import net.statemesh.cli.url.FirstAnswer;
 import net.statemesh.cli.volumes.ProjectVolumes;
 import net.statemesh.images.StaticSite;
@@ -54,19 +55,21 @@ final class Deployment {
      * What came of one application.
      *
      * @param build how its image was made of sources; null where it was not
+     * @param maxHourlyMicros null in a zone without billing
      */
     record Outcome(
             ApplicationView view,
             Plan.Kind change,
             ObjectNode manifest,
-            @Nullable ObjectNode build) {
-        Outcome(ApplicationView view, Plan.Kind change, ObjectNode manifest) {
-            this(view, change, manifest, null);
-        }
+            @Nullable ObjectNode build,
+            @Nullable Long maxHourlyMicros) {
 
         ObjectNode document() {
             ObjectNode document = view.document();
             document.put("change", change.name().toLowerCase(Locale.ROOT));
+            if (maxHourlyMicros != null) {
+                document.put("maxHourlyMicros", maxHourlyMicros);
+            }
             return build == null ? document : document.set("build", build);
         }
     }
@@ -117,7 +120,8 @@ final class Deployment {
                         outcome.view(),
                         outcome.change(),
                         outcome.manifest(),
-                        built.map(SourceBuild.Result::plan).orElse(null));
+                        built.map(SourceBuild.Result::plan).orElse(null),
+                        outcome.maxHourlyMicros());
             } catch (StateMeshException e) {
                 if (before.isEmpty()
                         || attempt == MAX_ATTEMPTS
@@ -224,6 +228,7 @@ final class Deployment {
     }
 
     private List<Outcome> roll(List<Ready> all) {
+        CostEstimate cost = new CostEstimate(applications.api());
         List<JsonNode> written = new ArrayList<>();
         for (Ready ready : all) {
             written.add(write(ready, mode.dryRun()));
@@ -232,13 +237,14 @@ final class Deployment {
             console.progress(ready.name() + "  project " + applications.project() + "  "
                     + (mode.dryRun() ? "would be " : "") + plan.kind().name().toLowerCase(Locale.ROOT));
             plan.changes().forEach(line -> console.progress("    " + line));
+            cost.line(resultingSpec(ready, written.getLast())).ifPresent(line -> console.progress("    " + line));
             ready.before()
                     .ifPresent(
                             before -> warnOfLostGuards(before, ready.whole() ? ready.manifest() : written.getLast()));
         }
         List<Outcome> outcomes = new ArrayList<>();
         for (int i = 0; i < all.size(); i++) {
-            outcomes.add(outcome(all.get(i), written.get(i)));
+            outcomes.add(outcome(all.get(i), written.get(i), cost));
         }
         return outcomes;
     }
@@ -278,7 +284,11 @@ final class Deployment {
         return Statuses.tree(Statuses.spec(object));
     }
 
-    private Outcome outcome(Ready ready, JsonNode written) {
+    private static ApplicationSpec resultingSpec(Ready ready, JsonNode written) {
+        return Statuses.spec(ready.whole() ? ready.manifest() : written);
+    }
+
+    private Outcome outcome(Ready ready, JsonNode written, CostEstimate cost) {
         ready.manifest().withObject("/metadata").remove("resourceVersion"); // of this attempt only
         Authorship.unsign(ready.manifest());
         ApplicationView view = ApplicationView.of(written);
@@ -293,7 +303,12 @@ final class Deployment {
             console.done(
                     view.phaseOrPending().toLowerCase(Locale.ROOT) + "  " + view.ready() + " replicas  " + seconds);
         }
-        return new Outcome(view, plan(ready, written).kind(), ready.manifest());
+        return new Outcome(
+                view,
+                plan(ready, written).kind(),
+                ready.manifest(),
+                null,
+                cost.hourlyMicros(resultingSpec(ready, written)));
     }
 
     private Optional<JsonNode> existing(String name) {

@@ -36,6 +36,7 @@ import net.statemesh.node.host.NodeAddresses;
 import net.statemesh.node.kube.NodeApi;
 import net.statemesh.node.network.CniConfig;
 import net.statemesh.node.network.PodLinks;
+import net.statemesh.node.usage.NodeUsage;
 import net.statemesh.node.usage.TrafficFigures;
 import net.statemesh.node.wall.PinFolder;
 import net.statemesh.node.wall.PodDatapath;
@@ -136,6 +137,10 @@ public final class NetworkService implements AutoCloseable {
         return new Sandboxes(
                 stateDirectory.resolve("sandboxes.json"),
                 name -> LinkNames.index(name).isPresent());
+    }
+
+    public NodeUsage usage() {
+        return new NodeUsage(pods::all, datapath::traffic);
     }
 
     private void guardHost() throws IOException {

@@ -85,6 +85,8 @@ record NodeComponents(NodeFolder folder, NodeFolder.State state, NodeSettings se
                 folder.kubeconfig(),
                 "--state",
                 Places.NETWORK,
+                "--node-key",
+                TowerKeys.NODE,
                 "--cni",
                 Places.CNI));
         settings.network().forEach((option, value) -> options.addAll(List.of(option, value)));

@@ -81,6 +81,7 @@ final class ControlMasterProgram implements Program {
             }
             // The JDK reads its HTTP server's limits once, so the token service must have set them by now.
             ControlMetrics.start(parts, machine, NAME, client, master);
+            parts.keep(Meters.inMaster(client, master));
             Metrics metrics = parts.keep(new Metrics(master.figures()));
             parts.keep(StatusPages.start(
                     new InetSocketAddress(InetAddress.getLoopbackAddress(), STATUS_PORT),
