@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli;
 
+import java.nio.file.Path;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.client.ApiPaths;
 import net.statemesh.cli.output.Console;
 import net.statemesh.cli.url.FirstAnswer;
+import org.jspecify.annotations.Nullable;
 
 /** What one run of a command has at hand. */
 public final class Session {
@@ -22,6 +24,24 @@ public final class Session {
 
     public GlobalOptions options() {
         return options;
+    }
+
+    /** Returns a session that uses the credentials in another folder, as {@code --data} does. */
+    public Session in(Path folder) {
+        return with(folder, options.quiet);
+    }
+
+    /** Returns a session that prints no progress. */
+    public Session quiet() {
+        return with(options.data, true);
+    }
+
+    private Session with(@Nullable Path data, boolean quiet) {
+        GlobalOptions changed = new GlobalOptions();
+        changed.data = data;
+        changed.quiet = quiet;
+        changed.debug = options.debug;
+        return new Session(environment, changed);
     }
 
     /** Results on standard output, progress on standard error. */

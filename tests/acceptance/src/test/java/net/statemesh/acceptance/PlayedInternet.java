@@ -78,6 +78,10 @@ final class PlayedInternet implements AutoCloseable {
               local-zone: "." static
               local-zone: "local-1.mesh.test." transparent
               local-zone: "shop.test." transparent
+              local-zone: "local.mesh.test." transparent
+            stub-zone:
+              name: "local.mesh.test."
+              stub-addr: 127.0.0.1@%d
             stub-zone:
               name: "local-1.mesh.test."
               stub-addr: 127.0.0.1@%d
@@ -85,7 +89,7 @@ final class PlayedInternet implements AutoCloseable {
               name: "shop.test."
               zonefile: "%s"
               for-downstream: no
-            """.formatted(resolverPort, dnsPort, file("customer.zone")));
+            """.formatted(resolverPort, dnsPort, dnsPort, file("customer.zone")));
         resolvers.add(Companion.process(folder.resolve("unbound.log"), "unbound", "-d", "-c", file("unbound.conf")));
         ZoneSubject.await().until(() -> resolve(CUSTOMER, "SOA").contains("owner"));
     }

@@ -66,6 +66,9 @@ public final class Deploy implements Callable<Integer> {
     private final FileFlags fileFlags = new FileFlags();
 
     @Mixin
+    private final RegionFlags place = new RegionFlags();
+
+    @Mixin
     private final ProjectOption project = new ProjectOption();
 
     @Mixin
@@ -162,19 +165,21 @@ public final class Deploy implements Callable<Integer> {
         sources.ifPresent(found ->
                 source.build = new SourceBuild(found, build, flags.site.options(), session.environment(), forPeople));
         Deployment.Mode mode = new Deployment.Mode(onlyNew, dryRun, wait.wanted(), wait.timeout());
-        try (ApiClient api = session.api()) {
-            Applications applications = new Applications(api, project.name(session));
-            if (manifests.isEmpty()) {
-                Deployment deployment = new Deployment(applications, session.console(), session.firstAnswer(), mode);
-                new DeployReport(session.console(), output.format(), dryRun).print(one(deployment));
-            } else if (flags.isEmpty()) {
-                new FileDeployment(session, applications, mode, output.format(), fileFlags)
+        DeployReport report = new DeployReport(session.console(), output.format(), dryRun);
+        if (place.check(!manifests.isEmpty())) {
+            place.deploy(session, project.name(session), name(), flags, report, zone -> one(zone, mode));
+        } else if (manifests.isEmpty()) {
+            report.print(List.of(one(place.zone.apply(session), mode)));
+        } else if (flags.isEmpty()) {
+            Session zone = place.zone.apply(session);
+            try (ApiClient api = zone.api()) {
+                new FileDeployment(zone, new Applications(api, project.name(session)), mode, output.format(), fileFlags)
                         .run(manifests, given.value());
-            } else {
-                throw usage(
-                        "-f describes the whole application, so it cannot be combined with flags that change it.",
-                        "change the manifest");
             }
+        } else {
+            throw usage(
+                    "-f describes the whole application, so it cannot be combined with flags that change it.",
+                    "change the manifest");
         }
         return 0;
     }
@@ -202,7 +207,15 @@ public final class Deploy implements Callable<Integer> {
         return name.equals(".") || name.equals("..") || name.contains("/");
     }
 
-    private List<Deployment.Outcome> one(Deployment deployment) {
+    private Deployment.Outcome one(Session zone, Deployment.Mode mode) {
+        try (ApiClient api = zone.api()) {
+            Applications applications = new Applications(api, project.name(session));
+            return new Deployment(applications, session.console(), zone.firstAnswer(), mode)
+                    .fromFlags(name(), source, flags);
+        }
+    }
+
+    private String name() {
         String name = given.value();
         if (source.build != null && (name == null || namesFolder(name))) {
             name = source.build.sources().name();
@@ -210,7 +223,7 @@ public final class Deploy implements Callable<Integer> {
         if (name == null) {
             throw usage("NAME is missing.", "statemesh deploy . for this folder, or statemesh deploy NAME --image REF");
         }
-        return List.of(deployment.fromFlags(name, source, flags));
+        return name;
     }
 
     private static StateMeshException usage(String sentence, String next) {

@@ -25,7 +25,7 @@ final class DeployHelp {
             new Topic("Resources", "--replicas --cpu --memory"),
             new Topic("Storage", "--volume --scratch --unmount"),
             new Topic("Release commands and schedules", "--release-command --schedule --time-zone --unschedule"),
-            new Topic("Placement", "--priority --require --spread --near --apart --gang"),
+            new Topic("Placement", "--zone --region --failover --priority --require --spread --near --apart --gang"),
             new Topic("Rollout", "--dry-run --new --canary --wait --no-wait --timeout"));
 
     private DeployHelp() {}

@@ -34,12 +34,23 @@ public final class ListApplications implements Callable<Integer> {
             description = "List the applications of all projects that you can access.")
     private boolean allProjects;
 
+    @Option(names = "--all-zones", description = "List the applications in every zone of 'statemesh zones list'.")
+    private boolean allZones;
+
     public ListApplications(Session session) {
         this.session = session;
     }
 
     @Override
     public Integer call() {
+        if (allZones) {
+            String name = project.name(session);
+            AllZones.list(
+                    session,
+                    output.format(),
+                    each -> allProjects || each.project().equals(name));
+            return 0;
+        }
         try (ApiClient api = session.api()) {
             List<ApplicationView> applications = allProjects
                     ? ProjectLookup.allApplications(api).stream()
@@ -54,6 +65,10 @@ public final class ListApplications implements Callable<Integer> {
     }
 
     static Listing<ApplicationView> listing(Instant now, boolean withProject) {
+        return new Listing<>(columns(now, withProject), ApplicationView::name, ApplicationView::document);
+    }
+
+    static List<Column<ApplicationView>> columns(Instant now, boolean withProject) {
         List<Column<ApplicationView>> columns = new ArrayList<>();
         if (withProject) {
             columns.add(Column.of("PROJECT", ApplicationView::project));
@@ -66,7 +81,7 @@ public final class ListApplications implements Callable<Integer> {
         columns.add(Column.wide("IMAGE", ApplicationView::image));
         columns.add(Column.wide("REASON", app -> app.reason().isEmpty() ? "-" : app.reason()));
         columns.add(Column.of("URL", ApplicationView::url));
-        return new Listing<>(columns, ApplicationView::name, ApplicationView::document);
+        return columns;
     }
 
     private String nothing() {

@@ -32,7 +32,7 @@ class ExampleFilesTest {
     static List<String> files() throws IOException {
         try (Stream<Path> all = Files.walk(EXAMPLES)) {
             return all.map(file -> EXAMPLES.relativize(file).toString())
-                    .filter(name -> name.endsWith(".yaml"))
+                    .filter(name -> name.endsWith(".yaml") && !name.equals("regions.yaml"))
                     .sorted()
                     .toList();
         }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.launcher.command;
 
+import net.statemesh.launcher.folder.RegionRecord;
+import java.util.stream.Collectors;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -62,17 +64,14 @@ public final class DownCommand implements Callable<Integer> {
                     List.of(),
                     List.of("the accepted value is 0 to " + MAX_GRACE_SECONDS));
         }
-        if (purge && !yes) {
-            confirm(folder);
-        }
+        List<ZoneFolder> zones = RegionRecord.withDependents(folder); if (purge && !yes) { confirm(zones.stream().map(zone -> zone.root().toString()).collect(Collectors.joining(" and "))); } for (ZoneFolder zone : zones) { stop(zone); } return 0; }
+
+private void stop(ZoneFolder folder) throws IOException {
         try (ZoneLock _ = ZoneLock.take(folder)) {
             new Down(folder, Duration.ofSeconds(graceSeconds)).run();
             session.console().done("stopped the zone in " + folder.root());
             if (purge) {
-                purge(folder);
-            }
-        }
-        return 0;
+                purge(folder); } }
     }
 
     private void purge(ZoneFolder folder) throws IOException {
@@ -102,12 +101,12 @@ public final class DownCommand implements Callable<Integer> {
         }
     }
 
-    private void confirm(ZoneFolder folder) throws IOException {
+    private void confirm(String folders) throws IOException {
         String answer = "";
         if (session.environment().inIsTerminal()) {
             session.environment()
                     .err()
-                    .print("Remove everything in " + folder.root()
+                    .print("Remove everything in " + folders
                             + ", including the data of its applications? [y/N] ");
             session.environment().err().flush();
             answer = new BufferedReader(

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.launcher.command;
 
+import net.statemesh.launcher.folder.RegionRecord;
 import static java.nio.file.StandardWatchEventKinds.ENTRY_CREATE;
 import static java.nio.file.StandardWatchEventKinds.ENTRY_MODIFY;
 
@@ -68,8 +69,9 @@ final class Foreground {
 
     private void stopZone() {
         session.console().progress("  stopping the zone");
-        try (ZoneLock _ = ZoneLock.take(folder)) {
-            new Down(folder).run();
+        RegionRecord.withDependents(folder).forEach(this::stop); }
+
+private void stop(ZoneFolder zone) { try (ZoneLock _ = ZoneLock.take(zone)) { new Down(zone).run();
         } catch (IOException | StateMeshException e) {
             session.console().progress("  the zone could not be stopped: " + e.getMessage());
         }

@@ -9,7 +9,7 @@ import java.util.Optional;
 /**
  * The chain that runs beside a zone on this machine; kept in chain.json, which commands read, too.
  *
- * @param rpc JSON-RPC of the first validator; empty when there is none
+ * @param rpc JSON-RPC of the first validator; in a zone that uses another zone's chain, that chain's; otherwise empty
  * @param elections whether the zone's nodes build Time Towers, by which the chain elects them
  */
 public record ChainRecord(String rpc, List<ValidatorRecord> validators, Boolean elections) {
@@ -39,7 +39,7 @@ public record ChainRecord(String rpc, List<ValidatorRecord> validators, Boolean 
     }
 
     /** The JSON-RPC of all validators, for whoever reaches this machine at that address. */
-    public List<String> rpcAt(String address) {
+    public List<String> rpcAt(String address) { if (validators.isEmpty() && !rpc.isEmpty()) { return List.of(rpc); }
         return validators.stream()
                 .map(each -> "http://" + address + ":" + each.rpcPort())
                 .toList();

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.launcher.mesh;
 
+import net.statemesh.launcher.folder.RegionRecord;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -120,7 +121,7 @@ public record ControlMesh(ControlMachine machine) implements ControlComponent {
                         Ipv4Range.of(machine.meshAddress()),
                         null,
                         MemberRole.CONTROL,
-                        new Endpoint(machine.address(), Mesh.DEFAULT_PORT)));
+                        new Endpoint(machine.address(), Mesh.DEFAULT_PORT), RegionRecord.in(machine.folder()).isPresent()));
     }
 
     @Override

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.launcher.network;
 
+import net.statemesh.directory.GatewayEndpoint;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,7 +18,10 @@ final class Internet {
     private static final Path FORWARDING = Path.of("/proc/sys/net/ipv4/ip_forward");
     private static final String PRIVATE = "0.0.0.0/8, 10.0.0.0/8, 100.64.0.0/10, 127.0.0.0/8, 169.254.0.0/16, "
             + "172.16.0.0/12, 192.168.0.0/16, 224.0.0.0/3";
-    private static final Logger LOG = LoggerFactory.getLogger(Internet.class);
+    /** WireGuard between the addresses 10.X.0.3 is the only traffic that passes from one local zone to another. */
+private static final String BETWEEN_GATEWAYS = "ip saddr & 255.192.255.255 == 10.64.0.3 ip daddr & 255.192.255.255 == 10.64.0.3 udp dport " + GatewayEndpoint.DEFAULT_PORT;
+
+private static final Logger LOG = LoggerFactory.getLogger(Internet.class);
 
     private Internet() {}
 
@@ -45,9 +49,9 @@ final class Internet {
                 + "chain out { type filter hook forward priority -10; "
                 + leaves + " ip saddr " + NetworkPlan.underlayOf(octet)
                 + " meta l4proto { tcp, udp } th dport 53 accept; "
-                + leaves + " ip daddr { " + PRIVATE + " } drop; }; "
+                + BETWEEN_GATEWAYS + " accept; " + leaves + " ip daddr { " + PRIVATE + " } drop; }; "
                 + "chain address { type nat hook postrouting priority 100; "
-                + "ip saddr " + NetworkPlan.zoneOf(octet) + " oifname != " + bridge + " masquerade; }; }";
+                + BETWEEN_GATEWAYS + " accept; " + "ip saddr " + NetworkPlan.zoneOf(octet) + " oifname != " + bridge + " masquerade; }; }";
     }
 
     private static String table(int octet) {

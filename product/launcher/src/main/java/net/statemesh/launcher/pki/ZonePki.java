@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.launcher.pki;
 
+import net.statemesh.launcher.folder.RegionRecord;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.URI;
@@ -74,7 +75,7 @@ public final class ZonePki {
                 folder.pki(), PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
         CertificateAuthority authority = authority(ZONE_CA, "StateMesh zone " + zone, List.of());
         CertificateAuthority publicAuthority =
-                authority(PUBLIC_CA, "StateMesh names of " + zone, List.of(zone + "." + domain));
+                authority(PUBLIC_CA, "StateMesh names of " + zone, Stream.concat(Stream.of(zone), RegionRecord.in(folder).map(RegionRecord::region).stream()).map(name -> name + "." + domain).toList());
         PemFiles.publishCertificates(folder.caCertificate(), List.of(publicAuthority.certificate()));
         List<String> changed = new ArrayList<>();
         for (ZoneIdentity wanted :

@@ -38,7 +38,7 @@ public final class TowerProgram implements Program {
     }
 
     /** The keys of a node's tower. Every node has them, so that a chain can give them money before elections are wanted. */
-    static Operator operator(Site site, NodeRecord node) {
+    public static Operator operator(Site site, NodeRecord node) {
         return new Operator(config(site, node));
     }
 

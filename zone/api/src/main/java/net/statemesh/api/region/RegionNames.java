@@ -32,6 +32,12 @@ public final class RegionNames {
     /** On an EndpointSlice of remote pods: the local project that may exchange traffic with them. */
     public static final String PEER_OF = ApiGroup.GROUP + "/peer-of";
 
+    /** The most peers of one zone or project. */
+    public static final int MAX_PEERS = 64;
+
+    /** The most applications of one project that get a regional host name. */
+    public static final int MAX_FAILOVER_APPLICATIONS = 64;
+
     private RegionNames() {}
 
     /** Returns a label of an imported object, or an empty text. Customers can set any label, so only the system namespace counts. */

@@ -10,14 +10,15 @@ import java.util.Map;
  *
  * @param domain {@code REGION.DOMAIN}, or empty in a zone without a region
  * @param nameServers the addresses of the name servers of this zone and its peers
+ * @param proofs the values of the pending ACME challenges of this zone and its peers
  * @param hosts by host name
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
-public record RegionalHosts(String domain, List<String> nameServers, Map<String, Host> hosts) {
+public record RegionalHosts(String domain, List<String> nameServers, List<String> proofs, Map<String, Host> hosts) {
     /** The name of the ConfigMap in the system namespace, and of its only key, which holds this record as JSON. */
     public static final String CONFIG_MAP = "regional-hosts";
 
-    public static final RegionalHosts NONE = new RegionalHosts("", List.of(), Map.of());
+    public static final RegionalHosts NONE = new RegionalHosts("", List.of(), List.of(), Map.of());
 
     /**
      * A regional host name of a local application.

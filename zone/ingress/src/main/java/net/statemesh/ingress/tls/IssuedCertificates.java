@@ -8,6 +8,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.cert.CertificateParsingException;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -47,8 +49,21 @@ public final class IssuedCertificates implements ResourceEventHandler<Secret> {
         }
     }
 
+    /** Returns the certificate of a domain, or else the wildcard certificate of its parent, as a regional host name needs. */
     public @Nullable Identity find(String domain) {
-        return identities.get(domain);
+        Identity own = identities.get(domain);
+        return own == null ? wildcardOf(domain.substring(domain.indexOf('.') + 1)) : own;
+    }
+
+    private @Nullable Identity wildcardOf(String parent) {
+        Identity found = identities.get(parent);
+        try {
+            Collection<List<?>> names =
+                    found == null ? null : found.certificate().getSubjectAlternativeNames();
+            return names != null && names.stream().anyMatch(name -> ("*." + parent).equals(name.get(1))) ? found : null;
+        } catch (CertificateParsingException _) {
+            return null;
+        }
     }
 
     /** The values of {@code _acme-challenge} below a domain. */

@@ -10,6 +10,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import net.statemesh.api.SystemNames;
 import net.statemesh.api.ZoneSettings;
+import net.statemesh.api.region.RegionNames;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,6 +22,7 @@ public final class SettingsView implements Supplier<ZoneSettings> {
     private final List<Consumer<ZoneSettings>> listeners = new CopyOnWriteArrayList<>();
     private final CompletableFuture<ZoneSettings> first = new CompletableFuture<>();
     private volatile @Nullable ZoneSettings current;
+    private volatile Optional<String> regionalDomain = Optional.empty();
 
     /** @param changed told the new ones after good settings were replaced by others */
     public SettingsView(ZoneCache cache, Consumer<ZoneSettings> changed) {
@@ -45,11 +47,18 @@ public final class SettingsView implements Supplier<ZoneSettings> {
                 .orElseThrow(() -> new IllegalStateException("the zone's settings have not been read yet"));
     }
 
+    /** Returns {@code REGION.DOMAIN} if the zone belongs to a region. */
+    public Optional<String> regionalDomain() {
+        return regionalDomain;
+    }
+
     private void take(ConfigMap configMap) {
         try {
             ZoneSettings read = ZoneSettings.from(configMap);
             ZoneSettings before = current;
             current = read;
+            regionalDomain = Optional.ofNullable(configMap.getData().get(RegionNames.SETTING))
+                    .map(region -> region + "." + read.domain());
             if (before == null) {
                 first.complete(read);
             } else if (!before.equals(read)) {

@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
-import net.statemesh.api.Hostnames;
 import net.statemesh.api.ZoneSettings;
 import net.statemesh.api.domain.CertificateSecrets;
 import net.statemesh.identity.Identity;
@@ -31,7 +30,7 @@ import org.shredzone.acme4j.exception.AcmeRateLimitedException;
 import org.shredzone.acme4j.exception.AcmeServerException;
 
 /** One order with one authority (RFC 8555, 7.4), from wherever the last master has left it. The wildcard is proven by DNS, a domain by HTTP. */
-record AcmeOrder(Login login, String directory, KeptCertificate kept, ZoneSettings zone) {
+record AcmeOrder(Login login, String directory, KeptCertificate kept, ZoneSettings zone, boolean isWildcard) {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
 
     /** The chain, and its key. */
@@ -53,10 +52,6 @@ record AcmeOrder(Login login, String directory, KeptCertificate kept, ZoneSettin
             throw new AcmeException(words(order.getError(), "the CA marked the order as invalid"));
         }
         return new Identity(order.getCertificate().getCertificateChain(), keys.getPrivate());
-    }
-
-    private boolean isWildcard() {
-        return kept.domain().equals(Hostnames.suffix(zone));
     }
 
     /** One that names the certificate that it replaces is free of the authority's limits. */
@@ -116,7 +111,7 @@ record AcmeOrder(Login login, String directory, KeptCertificate kept, ZoneSettin
                     .map(each -> ((Dns01Challenge) each).getDigest())
                     .toList();
             kept.write(Map.of(CertificateSecrets.DNS_PROOFS, String.join("\n", values)));
-            Lookups.awaitProofs(zone, values);
+            Lookups.awaitProofs(zone, kept.domain(), values);
         }
         for (Challenge each : challenges) {
             if (each.getStatus() == Status.PENDING) {

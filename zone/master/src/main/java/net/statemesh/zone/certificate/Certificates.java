@@ -55,6 +55,7 @@ final class Certificates {
     private final KubernetesClient client;
     private final Accounts accounts;
     private final Clock clock;
+    private volatile String regionalDomain = "";
 
     Certificates(KubernetesClient client, Clock clock) {
         this.client = client;
@@ -66,6 +67,12 @@ final class Certificates {
     String configuration(ZoneSettings zone) {
         String inputs = new TreeMap<>(zone.edge().toData()) + " " + accounts.bindingsVersion();
         return UUID.nameUUIDFromBytes(inputs.getBytes(StandardCharsets.UTF_8)).toString();
+    }
+
+    /** Each zone orders its own wildcard certificate for the regional host names. */
+    Standing tendRegion(String domain, ZoneSettings zone) throws InterruptedException {
+        regionalDomain = domain;
+        return tend(domain, zone);
     }
 
     Standing tend(String domain, ZoneSettings zone) throws InterruptedException {
@@ -166,10 +173,13 @@ final class Certificates {
     private void order(KeptCertificate kept, String directory, ZoneSettings zone) throws InterruptedException {
         Map<String, Object> changes;
         try {
-            if (!kept.domain().equals(Hostnames.suffix(zone))) {
+            boolean isWildcard = kept.domain().equals(Hostnames.suffix(zone))
+                    || kept.domain().equals(regionalDomain);
+            if (!isWildcard) {
                 kept.write(Map.of(CertificateSecrets.THUMBPRINT, accounts.thumbprint()));
             }
-            Identity issued = new AcmeOrder(accounts.login(directory, zone.edge()), directory, kept, zone).complete();
+            Identity issued =
+                    new AcmeOrder(accounts.login(directory, zone.edge()), directory, kept, zone, isWildcard).complete();
             changes = afterIssuance(kept, directory, issued);
         } catch (AcmeException | IOException | AcmeProtocolException | AcmeLazyLoadingException e) {
             accounts.doubt(directory);

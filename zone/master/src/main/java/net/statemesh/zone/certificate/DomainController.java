@@ -12,9 +12,9 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Supplier;
 import net.statemesh.api.ConsistentIndex;
 import net.statemesh.api.Hostnames;
 import net.statemesh.api.ZoneSettings;
@@ -45,7 +45,7 @@ public final class DomainController implements AutoCloseable {
             .thenComparing(ObjectMeta::getNamespace);
 
     private final Parts parts = new Parts();
-    private final Supplier<ZoneSettings> zone;
+    private final SettingsView zone;
     private final Certificates certificates;
     private final RetiredCertificates retired;
     private final DomainVerifier verifier;
@@ -54,6 +54,7 @@ public final class DomainController implements AutoCloseable {
     private final WorkQueue<String> queue = new WorkQueue<>();
     private final AtomicBoolean isWildcardStale = new AtomicBoolean();
     private Instant wildcardDueAt = Instant.EPOCH;
+    private volatile Instant regionDueAt = Instant.EPOCH;
     private Instant sweepAt = Instant.EPOCH;
     private String configuration = "";
 
@@ -75,6 +76,7 @@ public final class DomainController implements AutoCloseable {
             var _ = domains.start().thenRun(this::addAll);
             zone.onChange(this::addAll);
             parts.keep(Daemon.start("wildcard", Set.of(KubernetesClientException.class), this::tendWildcard));
+            parts.keep(Daemon.start("regional-wildcard", Set.of(KubernetesClientException.class), this::tendRegion));
             parts.keep(Daemon.start("acme-settings", Set.of(KubernetesClientException.class), this::poll));
         }
     }
@@ -85,6 +87,7 @@ public final class DomainController implements AutoCloseable {
 
     private void addAll() {
         isWildcardStale.set(true);
+        regionDueAt = Instant.EPOCH;
         domains.getStore().list().forEach(this::add);
     }
 
@@ -97,6 +100,18 @@ public final class DomainController implements AutoCloseable {
             Duration pause =
                     certificates.tend(Hostnames.suffix(settings), settings).lookAfter();
             wildcardDueAt = clock.instant().plus(bounded(pause));
+        }
+        return SOONEST;
+    }
+
+    private Duration tendRegion() throws InterruptedException {
+        ZoneSettings settings = zone.get();
+        Optional<String> domain = zone.regionalDomain();
+        if (domain.isPresent()
+                && !settings.edge().acme().isEmpty()
+                && !clock.instant().isBefore(regionDueAt)) {
+            Duration pause = certificates.tendRegion(domain.get(), settings).lookAfter();
+            regionDueAt = clock.instant().plus(bounded(pause));
         }
         return SOONEST;
     }
@@ -120,6 +135,9 @@ public final class DomainController implements AutoCloseable {
     }
 
     private void reconcile(String name) throws InterruptedException {
+        if (zone.regionalDomain().equals(Optional.of(name))) {
+            return; // no project can claim it, and its Secret must not be retired
+        }
         if (!domains.hasSynced()) {
             queue.addAfter(name, SOONEST);
             return;

@@ -32,6 +32,9 @@ import org.xbill.DNS.Type;
 record Lookups(Resolver resolver) {
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
     private static final Duration SPREADING = Duration.ofSeconds(20);
+    /** The name servers of the other zones learn a regional challenge through their gateways, which poll twice a second. */
+    private static final Duration REGIONAL_SPREADING = Duration.ofSeconds(5);
+
     private static final Duration LOOKS = Duration.ofMillis(200);
 
     static Lookups of(ZoneSettings zone) {
@@ -100,16 +103,19 @@ record Lookups(Resolver resolver) {
      * Until each of the zone's name servers gives these values. Not for long: a master may be unable to reach an address that the authority
      * reaches well, and then that one's word counts.
      */
-    static void awaitProofs(ZoneSettings zone, List<String> values) throws InterruptedException {
+    static void awaitProofs(ZoneSettings zone, String domain, List<String> values) throws InterruptedException {
         long deadline = System.nanoTime() + SPREADING.toNanos();
         for (String address : zone.edge().nameServerAddresses()) {
             Resolver server = new SimpleResolver(new InetSocketAddress(
                     InetAddress.ofLiteral(address), zone.edge().dnsPort()));
             server.setTimeout(TIMEOUT);
             while (System.nanoTime() - deadline < 0
-                    && !new Lookups(server).gives("_acme-challenge." + Hostnames.suffix(zone), values)) {
+                    && !new Lookups(server).gives("_acme-challenge." + domain, values)) {
                 Thread.sleep(LOOKS);
             }
+        }
+        if (!domain.equals(Hostnames.suffix(zone))) {
+            Thread.sleep(REGIONAL_SPREADING);
         }
     }
 

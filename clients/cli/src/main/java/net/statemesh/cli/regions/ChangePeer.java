@@ -1,0 +1,112 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.cli.regions;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import net.statemesh.api.SystemNames;
+import net.statemesh.api.region.RegionNames;
+import net.statemesh.api.region.ZoneProject;
+import net.statemesh.cli.ProjectOption;
+import net.statemesh.cli.Session;
+import net.statemesh.cli.client.ApiClient;
+import net.statemesh.directory.RegionErrors;
+import net.statemesh.machine.DnsNames;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** {@code peers allow} and {@code peers revoke}. */
+@Command(
+        mixinStandardHelpOptions = true,
+        footer = {
+            "",
+            "Traffic flows once both administrators have allowed the other zone, and both projects have allowed each other."
+        })
+final class ChangePeer implements Callable<Integer> {
+    private final Session session;
+    private final boolean allow;
+
+    @Parameters(
+            paramLabel = "ZONE[/PROJECT]",
+            description = "A zone, which only the administrator can change, or a project in it.")
+    private String peer = "";
+
+    @Mixin
+    private final ProjectOption project = new ProjectOption();
+
+    @Mixin
+    private final ZoneOption zone = new ZoneOption();
+
+    ChangePeer(Session session, boolean allow) {
+        this.session = session;
+        this.allow = allow;
+    }
+
+    @Override
+    public Integer call() {
+        Optional<ZoneProject> remote =
+                ZoneProject.parse(peer).filter(parsed -> parsed.toString().equals(peer));
+        if (remote.isEmpty() && !DnsNames.isLabel(peer)) {
+            throw RegionErrors.error(
+                    RegionErrors.INVALID,
+                    "The peer '" + peer + "' is not accepted.",
+                    "name a zone as ZONE, or a project in it as ZONE/PROJECT");
+        }
+        String namespace = remote.isPresent() ? project.name(session) : SystemNames.NAMESPACE;
+        try (ApiClient api = zone.apply(session).api()) {
+            String home = ZoneMembership.read(api).zone();
+            String other = remote.map(ZoneProject::zone).orElse(peer);
+            if (allow && other.equals(home)) {
+                throw RegionErrors.error(
+                        RegionErrors.INVALID,
+                        "The peer '" + peer + "' is in this zone.",
+                        "name another zone; within a zone, use the application's spec.access");
+            }
+            String self = remote.isPresent() ? home + "/" + namespace : home;
+            boolean changed = store(api, namespace, remote.map(ZoneProject::key).orElse(peer));
+            session.console()
+                    .done(self
+                            + (allow ? " allows " : changed ? " no longer allows " : " did not allow ")
+                            + peer
+                            + (changed ? "" : ", so nothing has changed"));
+            if (allow) {
+                session.console()
+                        .progress("  The other side needs: statemesh peers allow " + self + " --zone " + other
+                                + remote.map(each -> " --project " + each.project())
+                                        .orElse(""));
+            }
+        }
+        return 0;
+    }
+
+    /** The ConfigMap is never deleted, because its UID identifies the project to its peers. */
+    private boolean store(ApiClient api, String namespace, String key) {
+        String path = ZoneMembership.peersPath(namespace);
+        Optional<JsonNode> present = api.find(path);
+        JsonNode peers = present.orElse(JsonNodeFactory.instance.missingNode()).path("data");
+        if (peers.has(key) == allow) {
+            return false;
+        }
+        if (allow && peers.size() >= RegionNames.MAX_PEERS) {
+            throw RegionErrors.error(
+                    RegionErrors.INVALID,
+                    "The limit of " + RegionNames.MAX_PEERS + " peers has been reached.",
+                    "statemesh peers list");
+        }
+        if (present.isEmpty()) {
+            ObjectNode empty = JsonNodeFactory.instance
+                    .objectNode()
+                    .put("apiVersion", "v1")
+                    .put("kind", "ConfigMap");
+            empty.putObject("metadata").put("name", RegionNames.PEERS);
+            api.apply(path, empty, false);
+        }
+        ObjectNode patch = JsonNodeFactory.instance.objectNode();
+        patch.putObject("data").put(key, allow ? "" : null);
+        api.mergePatch(path, patch);
+        return true;
+    }
+}

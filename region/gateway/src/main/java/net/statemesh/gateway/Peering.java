@@ -1,0 +1,134 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.gateway;
+
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import net.statemesh.api.SystemNames;
+import net.statemesh.directory.BoundedHttp;
+import net.statemesh.directory.ZoneEntry;
+import net.statemesh.gateway.kube.ZoneWriter;
+import net.statemesh.gateway.linux.Tunnel;
+import net.statemesh.gateway.plan.FailoverPlan;
+import net.statemesh.gateway.plan.Forwarding;
+import net.statemesh.gateway.plan.LocalZone;
+import net.statemesh.gateway.plan.Offer;
+import net.statemesh.gateway.plan.Peer;
+import net.statemesh.gateway.plan.PeerSelection;
+import net.statemesh.gateway.plan.PeerStatus;
+import net.statemesh.gateway.plan.ProjectLinks;
+import net.statemesh.gateway.plan.RegionAddresses;
+import net.statemesh.gateway.plan.RemoteZone;
+import net.statemesh.mesh.membership.MeshJson;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Combines the local zone, the registry and the peers' offers, and configures the kernel with the result. */
+final class Peering implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(Peering.class);
+
+    private final GatewayConfig config;
+    private final Peer self;
+    private final Tunnel tunnel;
+    private final Runnable changed;
+    private final BoundedHttp http = new BoundedHttp();
+    private final Map<Peer, PeerSession> sessions = new ConcurrentHashMap<>();
+    private volatile GatewayState state;
+    private volatile Map<String, DocumentServer.Document> offers = Map.of();
+    private @Nullable LocalZone offered;
+    private Map<String, PeerStatus> logged = Map.of();
+
+    Peering(GatewayConfig config, GatewayKeys keys, GatewayState saved, Runnable changed) throws IOException {
+        this.config = config;
+        this.changed = changed;
+        Tunnel.Settings settings = config.tunnel();
+        self = new Peer(config.zone(), settings.range(), keys.endpoint(settings.address(), settings.port()));
+        tunnel = new Tunnel(settings, keys.wireGuard());
+        state = saved;
+    }
+
+    GatewayState state() {
+        return state;
+    }
+
+    Optional<DocumentServer.Document> offerFor(String tunnelAddress) {
+        return Optional.ofNullable(offers.get(tunnelAddress));
+    }
+
+    /** Returns what the API should hold now. One thread calls it. */
+    ZoneWriter.Wanted reconcile(LocalZone local, List<ZoneEntry> registry) throws IOException {
+        PeerSelection selection = PeerSelection.of(
+                new PeerSelection.Home(config.region(), self, Tunnel.hostNetworks()),
+                local.allowedZones(),
+                registry,
+                state.peers());
+        List<Peer> peers = selection.accepted();
+        Map<String, RemoteZone> zones = remoteZones(selection);
+        ProjectLinks links = new ProjectLinks(local, zones);
+        FailoverPlan failover = FailoverPlan.of(local, zones, config.tunnel().address(), state.ports());
+        tunnel.apply(new Forwarding(peers, links.links(), local.failover(), failover.ports()));
+        // Polling starts only now, because a request without the route and the filter would leave in clear text.
+        sessions.values().forEach(PeerSession::start);
+        if (!local.equals(offered) || !peers.equals(state.peers())) {
+            offers = peers.stream()
+                    .collect(Collectors.toMap(
+                            peer -> RegionAddresses.tunnel(peer.range()).toString(),
+                            peer -> new DocumentServer.Document(MeshJson.write(local.offerTo(peer.name())))));
+            offered = local;
+        }
+        Map<String, Offer> received = new HashMap<>();
+        zones.forEach((name, zone) -> zone.offer().ifPresent(offer -> received.put(name, offer)));
+        state = new GatewayState(GatewayState.FORMAT, registry, peers, received, failover.ports());
+        Map<String, Map<String, PeerStatus>> statuses = new HashMap<>(links.statuses());
+        statuses.put(SystemNames.NAMESPACE, report(zones));
+        return new ZoneWriter.Wanted(links.links(), statuses, failover.hosts());
+    }
+
+    private Map<String, RemoteZone> remoteZones(PeerSelection selection) {
+        sessions.forEach((peer, session) -> {
+            if (!selection.accepted().contains(peer)) {
+                session.close();
+                sessions.remove(peer);
+            }
+        });
+        Map<String, RemoteZone> zones = new TreeMap<>();
+        selection.refused().forEach((name, reason) -> zones.put(name, RemoteZone.refused(reason)));
+        for (Peer peer : selection.accepted()) {
+            Optional<Offer> saved = Optional.ofNullable(state.offers().get(peer.name()))
+                    .filter(_ -> state.peers().contains(peer));
+            zones.put(
+                    peer.name(),
+                    sessions.computeIfAbsent(peer, _ -> new PeerSession(peer, saved, http, changed))
+                            .current());
+        }
+        return zones;
+    }
+
+    private Map<String, PeerStatus> report(Map<String, RemoteZone> zones) {
+        Map<String, PeerStatus> statuses = new TreeMap<>();
+        zones.forEach((name, zone) -> {
+            statuses.put(name, zone.status());
+            if (!zone.status().equals(logged.get(name))) {
+                LOG.info(
+                        "event=peer-changed zone={} state={} reason=\"{}\"",
+                        name,
+                        zone.status().state(),
+                        zone.status().reason());
+            }
+        });
+        logged = statuses;
+        return statuses;
+    }
+
+    @Override
+    public void close() {
+        sessions.values().forEach(PeerSession::close);
+        http.close();
+    }
+}

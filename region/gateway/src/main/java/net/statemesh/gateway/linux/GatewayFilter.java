@@ -1,0 +1,147 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.gateway.linux;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import net.statemesh.api.node.ZoneAddresses;
+import net.statemesh.gateway.plan.Forwarding;
+import net.statemesh.gateway.plan.Offer;
+import net.statemesh.gateway.plan.Peer;
+import net.statemesh.gateway.plan.ProjectLinks;
+import net.statemesh.gateway.plan.RegionAddresses;
+import net.statemesh.gateway.plan.RelayPorts;
+import net.statemesh.machine.Ipv4Range;
+
+/** The gateway's nftables table. Pod traffic is filtered without connection tracking, so a revocation also ends open connections. Pure. */
+final class GatewayFilter {
+    static final String TABLE = "ip statemesh-region";
+    static final String REMOVAL = "add table " + TABLE + "\ndelete table " + TABLE + "\n";
+
+    private static final String CHAINS = """
+            chain arriving {
+                type filter hook prerouting priority raw;
+                # The addresses of other zones are authentic only inside the tunnel.
+                iifname != $device ip saddr @zones drop
+                iifname $device ip saddr != @gateways ip daddr != $tunnel notrack
+                ip daddr @zones ip daddr != @gateways notrack
+            }
+            chain to_host {
+                type filter hook input priority -20;
+                iifname != $device ip daddr != $tunnel accept
+                ct state established,related accept
+                ip saddr @gateways ip daddr $tunnel tcp dport $offers accept
+                counter drop
+            }
+            chain through_host {
+                type filter hook forward priority -20;
+                iifname != $device oifname != $device accept
+                tcp flags & (syn | rst) == syn tcp option maxseg size set rt mtu
+                oifname $device ip saddr vmap @projects
+                iifname $device ip daddr vmap @projects
+                # The routers of a partner zone reach the replicas of failover applications, and ours reach theirs.
+                ip saddr . ip daddr . tcp dport @served accept
+                ip daddr . ip saddr . tcp sport @served ct direction reply accept
+                ct status dnat ip daddr . tcp dport @relayed accept
+                ct status dnat ip saddr . tcp sport @relayed accept
+                counter drop
+            }
+            chain leaving {
+                type filter hook postrouting priority 0;
+                # The default route must not carry these packets in clear text.
+                oifname != $device ip daddr @zones counter drop
+            }
+            chain relay {
+                ip saddr $routers ip daddr $address dnat ip addr . port to tcp dport map @relays
+            }
+            chain relay_arriving { type nat hook prerouting priority -100; jump relay; }
+            chain relay_own { type nat hook output priority -100; jump relay; }
+            chain relay_source {
+                type nat hook postrouting priority 100;
+                oifname $device ct status dnat snat to $tunnel
+                ip saddr @gateways snat to $address
+            }
+            """;
+
+    private GatewayFilter() {}
+
+    /** Returns a script that replaces the table in one transaction. */
+    static String script(Tunnel.Settings settings, Forwarding wanted) {
+        Map<Integer, RelayPorts.Relay> relays = wanted.relays().assigned();
+        return REMOVAL
+                + """
+                define device = "%s"
+                define address = %s
+                define tunnel = %s
+                define routers = %s
+                define offers = %s
+                table %s {
+                """.formatted(
+                                settings.device(),
+                                settings.address(),
+                                RegionAddresses.tunnel(settings.range()),
+                                new ZoneAddresses(settings.range()).control(),
+                                Tunnel.OFFER_PORT,
+                                TABLE)
+                + collection(
+                        "set zones",
+                        "ipv4_addr; flags interval",
+                        wanted.peers().stream().flatMap(peer -> RegionAddresses.routed(peer.range()).stream()))
+                + collection(
+                        "set gateways",
+                        "ipv4_addr",
+                        wanted.peers().stream().map(peer -> RegionAddresses.tunnel(peer.range())))
+                + collection(
+                        "set served",
+                        "ipv4_addr . ipv4_addr . inet_service",
+                        wanted.peers().stream().flatMap(peer -> served(peer, wanted.served())))
+                + collection(
+                        "set relayed",
+                        "ipv4_addr . inet_service",
+                        relays.values().stream().map(relay -> element(relay.target())))
+                + collection(
+                        "map relays",
+                        "inet_service : ipv4_addr . inet_service",
+                        relays.entrySet().stream()
+                                .map(relay -> relay.getKey() + " : "
+                                        + element(relay.getValue().target())))
+                + projects(wanted.links()) + CHAINS + "}\n";
+    }
+
+    /** A packet needs two lookups, however many projects are linked: its local address selects the set of allowed remote addresses. */
+    private static String projects(List<ProjectLinks.Link> links) {
+        StringBuilder script = new StringBuilder();
+        Map<Ipv4Range, String> owners = new HashMap<>();
+        links.stream()
+                .collect(Collectors.groupingBy(link -> "project-" + link.local().project()))
+                .forEach((name, own) -> {
+                    script.append(collection(
+                            "set " + name, "ipv4_addr", own.stream().flatMap(link -> link.remote().pods().stream())));
+                    script.append("chain %1$s { ip daddr @%1$s accept; ip saddr @%1$s accept; }\n".formatted(name));
+                    own.getFirst().local().pods().forEach(pod -> owners.put(pod, name));
+                });
+        return script
+                + collection(
+                        "map projects",
+                        "ipv4_addr : verdict",
+                        owners.entrySet().stream().map(owner -> owner.getKey() + " : jump " + owner.getValue()));
+    }
+
+    private static Stream<String> served(Peer peer, List<Offer.Failover> applications) {
+        return applications.stream()
+                .filter(each -> each.partner().zone().equals(peer.name()))
+                .flatMap(each -> each.targets().stream())
+                .map(target -> RegionAddresses.tunnel(peer.range()) + " . " + element(target));
+    }
+
+    private static String element(Offer.Target target) {
+        return target.address() + " . " + target.port();
+    }
+
+    private static String collection(String name, String type, Stream<?> elements) {
+        String listed = elements.map(Object::toString).distinct().sorted().collect(Collectors.joining(", "));
+        return name + " { type " + type + ";" + (listed.isEmpty() ? "" : " elements = { " + listed + " };") + " }\n";
+    }
+}

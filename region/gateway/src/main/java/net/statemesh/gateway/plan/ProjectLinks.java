@@ -1,0 +1,93 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.gateway.plan;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import net.statemesh.api.region.ZoneProject;
+import net.statemesh.gateway.plan.PeerStatus.State;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the pairs of projects that allow each other. */
+public final class ProjectLinks {
+    /** These keep imports from filling the nodes' maps and the zone's Service range. */
+    static final int MAX_IMPORTED_PODS = 32_768;
+
+    static final int MAX_IMPORTED_SERVICES = 2_048;
+
+    /** All pods of the two projects may exchange traffic, as far as their network policies allow. */
+    public record Link(Offer.Export local, String zone, Offer.Export remote) {}
+
+    private record Request(Offer.Export project, ZoneProject peer, String pinned) {}
+
+    private final List<Link> links = new ArrayList<>();
+    private final Map<String, Map<String, PeerStatus>> statuses = new TreeMap<>();
+    private int pods;
+    private int services;
+
+    /** {@code zones} has an entry for each zone that the administrator allows. Existing links take precedence at the limits. */
+    public ProjectLinks(LocalZone local, Map<String, RemoteZone> zones) {
+        local.projects().stream()
+                .flatMap(project -> project.allows().stream()
+                        .map(peer -> new Request(
+                                project,
+                                peer,
+                                local.pinned()
+                                        .getOrDefault(project.project(), Map.of())
+                                        .getOrDefault(peer, ""))))
+                .sorted(Comparator.comparing(request -> request.pinned.isEmpty()))
+                .forEachOrdered(request -> statuses.computeIfAbsent(request.project.project(), _ -> new TreeMap<>())
+                        .put(request.peer.key(), connect(local.name(), request, zones.get(request.peer.zone()))));
+    }
+
+    public List<Link> links() {
+        return links;
+    }
+
+    /** Returns the state of each peer, by local project and then by {@link ZoneProject#key}. */
+    public Map<String, Map<String, PeerStatus>> statuses() {
+        return statuses;
+    }
+
+    private PeerStatus connect(String home, Request request, @Nullable RemoteZone zone) {
+        ZoneProject peer = request.peer;
+        if (zone == null) {
+            return new PeerStatus(
+                    State.WAITING,
+                    "the administrator of " + home + " has not allowed zone " + peer.zone(),
+                    request.pinned);
+        }
+        if (zone.offer().isEmpty()) {
+            return new PeerStatus(
+                    zone.status().state(),
+                    "zone " + peer.zone() + ": " + zone.status().reason(),
+                    request.pinned);
+        }
+        ZoneProject self = new ZoneProject(home, request.project.project());
+        Offer.Export remote = zone.offer().orElseThrow().projects().stream()
+                .filter(each ->
+                        each.project().equals(peer.project()) && each.allows().contains(self))
+                .findFirst()
+                .orElse(null);
+        if (remote == null) {
+            return new PeerStatus(State.WAITING, "it has not allowed " + self, request.pinned);
+        }
+        if (!request.pinned.isEmpty() && !request.pinned.equals(remote.id())) {
+            return new PeerStatus(
+                    State.REFUSED,
+                    "it was created again and may have a new owner; revoke it and allow it again",
+                    request.pinned);
+        }
+        if (pods + remote.pods().size() > MAX_IMPORTED_PODS
+                || services + remote.services().size() > MAX_IMPORTED_SERVICES) {
+            return new PeerStatus(
+                    State.REFUSED, "this zone has reached its limit of remote pods or Services", request.pinned);
+        }
+        pods += remote.pods().size();
+        services += remote.services().size();
+        links.add(new Link(request.project, peer.zone(), remote));
+        return new PeerStatus(zone.status().state(), zone.status().reason(), remote.id());
+    }
+}
