@@ -1,39 +1,40 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.gateway;
 
-import net.statemesh.mesh.lab.Machine;
-import net.statemesh.mesh.lab.Lab;
-import net.statemesh.machine.RegionTraffic;
-import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Timeout;
-import java.util.List;
-import net.statemesh.machine.Ipv4Range;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import net.statemesh.gateway.lab.LabZone;
-import net.statemesh.gateway.plan.Offer;
-import org.junit.jupiter.api.AfterAll;
-import net.statemesh.mesh.membership.MeshJson;
-import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.io.TempDir;
-import java.nio.file.Path;
-import net.statemesh.api.region.RegionalHosts;
-import net.statemesh.api.SystemNames;
-import com.fasterxml.jackson.databind.JsonNode;
-import net.statemesh.api.region.ZoneProject;
-import java.util.UUID;
-import java.nio.charset.StandardCharsets;
-import net.statemesh.directory.ZoneEntry;
-import java.nio.file.Files;
-import java.io.IOException;
-import net.statemesh.gateway.lab.LabPod;
-import net.statemesh.machine.Parts;
-import org.junit.jupiter.api.BeforeAll;
-import net.statemesh.gateway.linux.Tunnel;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.UUID;
+import net.statemesh.api.SystemNames;
+import net.statemesh.api.region.RegionalHosts;
+import net.statemesh.api.region.ZoneProject;
+import net.statemesh.directory.ZoneEntry;
+import net.statemesh.gateway.lab.LabPod;
+import net.statemesh.gateway.lab.LabZone;
+import net.statemesh.gateway.linux.Tunnel;
+import net.statemesh.gateway.plan.Offer;
+import net.statemesh.machine.Ipv4Range;
+import net.statemesh.machine.Parts;
+import net.statemesh.machine.RegionTraffic;
+import net.statemesh.mesh.lab.Lab;
+import net.statemesh.mesh.lab.Machine;
+import net.statemesh.mesh.membership.MeshJson;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Real packets between two zones in namespaces. Each test builds on the permissions of the earlier ones. */
 @Tag("acceptance")
@@ -65,7 +66,8 @@ class RegionTrafficTest {
         neighbour = a.project("neighbour", "");
         stock = b.project("stock", "a/shop");
         namesake = b.project("shop", "");
-        internet = capture(lab.internet().router(), "internet", "-i lan -U -w " + a.folder + "/internet.pcap ip").resolveSibling("internet.pcap");
+        internet = capture(lab.internet().router(), "internet", "-i lan -U -w " + a.folder + "/internet.pcap ip")
+                .resolveSibling("internet.pcap");
         arrivals = capture(b.node, "arrivals", "-i any -l -A udp dst port 9");
     }
 
@@ -74,7 +76,8 @@ class RegionTrafficTest {
         parts.close();
     }
 
-    @Test @Order(1)
+    @Test
+    @Order(1)
     void nothingArrivesUntilAllFourPartiesAllowIt() throws Exception {
         send(shop, stock, "denied-by-default");
         a.allow("shop", "b.stock", "b.shop");
@@ -90,38 +93,51 @@ class RegionTrafficTest {
         assertOnlyAllowedPacketsArrived();
     }
 
-    @Test @Order(2)
+    @Test
+    @Order(2)
     void neitherAnEqualProjectNameNorAnOperatorGetsThrough() throws Exception {
         send(shop, namesake, "denied-equal-name");
         send(neighbour, stock, "denied-other-project");
         // An operator can set the mark without the eBPF programs, so the gateway must check too.
-        a.node.sh("echo denied-operator | socat -u - UDP:%s:9,setsockopt-listen=1:36:i%s".formatted(stock.address(), RegionTraffic.MARK));
+        a.node.sh("echo denied-operator | socat -u - UDP:%s:9,setsockopt-listen=1:36:i%s"
+                .formatted(stock.address(), RegionTraffic.MARK));
 
         assertThat(callsByName(a, neighbour, "web.stock.svc.b", 1)).isFalse();
         assertOnlyAllowedPacketsArrived();
-        assertThat(a.control.sh("nft list chain ip statemesh-region through_host")).containsPattern("counter packets [1-9]");
+        assertThat(a.control.sh("nft list chain ip statemesh-region through_host"))
+                .containsPattern("counter packets [1-9]");
     }
 
-    @Test @Order(3)
+    @Test
+    @Order(3)
     void largeTransfersPassAndCountAsRegionTraffic() throws Exception {
-        assertThat(a.node.sh("head -c 1000000 /dev/zero | " + shop.inside("socat -t 60 - TCP:" + stock.address() + ":8080") + " | wc -c")).isEqualTo("1000000");
+        assertThat(a.node.sh("head -c 1000000 /dev/zero | "
+                        + shop.inside("socat -t 60 - TCP:" + stock.address() + ":8080") + " | wc -c"))
+                .isEqualTo("1000000");
 
-        JsonNode traffic = new ObjectMapper().readTree(a.node.sh("curl -s --noproxy '*' " + a.addresses.nodeAddress(0) + ":10275/traffic"));
-        assertThat(traffic).anyMatch(pod -> pod.at("/region/sent").asLong() > 1_000_000 && pod.at("/region/received").asLong() > 1_000_000).allMatch(pod -> pod.at("/internet/sent").asLong() == 0);
+        JsonNode traffic = new ObjectMapper()
+                .readTree(a.node.sh("curl -s --noproxy '*' " + a.addresses.nodeAddress(0) + ":10275/traffic"));
+        assertThat(traffic)
+                .anyMatch(pod -> pod.at("/region/sent").asLong() > 1_000_000
+                        && pod.at("/region/received").asLong() > 1_000_000)
+                .allMatch(pod -> pod.at("/internet/sent").asLong() == 0);
     }
 
-    @Test @Order(4)
+    @Test
+    @Order(4)
     void onlyRoutersReachTheOtherZonesReplicasThroughRelayPorts() throws Exception {
         RegionalHosts.Host host = a.regionalHost().orElseThrow();
         RegionalHosts.Relay relay = host.relays().getFirst();
-        String call = "echo relayed | socat -t 30 - TCP:" + relay.address() + ":" + relay.port() + ",connect-timeout=30 2>/dev/null || true";
+        String call = "echo relayed | socat -t 30 - TCP:" + relay.address() + ":" + relay.port()
+                + ",connect-timeout=30 2>/dev/null || true";
 
         assertThat(host.addresses()).containsExactly(a.publicAddress, b.publicAddress);
         assertThat(a.control.sh(call)).isEqualTo("relayed");
         assertThat(a.node.sh(call)).isEmpty();
     }
 
-    @Test @Order(5)
+    @Test
+    @Order(5)
     void theGatewayRepairsItsInterfaceAndItsFilter() throws Exception {
         b.control.sh("ip link delete smregion");
         b.await("the interface", () -> b.control.sh("ip route").contains("smregion"));
@@ -131,7 +147,8 @@ class RegionTrafficTest {
         a.await("a call", () -> shop.calls(stock.address(), 2));
     }
 
-    @Test @Order(6)
+    @Test
+    @Order(6)
     void callsSucceedWhileTheControlPlaneIsDownAndRestarts() throws Exception {
         Files.delete(a.folder.resolve("registry.json"));
         Files.delete(b.folder.resolve("registry.json"));
@@ -144,7 +161,8 @@ class RegionTrafficTest {
         callUntilDnsNames(a.publicAddress, b.publicAddress);
     }
 
-    @Test @Order(7)
+    @Test
+    @Order(7)
     void aRevocationStopsOpenFlowsEvenIfTheOtherZoneIgnoresIt() throws Exception {
         assertOnlyAllowedPacketsArrived();
         a.killControl();
@@ -157,7 +175,8 @@ class RegionTrafficTest {
         assertOnlyAllowedPacketsArrived();
     }
 
-    @Test @Order(8)
+    @Test
+    @Order(8)
     void aZoneOfAnotherRegionIsRefusedAlthoughEveryoneAllowsIt() throws Exception {
         b.seeRegistry(new ZoneEntry("a", "india", true, a.entry.ranges(), a.entry.gateway()), b.entry);
         b.awaitStatus(ZONE, "it is not a zone of region europe");
@@ -168,11 +187,15 @@ class RegionTrafficTest {
         assertThat(Files.readString(arrivals)).doesNotContain("denied");
     }
 
-    @Test @Order(9)
+    @Test
+    @Order(9)
     void aZoneThatAnnouncesForeignAddressesOrNamesIsRefusedAndReported() throws Exception {
         Path response = a.folder.resolve("response");
         announce(response, "a", stock.address());
-        a.control.spawn("socat TCP-LISTEN:" + Tunnel.OFFER_PORT + ",fork,reuseaddr SYSTEM:'cat " + response + "; cat >/dev/null'", a.folder.resolve("socat.log"));
+        a.control.spawn(
+                "socat TCP-LISTEN:" + Tunnel.OFFER_PORT + ",fork,reuseaddr SYSTEM:'cat " + response
+                        + "; cat >/dev/null'",
+                a.folder.resolve("socat.log"));
         b.seeRegistry(a.entry, b.entry);
         b.awaitStatus(ZONE, "it announces " + stock.address() + ", which is not a pod address in its range");
 
@@ -181,26 +204,40 @@ class RegionTrafficTest {
         assertThat(shop.calls(stock.address(), 1)).isFalse();
     }
 
-    @Test @Order(10)
+    @Test
+    @Order(10)
     void theLinkBetweenTheZonesHasCarriedOnlyWireGuard() throws Exception {
-        String between = "(host %s or host 198.51.100.11) and (host %s or host 198.51.100.21)".formatted(a.publicAddress, b.publicAddress);
+        String between = "(host %s or host 198.51.100.11) and (host %s or host 198.51.100.21)"
+                .formatted(a.publicAddress, b.publicAddress);
         String wireGuard = "udp port 21840 and udp[8] >= 1 and udp[8] <= 4 and udp[8:4] & 0xffffff == 0";
         // While an interface is missing, the kernel rejects the WireGuard packets for it.
         String rejected = "icmp and icmp[0:2] == 0x0303 and icmp[30:2] == 21840";
 
         assertThat(captured(between + " and " + wireGuard)).hasSizeGreaterThan(100);
-        assertThat(captured("net 10.128.0.0/9 or (%s and not (%s) and not (%s))".formatted(between, wireGuard, rejected))).isEmpty();
-        assertThat(Files.readString(internet, StandardCharsets.ISO_8859_1).contains(LabPod.PAYLOAD)).isFalse();
+        assertThat(captured(
+                        "net 10.128.0.0/9 or (%s and not (%s) and not (%s))".formatted(between, wireGuard, rejected)))
+                .isEmpty();
+        assertThat(Files.readString(internet, StandardCharsets.ISO_8859_1).contains(LabPod.PAYLOAD))
+                .isFalse();
     }
 
     private List<String> captured(String filter) throws Exception {
-        return a.control.sh("tcpdump -n -Z root -r " + internet + " '" + filter + "' 2>/dev/null").lines().toList();
+        return a.control
+                .sh("tcpdump -n -Z root -r " + internet + " '" + filter + "' 2>/dev/null")
+                .lines()
+                .toList();
     }
 
     private static void announce(Path response, String zone, String address) throws IOException {
-        Offer.Export export = new Offer.Export("shop", "id", List.of(new ZoneProject("b", "stock")), List.of(Ipv4Range.of(address)), List.of());
-        String json = new String(MeshJson.write(new Offer(zone, List.of(export), List.of(), new Offer.Edge(true, List.of(), List.of(), List.of()))), StandardCharsets.UTF_8);
-        Files.writeString(response, "HTTP/1.1 200 OK\r\nConnection: close\r\nContent-Length: " + json.length() + "\r\n\r\n" + json);
+        Offer.Export export = new Offer.Export(
+                "shop", "id", List.of(new ZoneProject("b", "stock")), List.of(Ipv4Range.of(address)), List.of());
+        String json = new String(
+                MeshJson.write(new Offer(
+                        zone, List.of(export), List.of(), new Offer.Edge(true, List.of(), List.of(), List.of()))),
+                StandardCharsets.UTF_8);
+        Files.writeString(
+                response,
+                "HTTP/1.1 200 OK\r\nConnection: close\r\nContent-Length: " + json.length() + "\r\n\r\n" + json);
     }
 
     private void callUntilDnsNames(String... routers) throws Exception {
@@ -213,7 +250,8 @@ class RegionTrafficTest {
     }
 
     private static boolean callsByName(LabZone zone, LabPod from, String name, int timeoutSeconds) throws Exception {
-        String address = from.sh("dig +short +tries=1 +time=" + timeoutSeconds + " @" + zone.addresses.nodeAddress(0) + " " + name + " || true");
+        String address = from.sh("dig +short +tries=1 +time=" + timeoutSeconds + " @" + zone.addresses.nodeAddress(0)
+                + " " + name + " || true");
         return Ipv4Range.parse(address).isPresent() && from.calls(address, timeoutSeconds);
     }
 

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.launcher.command;
 
-import net.statemesh.launcher.folder.RegionRecord;
-import java.util.stream.Collectors;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -11,12 +9,14 @@ import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.ZoneContext;
 import net.statemesh.launcher.LauncherErrors;
 import net.statemesh.launcher.down.Down;
 import net.statemesh.launcher.down.Purge;
+import net.statemesh.launcher.folder.RegionRecord;
 import net.statemesh.launcher.folder.ZoneFolder;
 import net.statemesh.launcher.trust.Trust;
 import net.statemesh.launcher.trust.TrustResult;
@@ -64,14 +64,24 @@ public final class DownCommand implements Callable<Integer> {
                     List.of(),
                     List.of("the accepted value is 0 to " + MAX_GRACE_SECONDS));
         }
-        List<ZoneFolder> zones = RegionRecord.withDependents(folder); if (purge && !yes) { confirm(zones.stream().map(zone -> zone.root().toString()).collect(Collectors.joining(" and "))); } for (ZoneFolder zone : zones) { stop(zone); } return 0; }
+        List<ZoneFolder> zones = RegionRecord.withDependents(folder);
+        if (purge && !yes) {
+            confirm(zones.stream().map(zone -> zone.root().toString()).collect(Collectors.joining(" and ")));
+        }
+        for (ZoneFolder zone : zones) {
+            stop(zone);
+        }
+        return 0;
+    }
 
-private void stop(ZoneFolder folder) throws IOException {
+    private void stop(ZoneFolder folder) throws IOException {
         try (ZoneLock _ = ZoneLock.take(folder)) {
             new Down(folder, Duration.ofSeconds(graceSeconds)).run();
             session.console().done("stopped the zone in " + folder.root());
             if (purge) {
-                purge(folder); } }
+                purge(folder);
+            }
+        }
     }
 
     private void purge(ZoneFolder folder) throws IOException {
@@ -106,8 +116,7 @@ private void stop(ZoneFolder folder) throws IOException {
         if (session.environment().inIsTerminal()) {
             session.environment()
                     .err()
-                    .print("Remove everything in " + folders
-                            + ", including the data of its applications? [y/N] ");
+                    .print("Remove everything in " + folders + ", including the data of its applications? [y/N] ");
             session.environment().err().flush();
             answer = new BufferedReader(
                             new InputStreamReader(session.environment().in(), StandardCharsets.UTF_8))

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.launcher.command;
 
-import net.statemesh.launcher.folder.RegionRecord;
 import static java.nio.file.StandardWatchEventKinds.ENTRY_CREATE;
 import static java.nio.file.StandardWatchEventKinds.ENTRY_MODIFY;
 
@@ -15,6 +14,7 @@ import java.util.Map;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.Session;
 import net.statemesh.launcher.down.Down;
+import net.statemesh.launcher.folder.RegionRecord;
 import net.statemesh.launcher.folder.ZoneFolder;
 import net.statemesh.launcher.person.Typed;
 import net.statemesh.launcher.supervisor.ComponentRecord;
@@ -69,9 +69,12 @@ final class Foreground {
 
     private void stopZone() {
         session.console().progress("  stopping the zone");
-        RegionRecord.withDependents(folder).forEach(this::stop); }
+        RegionRecord.withDependents(folder).forEach(this::stop);
+    }
 
-private void stop(ZoneFolder zone) { try (ZoneLock _ = ZoneLock.take(zone)) { new Down(zone).run();
+    private void stop(ZoneFolder zone) {
+        try (ZoneLock _ = ZoneLock.take(zone)) {
+            new Down(zone).run();
         } catch (IOException | StateMeshException e) {
             session.console().progress("  the zone could not be stopped: " + e.getMessage());
         }

@@ -43,9 +43,12 @@ public final class Launch {
     }
 
     /** The same in a named network namespace. */
-public Launch inNetwork(String namespace) { return new Launch(site, product, searchPath, List.of("nsenter", "--net=" + Path.of("/run/netns", namespace)), cgroup); }
+    public Launch inNetwork(String namespace) {
+        return new Launch(
+                site, product, searchPath, List.of("nsenter", "--net=" + Path.of("/run/netns", namespace)), cgroup);
+    }
 
-/**
+    /**
      * A program of the product.
      *
      * @param role as {@code run} names it

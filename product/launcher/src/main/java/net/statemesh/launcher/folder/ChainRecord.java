@@ -39,7 +39,10 @@ public record ChainRecord(String rpc, List<ValidatorRecord> validators, Boolean 
     }
 
     /** The JSON-RPC of all validators, for whoever reaches this machine at that address. */
-    public List<String> rpcAt(String address) { if (validators.isEmpty() && !rpc.isEmpty()) { return List.of(rpc); }
+    public List<String> rpcAt(String address) {
+        if (validators.isEmpty() && !rpc.isEmpty()) {
+            return List.of(rpc);
+        }
         return validators.stream()
                 .map(each -> "http://" + address + ":" + each.rpcPort())
                 .toList();

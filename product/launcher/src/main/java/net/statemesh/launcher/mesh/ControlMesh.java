@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.launcher.mesh;
 
-import net.statemesh.launcher.folder.RegionRecord;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -22,6 +21,7 @@ import net.statemesh.join.grant.GrantStore;
 import net.statemesh.launcher.control.ControlComponent;
 import net.statemesh.launcher.control.ControlMachine;
 import net.statemesh.launcher.control.Port;
+import net.statemesh.launcher.folder.RegionRecord;
 import net.statemesh.launcher.pki.ZoneIdentity;
 import net.statemesh.launcher.preflight.RequiredPackage;
 import net.statemesh.machine.AtomicFile;
@@ -121,7 +121,8 @@ public record ControlMesh(ControlMachine machine) implements ControlComponent {
                         Ipv4Range.of(machine.meshAddress()),
                         null,
                         MemberRole.CONTROL,
-                        new Endpoint(machine.address(), Mesh.DEFAULT_PORT), RegionRecord.in(machine.folder()).isPresent()));
+                        new Endpoint(machine.address(), Mesh.DEFAULT_PORT),
+                        RegionRecord.in(machine.folder()).isPresent()));
     }
 
     @Override

@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.launcher.network;
 
-import net.statemesh.launcher.process.Command;
-import net.statemesh.machine.RegionTraffic;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.nio.file.Path;
-import net.statemesh.machine.Ipv4Range;
-import java.nio.file.Files;
 import net.statemesh.api.node.ZoneAddresses;
 import net.statemesh.launcher.folder.ZoneRecord.NodeRecord;
+import net.statemesh.launcher.process.Command;
+import net.statemesh.machine.Ipv4Range;
+import net.statemesh.machine.RegionTraffic;
 
 /** The network namespace in which a local zone's gateway runs, as if on a machine of its own. {@link Underlay#remove} removes it. */
 public record GatewayNamespace(int octet) {
@@ -35,9 +35,16 @@ public record GatewayNamespace(int octet) {
         }
         if (!Files.exists(Path.of("/sys/class/net", link))) {
             // A bridge takes the lowest address of its ports, and must keep the one that running nodes know.
-            Command.run(List.of("ip", "-batch", "-"), "link add %s address fe:ff:ff:ff:ff:ff master %s up type veth peer name eth0 netns %s\n".formatted(link, plan.bridge(), name()));
+            Command.run(
+                    List.of("ip", "-batch", "-"),
+                    "link add %s address fe:ff:ff:ff:ff:ff master %s up type veth peer name eth0 netns %s\n"
+                            .formatted(link, plan.bridge(), name()));
         }
-        List<String> inside = new ArrayList<>(List.of("link set lo up", "address replace " + address() + "/24 dev eth0", "link set eth0 up", "route replace default via " + plan.rootAddress()));
+        List<String> inside = new ArrayList<>(List.of(
+                "link set lo up",
+                "address replace " + address() + "/24 dev eth0",
+                "link set eth0 up",
+                "route replace default via " + plan.rootAddress()));
         for (NodeRecord node : nodes) {
             inside.add("route replace " + node.podRange() + " via " + node.address());
             ip(node.namespace(), "route replace default via " + address() + " table " + RegionTraffic.MARK);

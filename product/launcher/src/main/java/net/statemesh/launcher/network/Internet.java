@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.launcher.network;
 
-import net.statemesh.directory.GatewayEndpoint;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import net.statemesh.directory.GatewayEndpoint;
 import net.statemesh.launcher.process.Command;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -19,9 +19,11 @@ final class Internet {
     private static final String PRIVATE = "0.0.0.0/8, 10.0.0.0/8, 100.64.0.0/10, 127.0.0.0/8, 169.254.0.0/16, "
             + "172.16.0.0/12, 192.168.0.0/16, 224.0.0.0/3";
     /** WireGuard between the addresses 10.X.0.3 is the only traffic that passes from one local zone to another. */
-private static final String BETWEEN_GATEWAYS = "ip saddr & 255.192.255.255 == 10.64.0.3 ip daddr & 255.192.255.255 == 10.64.0.3 udp dport " + GatewayEndpoint.DEFAULT_PORT;
+    private static final String BETWEEN_GATEWAYS =
+            "ip saddr & 255.192.255.255 == 10.64.0.3 ip daddr & 255.192.255.255 == 10.64.0.3 udp dport "
+                    + GatewayEndpoint.DEFAULT_PORT;
 
-private static final Logger LOG = LoggerFactory.getLogger(Internet.class);
+    private static final Logger LOG = LoggerFactory.getLogger(Internet.class);
 
     private Internet() {}
 
@@ -51,7 +53,8 @@ private static final Logger LOG = LoggerFactory.getLogger(Internet.class);
                 + " meta l4proto { tcp, udp } th dport 53 accept; "
                 + BETWEEN_GATEWAYS + " accept; " + leaves + " ip daddr { " + PRIVATE + " } drop; }; "
                 + "chain address { type nat hook postrouting priority 100; "
-                + BETWEEN_GATEWAYS + " accept; " + "ip saddr " + NetworkPlan.zoneOf(octet) + " oifname != " + bridge + " masquerade; }; }";
+                + BETWEEN_GATEWAYS + " accept; " + "ip saddr " + NetworkPlan.zoneOf(octet) + " oifname != " + bridge
+                + " masquerade; }; }";
     }
 
     private static String table(int octet) {

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.launcher.pki;
 
-import net.statemesh.launcher.folder.RegionRecord;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.URI;
@@ -26,6 +25,7 @@ import net.statemesh.identity.CertificateAuthority;
 import net.statemesh.identity.Identity;
 import net.statemesh.identity.Kubeconfig;
 import net.statemesh.identity.PemFiles;
+import net.statemesh.launcher.folder.RegionRecord;
 import net.statemesh.launcher.folder.ZoneFolder;
 import net.statemesh.launcher.folder.ZoneRecord;
 
@@ -74,8 +74,12 @@ public final class ZonePki {
         Files.createDirectories(
                 folder.pki(), PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
         CertificateAuthority authority = authority(ZONE_CA, "StateMesh zone " + zone, List.of());
-        CertificateAuthority publicAuthority =
-                authority(PUBLIC_CA, "StateMesh names of " + zone, Stream.concat(Stream.of(zone), RegionRecord.in(folder).map(RegionRecord::region).stream()).map(name -> name + "." + domain).toList());
+        CertificateAuthority publicAuthority = authority(
+                PUBLIC_CA,
+                "StateMesh names of " + zone,
+                Stream.concat(Stream.of(zone), RegionRecord.in(folder).map(RegionRecord::region).stream())
+                        .map(name -> name + "." + domain)
+                        .toList());
         PemFiles.publishCertificates(folder.caCertificate(), List.of(publicAuthority.certificate()));
         List<String> changed = new ArrayList<>();
         for (ZoneIdentity wanted :

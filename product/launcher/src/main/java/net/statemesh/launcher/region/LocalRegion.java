@@ -1,35 +1,36 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.launcher.region;
 
-import net.statemesh.launcher.folder.RegionRecord;
-import net.statemesh.launcher.network.GatewayNamespace;
-import net.statemesh.launcher.up.Progress;
-import net.statemesh.launcher.host.Host;
-import net.statemesh.launcher.component.Site;
-import net.statemesh.launcher.preflight.Ports;
-import net.statemesh.launcher.folder.ChainRecord;
-import java.util.OptionalInt;
-import java.nio.file.Path;
-import net.statemesh.launcher.pki.ZonePki;
-import net.statemesh.launcher.up.UpOptions;
-import net.statemesh.launcher.mesh.MeshService;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.io.IOException;
-import java.util.Map;
-import net.statemesh.launcher.folder.JsonFile;
-import java.util.stream.IntStream;
 import java.nio.file.Files;
-import java.util.function.BiFunction;
-import net.statemesh.cli.Session;
-import java.util.Optional;
-import net.statemesh.launcher.LauncherErrors;
+import java.nio.file.Path;
 import java.util.ArrayList;
-import net.statemesh.launcher.folder.ZoneFolder;
-import net.statemesh.launcher.up.Up;
-import net.statemesh.gateway.GatewayKeys;
-import net.statemesh.directory.RegionErrors;
-import net.statemesh.launcher.folder.ZoneRecord;
-import java.util.List;
 import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.function.BiFunction;
+import java.util.stream.IntStream;
+import net.statemesh.cli.Session;
+import net.statemesh.directory.RegionErrors;
+import net.statemesh.gateway.GatewayKeys;
+import net.statemesh.launcher.LauncherErrors;
+import net.statemesh.launcher.component.Site;
+import net.statemesh.launcher.folder.ChainRecord;
+import net.statemesh.launcher.folder.JsonFile;
+import net.statemesh.launcher.folder.RegionRecord;
+import net.statemesh.launcher.folder.ZoneFolder;
+import net.statemesh.launcher.folder.ZoneRecord;
+import net.statemesh.launcher.host.Host;
+import net.statemesh.launcher.mesh.MeshService;
+import net.statemesh.launcher.network.GatewayNamespace;
+import net.statemesh.launcher.pki.ZonePki;
+import net.statemesh.launcher.preflight.Ports;
+import net.statemesh.launcher.up.Progress;
+import net.statemesh.launcher.up.Up;
+import net.statemesh.launcher.up.UpOptions;
 import net.statemesh.launcher.up.UpResult;
 
 /** Starts several local zones as one region. The first zone runs the chain, and the others use it and its account. */
@@ -53,19 +54,26 @@ public final class LocalRegion {
     }
 
     /** Returns nothing for a single zone. It refuses options that cannot work, and changes nothing. */
-    public static Optional<LocalRegion> plan(Session session, ZoneFolder folder, OptionalInt zones, UpOptions options, Progress progress) throws IOException {
+    public static Optional<LocalRegion> plan(
+            Session session, ZoneFolder folder, OptionalInt zones, UpOptions options, Progress progress)
+            throws IOException {
         List<ZoneFolder> members = RegionRecord.members(folder);
         int least = Math.max(1, members.size());
         int count = zones.orElse(least);
         if (count < least || count > MAX_ZONES) {
-            throw RegionErrors.error(LauncherErrors.BAD_OPTION, "--zones '" + count + "' is not accepted.", "use " + least + " to " + MAX_ZONES + "; a region can grow, but not shrink");
+            throw RegionErrors.error(
+                    LauncherErrors.BAD_OPTION,
+                    "--zones '" + count + "' is not accepted.",
+                    "use " + least + " to " + MAX_ZONES + "; a region can grow, but not shrink");
         }
         if (count == 1) {
             return Optional.empty();
         }
         ZoneFolder first = members.isEmpty() ? folder : members.getFirst();
         List<ZoneFolder> folders = new ArrayList<>(List.of(first));
-        IntStream.range(1, count).forEach(index -> folders.add(new ZoneFolder(Path.of(numbered(first.root().toString(), index)))));
+        IntStream.range(1, count)
+                .forEach(index ->
+                        folders.add(new ZoneFolder(Path.of(numbered(first.root().toString(), index)))));
         LocalRegion region = new LocalRegion(session, options, progress, folders);
         region.check();
         return Optional.of(region);
@@ -73,15 +81,32 @@ public final class LocalRegion {
 
     private void check() throws IOException {
         ZoneFolder first = folders.getFirst();
-        if (options.validators().orElse(ChainRecord.in(first).map(chain -> chain.validators().size()).orElse(1)) == 0) {
-            throw RegionErrors.error(LauncherErrors.BAD_OPTION, "--zones needs a chain, because zones find each other in its registry.", "use --validators 1");
+        if (options.validators()
+                        .orElse(ChainRecord.in(first)
+                                .map(chain -> chain.validators().size())
+                                .orElse(1))
+                == 0) {
+            throw RegionErrors.error(
+                    LauncherErrors.BAD_OPTION,
+                    "--zones needs a chain, because zones find each other in its registry.",
+                    "use --validators 1");
         }
-        if (JsonFile.read(first.zoneJson(), ZoneRecord.class).map(ZoneRecord::name).orElse(options.zone()).equals(NAME)) {
-            throw RegionErrors.error(RegionErrors.NAME_TAKEN, "'" + NAME + "' is the name of the region, so a zone cannot have it.", "choose another name with --zone");
+        if (JsonFile.read(first.zoneJson(), ZoneRecord.class)
+                .map(ZoneRecord::name)
+                .orElse(options.zone())
+                .equals(NAME)) {
+            throw RegionErrors.error(
+                    RegionErrors.NAME_TAKEN,
+                    "'" + NAME + "' is the name of the region, so a zone cannot have it.",
+                    "choose another name with --zone");
         }
         for (ZoneFolder other : folders.subList(1, folders.size())) {
-            if (Files.exists(other.certificate(ZonePki.ZONE_CA)) && RegionRecord.members(other).indexOf(first) != 0) {
-                throw RegionErrors.error(RegionErrors.NAME_TAKEN, other.root() + " holds a zone that does not belong to this region.", "start the region in another folder: --data DIR");
+            if (Files.exists(other.certificate(ZonePki.ZONE_CA))
+                    && RegionRecord.members(other).indexOf(first) != 0) {
+                throw RegionErrors.error(
+                        RegionErrors.NAME_TAKEN,
+                        other.root() + " holds a zone that does not belong to this region.",
+                        "start the region in another folder: --data DIR");
             }
         }
     }
@@ -89,15 +114,17 @@ public final class LocalRegion {
     /** {@code starter} creates the start of one zone. A zone that is ready keeps running if a later one fails, and the next call resumes. */
     public Result start(BiFunction<ZoneFolder, UpOptions, Up> starter) throws IOException {
         Host.requirePackages(MeshService.packages(), options.install(), text -> progress.doing("packages", text));
-        List<UpResult> results = new ArrayList<>(List.of(starter.apply(folders.getFirst(), options).run(this::prepare)));
+        List<UpResult> results = new ArrayList<>(
+                List.of(starter.apply(folders.getFirst(), options).run(this::prepare)));
         Site first = Site.in(folders.getFirst());
         LocalRegistry registry = new LocalRegistry(session, first, progress);
         registry.register(first);
         for (int index = 1; index < folders.size(); index++) {
-            results.add(starter.apply(folders.get(index), furtherOptions(first, index)).run(site -> {
-                prepare(site);
-                registry.shareWith(site);
-            }));
+            results.add(starter.apply(folders.get(index), furtherOptions(first, index))
+                    .run(site -> {
+                        prepare(site);
+                        registry.shareWith(site);
+                    }));
         }
         return new Result(results.getFirst(), NAME, results);
     }
@@ -121,8 +148,22 @@ public final class LocalRegion {
         }
         Map<String, String> edge = new HashMap<>(options.edge());
         edge.remove("udpPorts");
-        edge.computeIfPresent("dnsPort", (_, port) -> port.matches("[1-9]\\d*") ? Integer.toString(Integer.parseInt(port) + index) : port);
-        return new UpOptions(numbered(zone.name(), index), OptionalInt.of(zone.nodes().size()), zone.operators(), https, http, OptionalInt.of(0), options.install(), true, Optional.empty(), Optional.of(zone.domain()), edge, options.allowUnisolated());
+        edge.computeIfPresent(
+                "dnsPort",
+                (_, port) -> port.matches("[1-9]\\d*") ? Integer.toString(Integer.parseInt(port) + index) : port);
+        return new UpOptions(
+                numbered(zone.name(), index),
+                OptionalInt.of(zone.nodes().size()),
+                zone.operators(),
+                https,
+                http,
+                OptionalInt.of(0),
+                options.install(),
+                true,
+                Optional.empty(),
+                Optional.of(zone.domain()),
+                edge,
+                options.allowUnisolated());
     }
 
     /** {@code local-1} is followed by {@code local-2}, and {@code demo} by {@code demo-2}. */

@@ -1,52 +1,76 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.launcher.region;
 
-import net.statemesh.launcher.folder.RegionRecord;
-import net.statemesh.cli.chain.RegistryAccount;
-import net.statemesh.launcher.control.ControlMachine;
 import java.io.IOException;
-import net.statemesh.client.TowerRegistry;
-import net.statemesh.launcher.control.ZoneCreation;
-import net.statemesh.gateway.linux.Tunnel;
+import java.util.List;
+import java.util.Optional;
 import net.statemesh.api.node.ZoneAddresses;
 import net.statemesh.cli.Session;
-import java.util.Optional;
-import net.statemesh.directory.Registration;
-import org.jspecify.annotations.Nullable;
-import net.statemesh.launcher.folder.ZoneFolder;
-import net.statemesh.machine.Ipv4Range;
-import net.statemesh.gateway.GatewayKeys;
+import net.statemesh.cli.chain.RegistryAccount;
+import net.statemesh.client.TowerRegistry;
 import net.statemesh.directory.GatewayEndpoint;
 import net.statemesh.directory.RegionErrors;
+import net.statemesh.directory.Registration;
+import net.statemesh.gateway.GatewayKeys;
+import net.statemesh.gateway.linux.Tunnel;
+import net.statemesh.launcher.control.ControlMachine;
 import net.statemesh.launcher.control.MachineSetup;
-import picocli.CommandLine.Option;
+import net.statemesh.launcher.control.ZoneCreation;
+import net.statemesh.launcher.folder.RegionRecord;
+import net.statemesh.launcher.folder.ZoneFolder;
+import net.statemesh.machine.Ipv4Range;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
-import java.util.List;
+import picocli.CommandLine.Option;
 
 /** Mixin of {@code zone create}: registers the zone in a region, and makes this machine its gateway. */
 public final class RegionOptions {
-    @Option(names = "--region", paramLabel = "REGION", description = "Register the zone in this region, with a free address range, and make this machine its gateway. It needs --chain, and the --key of the region's or the zone's owner.")
+    @Option(
+            names = "--region",
+            paramLabel = "REGION",
+            description =
+                    "Register the zone in this region, with a free address range, and make this machine its gateway. It needs --chain, and the --key of the region's or the zone's owner.")
     private @Nullable String region;
 
-    @Mixin private final RegistryAccount.KeyOption key = new RegistryAccount.KeyOption();
+    @Mixin
+    private final RegistryAccount.KeyOption key = new RegistryAccount.KeyOption();
 
     /** Checks the machine and the registry, and only then registers the zone. Returns the creation with the zone's range. */
-    public ZoneCreation register(Session session, ZoneFolder folder, ZoneCreation wanted, MachineSetup setup) throws IOException {
+    public ZoneCreation register(Session session, ZoneFolder folder, ZoneCreation wanted, MachineSetup setup)
+            throws IOException {
         if (region == null) {
             return wanted;
         }
-        Optional<ControlMachine> existing = ControlMachine.isIn(folder) ? Optional.of(ControlMachine.read(folder)) : Optional.empty();
-        String chain = wanted.changes().getOrDefault("chain", existing.map(machine -> machine.settings().chain()).orElse(""));
+        Optional<ControlMachine> existing =
+                ControlMachine.isIn(folder) ? Optional.of(ControlMachine.read(folder)) : Optional.empty();
+        String chain = wanted.changes()
+                .getOrDefault(
+                        "chain",
+                        existing.map(machine -> machine.settings().chain()).orElse(""));
         if (chain.isEmpty()) {
-            throw RegionErrors.error(RegionErrors.INVALID, "--region needs the chain that the region's zones share.", "add --chain URL");
+            throw RegionErrors.error(
+                    RegionErrors.INVALID, "--region needs the chain that the region's zones share.", "add --chain URL");
         }
-        Ipv4Range address = Ipv4Range.parse(wanted.address()).orElseThrow(() -> RegionErrors.error(RegionErrors.INVALID, "--address '" + wanted.address() + "' is not accepted for a gateway.", "use the machine's IPv4 address"));
-        RegistryAccount account = key.open(session, new TowerRegistry(List.of(chain.split(",", -1))).now().node());
+        Ipv4Range address = Ipv4Range.parse(wanted.address())
+                .orElseThrow(() -> RegionErrors.error(
+                        RegionErrors.INVALID,
+                        "--address '" + wanted.address() + "' is not accepted for a gateway.",
+                        "use the machine's IPv4 address"));
+        RegistryAccount account = key.open(
+                session, new TowerRegistry(List.of(chain.split(",", -1))).now().node());
         Registration registration = account.begin();
-        ZoneAddresses range = registration.addZone(region, wanted.name(), true, wanted.range().or(() -> existing.map(ControlMachine::addresses)), Tunnel.hostNetworks());
+        ZoneAddresses range = registration.addZone(
+                region,
+                wanted.name(),
+                true,
+                wanted.range().or(() -> existing.map(ControlMachine::addresses)),
+                Tunnel.hostNetworks());
         GatewayKeys keys = GatewayKeys.readOrGenerate(RegionRecord.home(folder));
         GatewayEndpoint endpoint = keys.endpoint(address, GatewayEndpoint.DEFAULT_PORT);
-        registration.gatewayOf(wanted.name()).filter(other -> !other.equals(endpoint)).ifPresent(other -> requireReplaceable(wanted, existing, other));
+        registration
+                .gatewayOf(wanted.name())
+                .filter(other -> !other.equals(endpoint))
+                .ifPresent(other -> requireReplaceable(wanted, existing, other));
         registration.publish(wanted.name(), endpoint);
         ZoneCreation creation = wanted.withRange(range);
         creation.check(folder, setup);
@@ -54,16 +78,24 @@ public final class RegionOptions {
         keys.store(RegionRecord.home(folder));
         account.send(registration.calls());
         RegionRecord.write(folder, region, List.of());
-        session.console().done("registered zone " + wanted.name() + " in region " + region + " with the range " + range);
+        session.console()
+                .done("registered zone " + wanted.name() + " in region " + region + " with the range " + range);
         return creation;
     }
 
     /** A gateway can be set up again at its address, and can move within the zone once its machine has been removed. */
-    private static void requireReplaceable(ZoneCreation wanted, Optional<ControlMachine> existing, GatewayEndpoint other) {
+    private static void requireReplaceable(
+            ZoneCreation wanted, Optional<ControlMachine> existing, GatewayEndpoint other) {
         String address = other.address().toString();
-        boolean removed = existing.filter(machine -> machine.record().peers().stream().noneMatch(peer -> peer.address().equals(address))).isPresent();
+        boolean removed = existing.filter(machine -> machine.record().peers().stream()
+                        .noneMatch(peer -> peer.address().equals(address)))
+                .isPresent();
         if (!removed && !address.equals(wanted.address())) {
-            throw RegionErrors.error(RegionErrors.NAME_TAKEN, "Zone " + wanted.name() + " already has a gateway at " + address + ".", "for a new zone, choose another --name", "to move the gateway, first remove its machine: statemesh zone control remove NAME");
+            throw RegionErrors.error(
+                    RegionErrors.NAME_TAKEN,
+                    "Zone " + wanted.name() + " already has a gateway at " + address + ".",
+                    "for a new zone, choose another --name",
+                    "to move the gateway, first remove its machine: statemesh zone control remove NAME");
         }
     }
 }

@@ -24,12 +24,12 @@ public final class Progress {
     }
 
     /** Something that takes long is going on now. */
-    void doing(String name, String text) {
+    public void doing(String name, String text) {
         console.progress("  … %-10s %s".formatted(name, text));
     }
 
     /** Something is true from now on; the time since the last one is shown. */
-    void done(String name, String text) {
+    public void done(String name, String text) {
         long now = nanoTime.getAsLong();
         double tookMillis = (now - stepStartNanos) / 1e6;
         stepStartNanos = now;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.gateway.lab;
 
-import net.statemesh.mesh.lab.Machine;
 import java.io.IOException;
+import net.statemesh.mesh.lab.Machine;
 
 /** A pod that echoes on TCP port 8080. */
 public record LabPod(Machine node, String namespace, String address) {
@@ -18,6 +18,9 @@ public record LabPod(Machine node, String namespace, String address) {
     }
 
     public boolean calls(String target, int timeoutSeconds) throws IOException, InterruptedException {
-        return node.sh("echo " + PAYLOAD + " | " + inside("socat -t 30 - TCP:" + target + ":8080,connect-timeout=" + timeoutSeconds + " || true")).equals(PAYLOAD);
+        return node.sh("echo " + PAYLOAD + " | "
+                        + inside(
+                                "socat -t 30 - TCP:" + target + ":8080,connect-timeout=" + timeoutSeconds + " || true"))
+                .equals(PAYLOAD);
     }
 }

@@ -1,25 +1,25 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.gateway.lab;
 
-import net.statemesh.node.service.NetworkConfig;
-import net.statemesh.node.host.NodeAddresses;
 import io.fabric8.kubernetes.client.Config;
-import net.statemesh.mesh.lab.FileGrants;
-import java.util.List;
-import net.statemesh.gateway.GatewayConfig;
-import java.util.Optional;
-import net.statemesh.api.node.ZoneAddresses;
-import net.statemesh.mesh.Mesh;
-import net.statemesh.node.host.EgressRules;
-import net.statemesh.mesh.membership.MeshJson;
-import net.statemesh.gateway.RegionService;
-import net.statemesh.mesh.state.MeshFolder;
-import java.nio.file.Path;
-import net.statemesh.directory.ZoneEntry;
-import java.nio.file.Files;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
+import net.statemesh.api.node.ZoneAddresses;
+import net.statemesh.directory.ZoneEntry;
+import net.statemesh.gateway.GatewayConfig;
+import net.statemesh.gateway.RegionService;
 import net.statemesh.machine.Parts;
+import net.statemesh.mesh.Mesh;
+import net.statemesh.mesh.lab.FileGrants;
+import net.statemesh.mesh.membership.MeshJson;
+import net.statemesh.mesh.state.MeshFolder;
+import net.statemesh.node.host.EgressRules;
+import net.statemesh.node.host.NodeAddresses;
+import net.statemesh.node.service.NetworkConfig;
 import net.statemesh.node.service.NetworkService;
 
 /** The services of one machine. The arguments are the zone's folder, and {@code control} or {@code node}. A file stands for the chain. */
@@ -32,12 +32,27 @@ final class LabProcess {
         GatewayConfig config = MeshJson.read(Files.readAllBytes(folder.resolve("gateway.json")), GatewayConfig.class);
         Config access = LabApi.access(folder, arguments[1], LabApi.RELAY_PORT);
         try (Parts parts = new Parts()) {
-            parts.keep(Mesh.start(new MeshFolder(folder.resolve(arguments[1])), control ? Optional.of(new FileGrants(folder.resolve("grants"))) : Optional.empty()));
+            parts.keep(Mesh.start(
+                    new MeshFolder(folder.resolve(arguments[1])),
+                    control ? Optional.of(new FileGrants(folder.resolve("grants"))) : Optional.empty()));
             if (control) {
-                parts.keep(RegionService.start(config, folder, access, () -> List.of(MeshJson.read(Files.readAllBytes(folder.resolve("registry.json")), ZoneEntry[].class))));
+                parts.keep(RegionService.start(
+                        config,
+                        folder,
+                        access,
+                        () -> List.of(MeshJson.read(
+                                Files.readAllBytes(folder.resolve("registry.json")), ZoneEntry[].class))));
             } else {
                 ZoneAddresses zone = new ZoneAddresses(config.tunnel().range());
-                parts.keep(NetworkService.start(new NetworkConfig("node", config.zone(), new NodeAddresses(zone, zone.nodeAddress(0), zone.podRange(0)), new EgressRules(List.of(), List.of(), false, 200), folder.resolve("network"), folder.resolve("cni")), () -> access));
+                parts.keep(NetworkService.start(
+                        new NetworkConfig(
+                                "node",
+                                config.zone(),
+                                new NodeAddresses(zone, zone.nodeAddress(0), zone.podRange(0)),
+                                new EgressRules(List.of(), List.of(), false, 200),
+                                folder.resolve("network"),
+                                folder.resolve("cni")),
+                        () -> access));
             }
             new CountDownLatch(1).await();
         }

@@ -1,43 +1,44 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.gateway.lab;
 
-import net.statemesh.mesh.lab.Machine;
-import net.statemesh.mesh.lab.Lab;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import net.statemesh.api.SystemNames;
+import net.statemesh.api.node.ZoneAddresses;
+import net.statemesh.api.region.RegionNames;
+import net.statemesh.api.region.RegionalHosts;
+import net.statemesh.directory.GatewayEndpoint;
+import net.statemesh.directory.ZoneEntry;
+import net.statemesh.gateway.GatewayConfig;
+import net.statemesh.gateway.GatewayKeys;
+import net.statemesh.gateway.linux.Tunnel;
+import net.statemesh.machine.AtomicFile;
+import net.statemesh.machine.Ipv4Range;
+import net.statemesh.machine.RegionTraffic;
+import net.statemesh.mesh.Mesh;
 import net.statemesh.mesh.lab.FileGrants;
+import net.statemesh.mesh.lab.Lab;
+import net.statemesh.mesh.lab.Machine;
 import net.statemesh.mesh.membership.Endpoint;
 import net.statemesh.mesh.membership.Grant;
-import net.statemesh.machine.RegionTraffic;
-import net.statemesh.machine.Ipv4Range;
-import java.util.List;
-import net.statemesh.gateway.GatewayConfig;
-import java.util.Optional;
-import net.statemesh.api.node.ZoneAddresses;
-import net.statemesh.mesh.Mesh;
 import net.statemesh.mesh.membership.MemberRole;
-import net.statemesh.api.region.RegionNames;
-import java.util.stream.Collectors;
-import io.fabric8.kubernetes.api.model.ConfigMap;
 import net.statemesh.mesh.membership.MeshJson;
 import net.statemesh.mesh.state.MeshConfig;
-import net.statemesh.machine.AtomicFile;
 import net.statemesh.mesh.state.MeshFolder;
-import java.util.concurrent.Callable;
-import java.util.stream.Stream;
-import net.statemesh.gateway.linux.Tunnel;
-import java.nio.file.Path;
-import net.statemesh.api.region.RegionalHosts;
-import net.statemesh.api.SystemNames;
-import com.fasterxml.jackson.databind.JsonNode;
-import java.nio.charset.StandardCharsets;
-import net.statemesh.directory.ZoneEntry;
-import net.statemesh.directory.GatewayEndpoint;
-import java.nio.file.Files;
-import java.io.IOException;
-import java.util.concurrent.locks.LockSupport;
-import java.time.Duration;
-import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
-import net.statemesh.gateway.GatewayKeys;
-import static org.awaitility.Awaitility.await;
 
 /** A zone as on real machines: a control machine with the gateway and a node with the pod network, connected by the mesh. */
 public final class LabZone implements AutoCloseable {
@@ -64,13 +65,28 @@ public final class LabZone implements AutoCloseable {
         publicAddress = lab.internet().address(10 * number);
         GatewayKeys keys = GatewayKeys.readOrGenerate(folder);
         keys.store(folder);
-        entry = new ZoneEntry(name, REGION, true, List.of(addresses.range()), keys.endpoint(Ipv4Range.of(publicAddress), GatewayEndpoint.DEFAULT_PORT));
-        Tunnel.Settings tunnel = new Tunnel.Settings(RegionTraffic.INTERFACE_PREFIX, GatewayEndpoint.DEFAULT_PORT, addresses.range(), addresses.controlAddress(0));
-        Files.write(folder.resolve("gateway.json"), MeshJson.write(new GatewayConfig(name, REGION, DOMAIN, List.of(), tunnel, "127.0.0.1:443", List.of(publicAddress))));
+        entry = new ZoneEntry(
+                name,
+                REGION,
+                true,
+                List.of(addresses.range()),
+                keys.endpoint(Ipv4Range.of(publicAddress), GatewayEndpoint.DEFAULT_PORT));
+        Tunnel.Settings tunnel = new Tunnel.Settings(
+                RegionTraffic.INTERFACE_PREFIX,
+                GatewayEndpoint.DEFAULT_PORT,
+                addresses.range(),
+                addresses.controlAddress(0));
+        Files.write(
+                folder.resolve("gateway.json"),
+                MeshJson.write(new GatewayConfig(
+                        name, REGION, DOMAIN, List.of(), tunnel, "127.0.0.1:443", List.of(publicAddress))));
         configureMesh();
         api = new LabApi(folder, name, addresses);
         for (Machine machine : List.of(control, node)) {
-            machine.spawn("socat TCP-LISTEN:" + LabApi.RELAY_PORT + ",bind=127.0.0.1,fork,backlog=64 UNIX:" + folder + "/api.sock", folder.resolve("socat.log"));
+            machine.spawn(
+                    "socat TCP-LISTEN:" + LabApi.RELAY_PORT + ",bind=127.0.0.1,fork,backlog=64 UNIX:" + folder
+                            + "/api.sock",
+                    folder.resolve("socat.log"));
         }
         control.spawn("socat TCP-LISTEN:443,fork PIPE", folder.resolve("socat.log"));
         startControl();
@@ -81,9 +97,34 @@ public final class LabZone implements AutoCloseable {
         FileGrants grants = FileGrants.create(folder.resolve("grants"));
         Endpoint endpoint = new Endpoint(publicAddress, Mesh.DEFAULT_PORT);
         for (Grant grant : List.of(
-            new Grant("1", "control", "", mesh("control").ensureKey(), addresses.controlAddress(0), null, MemberRole.CONTROL, endpoint, true),
-            new Grant("2", "node", "", mesh("node").ensureKey(), addresses.nodeAddress(0), addresses.podRange(0), MemberRole.NODE, null))) {
-            mesh(grant.name()).configure(new MeshConfig(grant.name(), grant.address(), addresses.machines(), addresses.range(), grants.signingKey().zoneKey(), List.of(endpoint), Mesh.DEFAULT_PORT));
+                new Grant(
+                        "1",
+                        "control",
+                        "",
+                        mesh("control").ensureKey(),
+                        addresses.controlAddress(0),
+                        null,
+                        MemberRole.CONTROL,
+                        endpoint,
+                        true),
+                new Grant(
+                        "2",
+                        "node",
+                        "",
+                        mesh("node").ensureKey(),
+                        addresses.nodeAddress(0),
+                        addresses.podRange(0),
+                        MemberRole.NODE,
+                        null))) {
+            mesh(grant.name())
+                    .configure(new MeshConfig(
+                            grant.name(),
+                            grant.address(),
+                            addresses.machines(),
+                            addresses.range(),
+                            grants.signingKey().zoneKey(),
+                            List.of(endpoint),
+                            Mesh.DEFAULT_PORT));
             grants.add(grant);
         }
     }
@@ -93,7 +134,13 @@ public final class LabZone implements AutoCloseable {
     }
 
     private String java(String machine) {
-        return "%s/bin/java -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData -Xmx128m --enable-native-access=ALL-UNNAMED -cp '%s' %s %s %s".formatted(System.getProperty("java.home"), System.getProperty("java.class.path"), LabProcess.class.getName(), folder, machine);
+        return "%s/bin/java -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData -Xmx128m --enable-native-access=ALL-UNNAMED -cp '%s' %s %s %s"
+                .formatted(
+                        System.getProperty("java.home"),
+                        System.getProperty("java.class.path"),
+                        LabProcess.class.getName(),
+                        folder,
+                        machine);
     }
 
     public void startControl() throws IOException, InterruptedException {
@@ -119,9 +166,13 @@ public final class LabZone implements AutoCloseable {
 
     /** Creates a project with the default network policy, and an application {@code web} with one ready pod and a Service. */
     public LabPod project(String project, String failoverPartner) throws Exception {
-        await("the node's network", () -> node.sh("curl -s --noproxy '*' -m 20 " + addresses.nodeAddress(0) + ":10275/readyz || true").equals("ok"));
+        await(
+                "the node's network",
+                () -> node.sh("curl -s --noproxy '*' -m 20 " + addresses.nodeAddress(0) + ":10275/readyz || true")
+                        .equals("ok"));
         api.namespace(project);
-        String uid = api.client.resourceList("""
+        String uid = api.client
+                .resourceList("""
                 apiVersion: networking.k8s.io/v1
                 kind: NetworkPolicy
                 metadata: {name: project}
@@ -141,37 +192,87 @@ public final class LabZone implements AutoCloseable {
                 kind: Pod
                 metadata: {name: web, labels: {statemesh.net/application: web}}
                 spec: {nodeName: node, automountServiceAccountToken: false, containers: [{name: main, image: none}]}
-                """.formatted(failoverPartner)).inNamespace(project).create().getLast().getMetadata().getUid();
+                """.formatted(failoverPartner))
+                .inNamespace(project)
+                .create()
+                .getLast()
+                .getMetadata()
+                .getUid();
         node.sh("ip netns add " + project);
         Path result = folder.resolve(project + ".json");
         // The kubelet also repeats this call until the network service has seen the pod.
-        await("the pod's network", () -> node.sh("echo '{\"type\": \"statemesh\"}' | CNI_COMMAND=ADD CNI_CONTAINERID=%s CNI_NETNS=/run/netns/%s CNI_IFNAME=eth0 CNI_ARGS='K8S_POD_UID=%s' %s/cni/bin/statemesh >%s || echo failed".formatted(uid.replace("-", ""), project, uid, folder, result)).isEmpty());
-        LabPod pod = new LabPod(node, project, MeshJson.read(Files.readAllBytes(result), JsonNode.class).at("/ips/0/address").asText().replace("/32", ""));
+        await(
+                "the pod's network",
+                () -> node.sh(
+                                "echo '{\"type\": \"statemesh\"}' | CNI_COMMAND=ADD CNI_CONTAINERID=%s CNI_NETNS=/run/netns/%s CNI_IFNAME=eth0 CNI_ARGS='K8S_POD_UID=%s' %s/cni/bin/statemesh >%s || echo failed"
+                                        .formatted(uid.replace("-", ""), project, uid, folder, result))
+                        .isEmpty());
+        LabPod pod = new LabPod(
+                node,
+                project,
+                MeshJson.read(Files.readAllBytes(result), JsonNode.class)
+                        .at("/ips/0/address")
+                        .asText()
+                        .replace("/32", ""));
         node.spawn(pod.inside("socat -t 30 TCP-LISTEN:8080,fork EXEC:cat"), folder.resolve("socat.log"));
-        api.client.pods().inNamespace(project).withName("web").editStatus(before -> before.edit().editOrNewStatus().withPhase("Running").withPodIP(pod.address()).addNewCondition().withType("Ready").withStatus("True").endCondition().endStatus().build());
+        api.client
+                .pods()
+                .inNamespace(project)
+                .withName("web")
+                .editStatus(before -> before.edit()
+                        .editOrNewStatus()
+                        .withPhase("Running")
+                        .withPodIP(pod.address())
+                        .addNewCondition()
+                        .withType("Ready")
+                        .withStatus("True")
+                        .endCondition()
+                        .endStatus()
+                        .build());
         return pod;
     }
 
     /** Replaces the peers of a project, or with the system namespace those of the zone. */
     public void allow(String namespace, String... peers) {
-        api.client.resource(new ConfigMapBuilder().withNewMetadata().withNamespace(namespace).withName(RegionNames.PEERS).endMetadata().withData(Stream.of(peers).collect(Collectors.toMap(peer -> peer, _ -> ""))).build()).serverSideApply();
+        api.client
+                .resource(new ConfigMapBuilder()
+                        .withNewMetadata()
+                        .withNamespace(namespace)
+                        .withName(RegionNames.PEERS)
+                        .endMetadata()
+                        .withData(Stream.of(peers).collect(Collectors.toMap(peer -> peer, _ -> "")))
+                        .build())
+                .serverSideApply();
     }
 
     public void awaitStatus(String namespace, String text) throws Exception {
-        await("the status '" + text + "' in " + namespace, () -> configMap(namespace, RegionNames.PEERS).getMetadata().getAnnotations().getOrDefault(RegionNames.PEER_STATUS, "").contains(text));
+        await(
+                "the status '" + text + "' in " + namespace,
+                () -> configMap(namespace, RegionNames.PEERS)
+                        .getMetadata()
+                        .getAnnotations()
+                        .getOrDefault(RegionNames.PEER_STATUS, "")
+                        .contains(text));
     }
 
     /** Returns the only regional host name's state. */
     public Optional<RegionalHosts.Host> regionalHost() throws IOException {
-        String json = configMap(SystemNames.NAMESPACE, RegionalHosts.CONFIG_MAP).getData().get(RegionalHosts.CONFIG_MAP);
-        return json == null ? Optional.empty() : MeshJson.read(json.getBytes(StandardCharsets.UTF_8), RegionalHosts.class).hosts().values().stream().findFirst();
+        String json = configMap(SystemNames.NAMESPACE, RegionalHosts.CONFIG_MAP)
+                .getData()
+                .get(RegionalHosts.CONFIG_MAP);
+        return json == null
+                ? Optional.empty()
+                : MeshJson.read(json.getBytes(StandardCharsets.UTF_8), RegionalHosts.class).hosts().values().stream()
+                        .findFirst();
     }
 
     public void await(String what, Callable<Boolean> condition) throws Exception {
         long start = System.nanoTime();
         while (!condition.call()) {
             if (System.nanoTime() - start > PATIENCE.toNanos()) {
-                throw new AssertionError("zone " + name + " waited in vain for " + what + "\n" + Files.readString(folder.resolve("control.log")) + Files.readString(folder.resolve("node.log")));
+                throw new AssertionError("zone " + name + " waited in vain for " + what + "\n"
+                        + Files.readString(folder.resolve("control.log"))
+                        + Files.readString(folder.resolve("node.log")));
             }
             LockSupport.parkNanos(Duration.ofMillis(250).toNanos());
         }

@@ -1,40 +1,47 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.gateway.plan;
 
-import net.statemesh.mesh.membership.SigningKey;
-import net.statemesh.gateway.plan.PeerStatus.State;
-import org.junit.jupiter.params.provider.CsvSource;
-import net.statemesh.machine.Ipv4Range;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
-import org.junit.jupiter.params.provider.ValueSource;
-import net.statemesh.mesh.membership.WireGuardSecret;
+import java.util.Map;
 import java.util.Optional;
-import net.statemesh.mesh.membership.MeshJson;
 import java.util.Set;
 import java.util.stream.Stream;
 import net.statemesh.api.region.RegionalHosts;
 import net.statemesh.api.region.ZoneProject;
-import java.nio.charset.StandardCharsets;
-import net.statemesh.machine.DnsNames;
-import net.statemesh.directory.ZoneEntry;
-import org.junit.jupiter.params.ParameterizedTest;
 import net.statemesh.directory.GatewayEndpoint;
-import java.io.IOException;
-import java.util.Map;
+import net.statemesh.directory.ZoneEntry;
+import net.statemesh.gateway.plan.PeerStatus.State;
+import net.statemesh.machine.DnsNames;
+import net.statemesh.machine.Ipv4Range;
+import net.statemesh.mesh.membership.MeshJson;
+import net.statemesh.mesh.membership.SigningKey;
+import net.statemesh.mesh.membership.WireGuardSecret;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class PlanTest {
     private static final Peer A = peer("a", "10.128.0.0/14");
     private static final Peer B = peer("b", "10.132.0.0/14");
     private static final ZoneProject SHOP = new ZoneProject("a", "shop");
     private static final ZoneProject STOCK = new ZoneProject("b", "stock");
-    private static final PeerSelection.Home HOME = new PeerSelection.Home("europe", A, List.of(Ipv4Range.of("192.168.7.0/24")));
+    private static final PeerSelection.Home HOME =
+            new PeerSelection.Home("europe", A, List.of(Ipv4Range.of("192.168.7.0/24")));
 
     /** Submariner's issue 1625 and pull request 2643 describe gateways that broke because they accepted an overlapping peer. */
     @ParameterizedTest
-    @CsvSource({"10.129.0.0/16,of zone a", "10.132.0.0/16,of zone b", "192.168.0.0/16,outside the tunnel", "8.8.0.0/16,not a private range"})
+    @CsvSource({
+        "10.129.0.0/16,of zone a",
+        "10.132.0.0/16,of zone b",
+        "192.168.0.0/16,outside the tunnel",
+        "8.8.0.0/16,not a private range"
+    })
     void aZoneWithAnUnusableRangeIsRefusedAndTheOthersRemain(String range, String reason) {
         PeerSelection selection = select(peer("aa", range));
 
@@ -59,18 +66,30 @@ class PlanTest {
 
     @Test
     void aServiceMayLeadOnlyIntoItsProject() {
-        Offer.Service service = new Offer.Service("web", List.of(), List.of(new Offer.Backend(List.of(), List.of(Ipv4Range.of("10.128.4.2")))));
-        Offer offer = new Offer("b", List.of(new Offer.Export("stock", "id", List.of(SHOP), List.of(), List.of(service))), List.of(), edge("192.0.2.2"));
+        Offer.Service service = new Offer.Service(
+                "web", List.of(), List.of(new Offer.Backend(List.of(), List.of(Ipv4Range.of("10.128.4.2")))));
+        Offer offer = new Offer(
+                "b",
+                List.of(new Offer.Export("stock", "id", List.of(SHOP), List.of(), List.of(service))),
+                List.of(),
+                edge("192.0.2.2"));
 
         assertThat(offer.violation(B)).get().asString().contains("outside that project");
     }
 
     @ParameterizedTest
-    @CsvSource({"'\"stock\"','\"x }; flush ruleset\"'", "8080,0", "192.0.2.2,example.test", "'\"services\":[]','\"services\":[null]'"})
+    @CsvSource({
+        "'\"stock\"','\"x }; flush ruleset\"'",
+        "8080,0",
+        "192.0.2.2,example.test",
+        "'\"services\":[]','\"services\":[null]'"
+    })
     void aMalformedOfferIsNotRead(String valid, String invalid) {
-        String json = new String(MeshJson.write(offer(SHOP, "10.132.4.2")), StandardCharsets.UTF_8).replace(valid, invalid);
+        String json =
+                new String(MeshJson.write(offer(SHOP, "10.132.4.2")), StandardCharsets.UTF_8).replace(valid, invalid);
 
-        assertThatThrownBy(() -> MeshJson.read(json.getBytes(StandardCharsets.UTF_8), Offer.class)).isInstanceOf(IOException.class);
+        assertThatThrownBy(() -> MeshJson.read(json.getBytes(StandardCharsets.UTF_8), Offer.class))
+                .isInstanceOf(IOException.class);
     }
 
     @Test
@@ -78,8 +97,11 @@ class PlanTest {
         ProjectLinks links = new ProjectLinks(local("earlier"), remote(State.CONNECTED, SHOP));
 
         assertThat(links.links()).isEmpty();
-        assertThat(links.statuses().get("shop").get("b.stock")).extracting(PeerStatus::state, PeerStatus::id).containsExactly(State.REFUSED, "earlier");
-        assertThat(new ProjectLinks(local("id"), remote(State.CONNECTED, SHOP)).links()).hasSize(1);
+        assertThat(links.statuses().get("shop").get("b.stock"))
+                .extracting(PeerStatus::state, PeerStatus::id)
+                .containsExactly(State.REFUSED, "earlier");
+        assertThat(new ProjectLinks(local("id"), remote(State.CONNECTED, SHOP)).links())
+                .hasSize(1);
     }
 
     @Test
@@ -95,32 +117,58 @@ class PlanTest {
     void aSilentZoneLeavesDnsButKeepsItsLinks() {
         assertThat(host(remote(State.CONNECTED, SHOP)).addresses()).containsExactly("192.0.2.1", "192.0.2.2");
         assertThat(host(remote(State.UNREACHABLE, SHOP)).addresses()).containsExactly("192.0.2.1");
-        assertThat(new ProjectLinks(local(""), remote(State.UNREACHABLE, SHOP)).links()).hasSize(1);
+        assertThat(new ProjectLinks(local(""), remote(State.UNREACHABLE, SHOP)).links())
+                .hasSize(1);
     }
 
     @Test
     void aRegionalNameBelongsToOnePairOfProjects() {
-        assertThat(SHOP.regionalLabel("web", STOCK)).isEqualTo(STOCK.regionalLabel("web", SHOP)).isNotEqualTo(SHOP.regionalLabel("web", new ZoneProject("b", "shop")));
+        assertThat(SHOP.regionalLabel("web", STOCK))
+                .isEqualTo(STOCK.regionalLabel("web", SHOP))
+                .isNotEqualTo(SHOP.regionalLabel("web", new ZoneProject("b", "shop")));
         assertThat(SHOP.regionalLabel("w".repeat(57), STOCK)).matches(DnsNames::isLabel);
     }
 
     @Test
     void aReleasedRelayPortIsNotReusedAtOnce() {
-        List<RelayPorts.Relay> relays = Stream.of("x", "y", "z").map(host -> new RelayPorts.Relay(host, new Offer.Target(Ipv4Range.of("10.132.4.2"), 80))).toList();
+        List<RelayPorts.Relay> relays = Stream.of("x", "y", "z")
+                .map(host -> new RelayPorts.Relay(host, new Offer.Target(Ipv4Range.of("10.132.4.2"), 80)))
+                .toList();
 
-        assertThat(RelayPorts.NONE.assign(relays.subList(0, 2)).assign(relays.subList(1, 2)).assign(relays.subList(1, 3)).assigned()).isEqualTo(Map.of(24_001, relays.get(1), 24_002, relays.get(2)));
+        assertThat(RelayPorts.NONE
+                        .assign(relays.subList(0, 2))
+                        .assign(relays.subList(1, 2))
+                        .assign(relays.subList(1, 3))
+                        .assigned())
+                .isEqualTo(Map.of(24_001, relays.get(1), 24_002, relays.get(2)));
     }
 
     private static RegionalHosts.Host host(Map<String, RemoteZone> zones) {
-        return FailoverPlan.of(local(""), zones, Ipv4Range.of("10.128.0.1"), RelayPorts.NONE).hosts().hosts().get(SHOP.regionalLabel("web", STOCK) + ".europe.test");
+        return FailoverPlan.of(local(""), zones, Ipv4Range.of("10.128.0.1"), RelayPorts.NONE)
+                .hosts()
+                .hosts()
+                .get(SHOP.regionalLabel("web", STOCK) + ".europe.test");
     }
 
     private static PeerSelection select(Peer newcomer) {
-        return PeerSelection.of(HOME, Set.of("b", newcomer.name()), Stream.of(newcomer, B).map(peer -> new ZoneEntry(peer.name(), "europe", true, List.of(peer.range()), peer.gateway())).toList(), List.of(B));
+        return PeerSelection.of(
+                HOME,
+                Set.of("b", newcomer.name()),
+                Stream.of(newcomer, B)
+                        .map(peer -> new ZoneEntry(peer.name(), "europe", true, List.of(peer.range()), peer.gateway()))
+                        .toList(),
+                List.of(B));
     }
 
     private static LocalZone local(String pinned) {
-        return new LocalZone("a", "europe.test", Set.of("b"), export("shop", STOCK, "10.128.4.2"), Map.of("shop", Map.of(STOCK, pinned)), failover("shop", STOCK, "10.128.4.2"), edge("192.0.2.1"));
+        return new LocalZone(
+                "a",
+                "europe.test",
+                Set.of("b"),
+                export("shop", STOCK, "10.128.4.2"),
+                Map.of("shop", Map.of(STOCK, pinned)),
+                failover("shop", STOCK, "10.128.4.2"),
+                edge("192.0.2.1"));
     }
 
     private static Map<String, RemoteZone> remote(State state, ZoneProject allowed) {
@@ -128,7 +176,8 @@ class PlanTest {
     }
 
     private static Offer offer(ZoneProject allowed, String address) {
-        return new Offer("b", export("stock", allowed, address), failover("stock", allowed, "10.132.4.2"), edge("192.0.2.2"));
+        return new Offer(
+                "b", export("stock", allowed, address), failover("stock", allowed, "10.132.4.2"), edge("192.0.2.2"));
     }
 
     private static List<Offer.Export> export(String project, ZoneProject allowed, String address) {
@@ -136,7 +185,8 @@ class PlanTest {
     }
 
     private static List<Offer.Failover> failover(String project, ZoneProject partner, String address) {
-        return List.of(new Offer.Failover(project, "web", partner, List.of(new Offer.Target(Ipv4Range.of(address), 8080))));
+        return List.of(
+                new Offer.Failover(project, "web", partner, List.of(new Offer.Target(Ipv4Range.of(address), 8080))));
     }
 
     private static Offer.Edge edge(String router) {
@@ -144,6 +194,13 @@ class PlanTest {
     }
 
     private static Peer peer(String name, String range) {
-        return new Peer(name, Ipv4Range.of(range), new GatewayEndpoint(Ipv4Range.of("192.0.2.9"), 1, SigningKey.generate().zoneKey(), WireGuardSecret.generate().publicKey()));
+        return new Peer(
+                name,
+                Ipv4Range.of(range),
+                new GatewayEndpoint(
+                        Ipv4Range.of("192.0.2.9"),
+                        1,
+                        SigningKey.generate().zoneKey(),
+                        WireGuardSecret.generate().publicKey()));
     }
 }
