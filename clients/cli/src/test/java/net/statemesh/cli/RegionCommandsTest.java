@@ -1,19 +1,21 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli;
 
-import java.nio.file.Files;
-import org.junit.jupiter.params.provider.CsvSource;
-import java.io.IOException;
-import java.util.List;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.nio.file.Path;
-import java.util.Map;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
 class RegionCommandsTest {
-    @TempDir Path home;
+    @TempDir
+    Path home;
 
     @Test
     void usingAZoneKeepsTheUserAndTheProject() throws IOException {
@@ -38,7 +40,13 @@ class RegionCommandsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"deploy web --image x --failover,require --region", "deploy web --image x --region r --zone z,cannot be combined", "deploy web --image x --region r --cpu two,is not a quantity", "peers allow shop.eu-2,ZONE/PROJECT", "peers allow eu-2/*,ZONE/PROJECT"})
+    @CsvSource({
+        "deploy web --image x --failover,require --region",
+        "deploy web --image x --region r --zone z,cannot be combined",
+        "deploy web --image x --region r --cpu two,is not a quantity",
+        "peers allow shop.eu-2,ZONE/PROJECT",
+        "peers allow eu-2/*,ZONE/PROJECT"
+    })
     void aMistakeIsExplained(String command, String message) {
         CommandRun result = run(command);
 
@@ -47,9 +55,20 @@ class RegionCommandsTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {"{}|one list", "[{region: r, zone: z, rang: x}]|rang", "[{region: r, zone: z, status: up}]|live or planned", "[{region: r, zone: z}, {region: s, zone: z}]|listed twice", "[{zone: z}]|line 1: region", "[{region: r, zone: z, range: 10.0.0.1/16}]|line 1: range"})
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "{}|one list",
+                "[{region: r, zone: z, rang: x}]|rang",
+                "[{region: r, zone: z, status: up}]|live or planned",
+                "[{region: r, zone: z}, {region: s, zone: z}]|listed twice",
+                "[{zone: z}]|line 1: region",
+                "[{region: r, zone: z, range: 10.0.0.1/16}]|line 1: range"
+            })
     void aBadFileIsRefusedBeforeTheChainIsAsked(String content, String message) throws IOException {
-        assertThat(run("regions apply -f " + Files.writeString(home.resolve("zones.yaml"), content)).err()).contains(message);
+        assertThat(run("regions apply -f " + Files.writeString(home.resolve("zones.yaml"), content))
+                        .err())
+                .contains(message);
     }
 
     private Path login(String user, String zone) throws IOException {

@@ -1,29 +1,30 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.directory;
 
-import net.statemesh.mesh.membership.SigningKey;
-import net.statemesh.directory.ZoneView.Status;
-import net.statemesh.directory.Capacity.Size;
-import org.junit.jupiter.params.provider.CsvSource;
-import net.statemesh.machine.Ipv4Range;
-import java.util.List;
-import net.statemesh.mesh.membership.WireGuardSecret;
-import org.junit.jupiter.params.provider.ValueSource;
-import java.util.stream.LongStream;
-import java.time.Instant;
-import java.util.stream.Stream;
-import java.net.ServerSocket;
-import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
-import java.util.concurrent.atomic.AtomicReference;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.io.IOException;
-import java.time.Duration;
-import java.net.InetAddress;
-import java.util.Map;
-import com.sun.net.httpserver.HttpServer;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import net.statemesh.directory.Capacity.Size;
+import net.statemesh.directory.ZoneView.Status;
+import net.statemesh.machine.Ipv4Range;
+import net.statemesh.mesh.membership.SigningKey;
+import net.statemesh.mesh.membership.WireGuardSecret;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class DirectoryTest {
     private static final SigningKey KEY = SigningKey.generate();
@@ -32,18 +33,30 @@ class DirectoryTest {
 
     @Test
     void aZoneIsLiveOnlyWhileItReports() throws IOException {
-        AtomicReference<byte[]> body = new AtomicReference<>(report("a", "", 1_000).signedBy(KEY));
-        HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0, ZoneReport.PATH, exchange -> {
-            try (exchange) {
-                exchange.sendResponseHeaders(200, 0);
-                exchange.getResponseBody().write(body.get());
-            }
-        });
+        AtomicReference<byte[]> body =
+                new AtomicReference<>(report("a", "", 1_000).signedBy(KEY));
+        HttpServer server = HttpServer.create(
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0, ZoneReport.PATH, exchange -> {
+                    try (exchange) {
+                        exchange.sendResponseHeaders(200, 0);
+                        exchange.getResponseBody().write(body.get());
+                    }
+                });
         server.start();
-        GatewayEndpoint gateway = new GatewayEndpoint(Ipv4Range.of("127.0.0.1"), server.getAddress().getPort(), KEY.zoneKey(), WireGuardSecret.generate().publicKey());
-        ZoneEntry live = new ZoneEntry("a", "europe", true, List.of(RANGE), GatewayEndpoint.parse(gateway.toString()).orElseThrow());
+        GatewayEndpoint gateway = new GatewayEndpoint(
+                Ipv4Range.of("127.0.0.1"),
+                server.getAddress().getPort(),
+                KEY.zoneKey(),
+                WireGuardSecret.generate().publicKey());
+        ZoneEntry live = new ZoneEntry(
+                "a",
+                "europe",
+                true,
+                List.of(RANGE),
+                GatewayEndpoint.parse(gateway.toString()).orElseThrow());
         try {
-            assertThat(survey(live, new ZoneEntry("a", "europe", false, List.of(RANGE), gateway), entry("b"))).containsExactly(Status.LIVE, Status.PLANNED, Status.OFFLINE);
+            assertThat(survey(live, new ZoneEntry("a", "europe", false, List.of(RANGE), gateway), entry("b")))
+                    .containsExactly(Status.LIVE, Status.PLANNED, Status.OFFLINE);
             body.set(new byte[ZoneReport.MAX_BYTES + 1]);
             assertThat(survey(live)).containsExactly(Status.OFFLINE);
         } finally {
@@ -54,16 +67,42 @@ class DirectoryTest {
     @Test
     void aSilentZoneDoesNotHoldUpTheList() throws IOException {
         try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"))) {
-            GatewayEndpoint gateway = new GatewayEndpoint(Ipv4Range.of("127.0.0.1"), silent.getLocalPort(), KEY.zoneKey(), WireGuardSecret.generate().publicKey());
+            GatewayEndpoint gateway = new GatewayEndpoint(
+                    Ipv4Range.of("127.0.0.1"),
+                    silent.getLocalPort(),
+                    KEY.zoneKey(),
+                    WireGuardSecret.generate().publicKey());
 
-            assertThat(Directory.survey(List.of(new ZoneEntry("a", "europe", true, List.of(RANGE), gateway)), () -> NOW, Duration.ofMillis(100))).extracting(ZoneView::status).containsExactly(Status.OFFLINE);
+            assertThat(Directory.survey(
+                            List.of(new ZoneEntry("a", "europe", true, List.of(RANGE), gateway)),
+                            () -> NOW,
+                            Duration.ofMillis(100)))
+                    .extracting(ZoneView::status)
+                    .containsExactly(Status.OFFLINE);
         }
     }
 
     @ParameterizedTest
-    @CsvSource({"b,europe,10.128.0.0/14,1000,REFUSED,as zone b", "a,india,10.128.0.0/14,1000,REFUSED,of region india", "a,europe,10.132.0.0/14,1000,REFUSED,the range 10.132.0.0/14", "a,europe,10.128.0.0/14,939,OFFLINE,clock", "a,europe,10.128.0.0/14,1061,OFFLINE,clock"})
-    void aReportMustAgreeWithTheRegistryAndTheClock(String zone, String region, String range, long time, Status status, String problem) {
-        ZoneView view = verify("a", new ZoneReport(zone, region, Ipv4Range.of(range), time, true, report("a", "").capacity(), "").signedBy(KEY));
+    @CsvSource({
+        "b,europe,10.128.0.0/14,1000,REFUSED,as zone b",
+        "a,india,10.128.0.0/14,1000,REFUSED,of region india",
+        "a,europe,10.132.0.0/14,1000,REFUSED,the range 10.132.0.0/14",
+        "a,europe,10.128.0.0/14,939,OFFLINE,clock",
+        "a,europe,10.128.0.0/14,1061,OFFLINE,clock"
+    })
+    void aReportMustAgreeWithTheRegistryAndTheClock(
+            String zone, String region, String range, long time, Status status, String problem) {
+        ZoneView view = verify(
+                "a",
+                new ZoneReport(
+                                zone,
+                                region,
+                                Ipv4Range.of(range),
+                                time,
+                                true,
+                                report("a", "").capacity(),
+                                "")
+                        .signedBy(KEY));
 
         assertThat(view.status()).isEqualTo(status);
         assertThat(view.problem()).contains(problem);
@@ -72,27 +111,46 @@ class DirectoryTest {
 
     @Test
     void anotherKeysSignatureIsRefused() {
-        assertThat(verify("a", report("a", "").signedBy(SigningKey.generate())).problem()).contains("not signed with the registered key");
+        assertThat(verify("a", report("a", "").signedBy(SigningKey.generate())).problem())
+                .contains("not signed with the registered key");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "null", "{}", "<html>", "{\"report\": \"{}\", \"signature\": \"!\"}"})
     void aMalformedResponseIsRefused(String response) {
-        assertThat(verify("a", response.getBytes(StandardCharsets.UTF_8)).status()).isEqualTo(Status.REFUSED);
+        assertThat(verify("a", response.getBytes(StandardCharsets.UTF_8)).status())
+                .isEqualTo(Status.REFUSED);
     }
 
     @Test
     void theCheapestZoneInWhichTheReplicasFitComesFirst() {
-        List<ZoneView> zones = Stream.of(report("dear", "cpu=0.02", 64_000), report("cheap", "cpu=0.01", 2_000), report("larger", "cpu=0.01", 4_000), report("fragmented", "cpu=0.001", 900, 900, 1_900), report("unknown", "", 8_000)).map(report -> verify(report.zone(), report.signedBy(KEY))).toList();
+        List<ZoneView> zones = Stream.of(
+                        report("dear", "cpu=0.02", 64_000),
+                        report("cheap", "cpu=0.01", 2_000),
+                        report("larger", "cpu=0.01", 4_000),
+                        report("fragmented", "cpu=0.001", 900, 900, 1_900),
+                        report("unknown", "", 8_000))
+                .map(report -> verify(report.zone(), report.signedBy(KEY)))
+                .toList();
 
-        List<ZoneRanking.Candidate> ranking = ZoneRanking.rank(zones, new Size(1_000, 1), 2, Map.of("unknown", "no login"));
+        List<ZoneRanking.Candidate> ranking =
+                ZoneRanking.rank(zones, new Size(1_000, 1), 2, Map.of("unknown", "no login"));
 
-        assertThat(ranking).filteredOn(ZoneRanking.Candidate::eligible).extracting(ZoneRanking.Candidate::zone).containsExactly("larger", "cheap", "dear");
-        assertThat(ranking).extracting(ZoneRanking.Candidate::reason).contains("it costs at most $0.02 per hour, and 4 such replicas fit", "only 1 of 2 replicas fit", "no login");
+        assertThat(ranking)
+                .filteredOn(ZoneRanking.Candidate::eligible)
+                .extracting(ZoneRanking.Candidate::zone)
+                .containsExactly("larger", "cheap", "dear");
+        assertThat(ranking)
+                .extracting(ZoneRanking.Candidate::reason)
+                .contains(
+                        "it costs at most $0.02 per hour, and 4 such replicas fit",
+                        "only 1 of 2 replicas fit",
+                        "no login");
     }
 
     private static Stream<Status> survey(ZoneEntry... zones) {
-        return Directory.survey(List.of(zones), () -> NOW, Duration.ofMinutes(2)).stream().map(ZoneView::status);
+        return Directory.survey(List.of(zones), () -> NOW, Duration.ofMinutes(2)).stream()
+                .map(ZoneView::status);
     }
 
     private static ZoneView verify(String zone, byte[] response) {
@@ -104,7 +162,16 @@ class DirectoryTest {
     }
 
     private static ZoneReport report(String zone, String prices, long... freeCpuMillis) {
-        List<Size> free = LongStream.of(freeCpuMillis).mapToObj(millis -> new Size(millis, 1L << 30)).toList();
-        return new ZoneReport(zone, "europe", RANGE, NOW.getEpochSecond(), true, new Capacity(free.size(), free.size(), Size.ZERO, Size.ZERO, free), prices);
+        List<Size> free = LongStream.of(freeCpuMillis)
+                .mapToObj(millis -> new Size(millis, 1L << 30))
+                .toList();
+        return new ZoneReport(
+                zone,
+                "europe",
+                RANGE,
+                NOW.getEpochSecond(),
+                true,
+                new Capacity(free.size(), free.size(), Size.ZERO, Size.ZERO, free),
+                prices);
     }
 }

@@ -1,25 +1,28 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.directory;
 
-import net.statemesh.mesh.membership.SigningKey;
-import net.statemesh.evm.type.Address;
-import org.junit.jupiter.params.provider.CsvSource;
-import net.statemesh.machine.Ipv4Range;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.ArrayList;
 import java.util.List;
-import net.statemesh.mesh.membership.WireGuardSecret;
 import java.util.Optional;
 import net.statemesh.api.node.ZoneAddresses;
 import net.statemesh.contracts.RegistryEntry;
-import java.util.ArrayList;
-import org.junit.jupiter.params.ParameterizedTest;
+import net.statemesh.evm.type.Address;
+import net.statemesh.machine.Ipv4Range;
+import net.statemesh.mesh.membership.SigningKey;
+import net.statemesh.mesh.membership.WireGuardSecret;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class RegistrationTest {
     private static final Address OWNER = Address.ofHex("0x" + "11".repeat(20));
     private static final Ipv4Range TAKEN = Ipv4Range.of("10.129.0.0/16");
-    private static final ZoneRegistry REGISTRY = new ZoneRegistry(List.of(new RegistryEntry("europe", "", OWNER, true, List.of(), List.of())), List.of(new RegistryEntry("a", "europe", OWNER, true, List.of(), List.of(RegionRanges.mapped(TAKEN)))));
+    private static final ZoneRegistry REGISTRY = new ZoneRegistry(
+            List.of(new RegistryEntry("europe", "", OWNER, true, List.of(), List.of())),
+            List.of(new RegistryEntry("a", "europe", OWNER, true, List.of(), List.of(RegionRanges.mapped(TAKEN)))));
 
     private final Registration registration = new Registration(REGISTRY, OWNER);
 
@@ -28,31 +31,51 @@ class RegistrationTest {
         List<Ipv4Range> lan = List.of(Ipv4Range.of("10.200.1.0/24"));
         List<Ipv4Range> used = new ArrayList<>(List.of(TAKEN, lan.getFirst()));
         for (int i = 0; i < 30; i++) {
-            Ipv4Range range = registration.addZone("europe", "zone-" + i, false, Optional.empty(), lan).range();
+            Ipv4Range range = registration
+                    .addZone("europe", "zone-" + i, false, Optional.empty(), lan)
+                    .range();
             assertThat(used).noneMatch(range::overlaps);
             used.add(range);
         }
 
-        assertThatThrownBy(() -> registration.addZone("europe", "last", false, Optional.empty(), lan)).hasMessageContaining("no free /14");
+        assertThatThrownBy(() -> registration.addZone("europe", "last", false, Optional.empty(), lan))
+                .hasMessageContaining("no free /14");
     }
 
     @ParameterizedTest
-    @CsvSource({"europe,b,10.128.0.0/14,overlaps 10.129.0.0/16 of zone a", "europe,a,10.140.0.0/14,is registered with the range", "india,a,10.129.0.0/16,belongs to region europe", "a,b,10.140.0.0/14,the same name", "india,europe,10.140.0.0/14,the same name", "Europe,b,10.140.0.0/14,is not accepted"})
+    @CsvSource({
+        "europe,b,10.128.0.0/14,overlaps 10.129.0.0/16 of zone a",
+        "europe,a,10.140.0.0/14,is registered with the range",
+        "india,a,10.129.0.0/16,belongs to region europe",
+        "a,b,10.140.0.0/14,the same name",
+        "india,europe,10.140.0.0/14,the same name",
+        "Europe,b,10.140.0.0/14,is not accepted"
+    })
     void aConflictIsRefusedBeforeAnyCall(String region, String zone, String range, String message) {
-        assertThatThrownBy(() -> registration.addZone(region, zone, true, Optional.of(ZoneAddresses.parse("range", range)), List.of())).hasMessageContaining(message);
+        assertThatThrownBy(() -> registration.addZone(
+                        region, zone, true, Optional.of(ZoneAddresses.parse("range", range)), List.of()))
+                .hasMessageContaining(message);
         assertThat(registration.calls()).isEmpty();
     }
 
     @Test
     void aRegisteredZoneKeepsItsRangeAndStaysLive() {
-        assertThat(registration.addZone("europe", "a", false, Optional.empty(), List.of()).range()).isEqualTo(TAKEN);
+        assertThat(registration
+                        .addZone("europe", "a", false, Optional.empty(), List.of())
+                        .range())
+                .isEqualTo(TAKEN);
         assertThat(registration.calls()).isEmpty();
     }
 
     @Test
     void onlyTheOwnerPublishesAGateway() {
-        GatewayEndpoint gateway = new GatewayEndpoint(Ipv4Range.of("192.0.2.1"), 1, SigningKey.generate().zoneKey(), WireGuardSecret.generate().publicKey());
+        GatewayEndpoint gateway = new GatewayEndpoint(
+                Ipv4Range.of("192.0.2.1"),
+                1,
+                SigningKey.generate().zoneKey(),
+                WireGuardSecret.generate().publicKey());
 
-        assertThatThrownBy(() -> new Registration(REGISTRY, Address.ZERO).publish("a", gateway)).hasMessageContaining("belongs to " + OWNER);
+        assertThatThrownBy(() -> new Registration(REGISTRY, Address.ZERO).publish("a", gateway))
+                .hasMessageContaining("belongs to " + OWNER);
     }
 }

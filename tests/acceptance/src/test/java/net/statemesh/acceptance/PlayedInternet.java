@@ -63,7 +63,8 @@ final class PlayedInternet implements AutoCloseable {
                 folder.resolve("customer.zone"),
                 "$TTL 0\nshop.test. SOA ns.shop.test. owner.shop.test. 1 1 1 1 0\n" + String.join("\n", records)
                         + "\n");
-        Files.writeString(folder.resolve("unbound.conf"), """
+        Files.writeString(
+                folder.resolve("unbound.conf"), """
             server:
               interface: 127.0.0.1@%d
               username: ""

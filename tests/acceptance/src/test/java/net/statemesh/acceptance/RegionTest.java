@@ -1,24 +1,25 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.acceptance;
 
-import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Timeout;
-import java.util.List;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.AfterAll;
-import java.util.Map;
-import org.junit.jupiter.api.TestInstance;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.io.TempDir;
-import java.net.URI;
-import java.nio.file.Path;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import static org.assertj.core.api.Assertions.assertThat;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Two zones of {@code up --zones 2}. Each test builds on the earlier ones. */
 @Tag("acceptance")
@@ -43,9 +44,11 @@ class RegionTest {
         internet = new PlayedInternet(folder);
         zone = new EmbeddedZone();
         root = internet.startAuthority(zone.httpPort());
-        JsonNode started = zone.up(Stream.concat(Stream.of("--zones=2", "--bare"), Stream.of(internet.options())).toArray(String[]::new));
+        JsonNode started = zone.up(Stream.concat(Stream.of("--zones=2", "--bare"), Stream.of(internet.options()))
+                .toArray(String[]::new));
         first = zone.admin();
-        second = new Actor(zone.home(), Path.of(started.at("/zones/1/kubeconfig").asText()).getParent());
+        second = new Actor(
+                zone.home(), Path.of(started.at("/zones/1/kubeconfig").asText()).getParent());
         secondPort = started.at("/zones/1/httpsPort").asInt();
         site = ZoneSubject.site(folder.resolve("site"), PAGE);
     }
@@ -57,75 +60,133 @@ class RegionTest {
         }
     }
 
-    @Test @Order(1)
+    @Test
+    @Order(1)
     void onlyZonesThatReportAreLive() {
         second.ok("regions", "apply", "-f", "../../examples/regions.yaml");
 
-        ZoneSubject.await().untilAsserted(() -> assertThat(first.ok("regions", "info", "local")).containsPattern("local-1 +live +yes +1/1").containsPattern("local-2 +live +yes +1/1"));
-        assertThat(second.ok("regions", "list")).containsPattern("local +live +2/2").containsPattern("europe +offline +0/2").containsPattern("india +planned");
+        ZoneSubject.await()
+                .untilAsserted(() -> assertThat(first.ok("regions", "info", "local"))
+                        .containsPattern("local-1 +live +yes +1/1")
+                        .containsPattern("local-2 +live +yes +1/1"));
+        assertThat(second.ok("regions", "list"))
+                .containsPattern("local +live +2/2")
+                .containsPattern("europe +offline +0/2")
+                .containsPattern("india +planned");
     }
 
-    @Test @Order(2)
+    @Test
+    @Order(2)
     void aDeployChoosesZonesAndSaysWhy() {
-        assertThat(first.statemesh("deploy", "web", "--path", site, "--region", "local", "--cpu", "999").err()).contains("SM-REGION-004", "Zone local-2 is not chosen: only 0 of 1 replicas fit");
+        assertThat(first.statemesh("deploy", "web", "--path", site, "--region", "local", "--cpu", "999")
+                        .err())
+                .contains("SM-REGION-004", "Zone local-2 is not chosen: only 0 of 1 replicas fit");
 
-        Shell.Result deployed = first.statemesh("deploy", "web", "--path", site, "--region", "local", "--failover", "--no-wait");
+        Shell.Result deployed =
+                first.statemesh("deploy", "web", "--path", site, "--region", "local", "--failover", "--no-wait");
         host = URI.create(deployed.succeeded().strip()).getHost();
 
         assertThat(deployed.err()).contains("Zone local-1 is chosen", "Zone local-2 is chosen");
-        ZoneSubject.await().untilAsserted(() -> assertThat(first.ok("apps", "list", "--all-zones")).containsPattern("local-1 .* 1/1").containsPattern("local-2 .* 1/1"));
+        ZoneSubject.await()
+                .untilAsserted(() -> assertThat(first.ok("apps", "list", "--all-zones"))
+                        .containsPattern("local-1 .* 1/1")
+                        .containsPattern("local-2 .* 1/1"));
     }
 
-    @Test @Order(3)
+    @Test
+    @Order(3)
     void applicationsCallEachOtherOnceAdministratorsAndProjectsAllowIt() {
         zone.addOwner();
         assertThat(zone.statemesh("peers", "allow", "local-2").exitCode()).isEqualTo(4);
         first.ok("peers", "allow", "local-2");
         first.ok("peers", "allow", "local-1", "--zone", "local-2");
         zone.owner().ok("peers", "allow", "local-2/default");
-        ZoneSubject.await().untilAsserted(() -> assertThat(zone.owner().ok("peers", "list")).contains("it has not allowed local-1/default"));
+        ZoneSubject.await()
+                .untilAsserted(() ->
+                        assertThat(zone.owner().ok("peers", "list")).contains("it has not allowed local-1/default"));
 
         second.ok("peers", "allow", "local-1/default");
- for (Actor actor : List.of(first, second)) { ZoneSubject.await().untilAsserted(() -> assertThat(actor.ok("peers", "list")).containsPattern("/default +connected")); }
+        for (Actor actor : List.of(first, second)) {
+            ZoneSubject.await()
+                    .untilAsserted(() -> assertThat(actor.ok("peers", "list")).containsPattern("/default +connected"));
+        }
 
-        ZoneSubject.await().untilAsserted(() -> assertThat(inPod(first, call("local-2")).succeeded()).isEqualTo(PAGE));
-        ZoneSubject.await().untilAsserted(() -> assertThat(inPod(second, call("local-1")).succeeded()).isEqualTo(PAGE));
+        ZoneSubject.await()
+                .untilAsserted(() ->
+                        assertThat(inPod(first, call("local-2")).succeeded()).isEqualTo(PAGE));
+        ZoneSubject.await()
+                .untilAsserted(() ->
+                        assertThat(inPod(second, call("local-1")).succeeded()).isEqualTo(PAGE));
     }
 
-    @Test @Order(4)
+    @Test
+    @Order(4)
     void noCallFailsWhileTheRegionServiceTheChainAndAMasterAreKilled() {
         Map<Actor, String> callers = Map.of(first, "local-2", second, "local-1");
-        callers.forEach((actor, other) -> inPod(actor, "(while [ ! -e /dev/shm/stop ]; do " + call(other) + "; echo; sleep 0.2; done) >/dev/shm/calls 2>&1 </dev/null &").succeeded());
+        callers.forEach((actor, other) -> inPod(
+                        actor,
+                        "(while [ ! -e /dev/shm/stop ]; do " + call(other)
+                                + "; echo; sleep 0.2; done) >/dev/shm/calls 2>&1 </dev/null &")
+                .succeeded());
 
         Stream.of("region", "validator-1", "master").forEach(zone::kill);
-        ZoneSubject.await().untilAsserted(() -> assertThat(second.ok("regions", "info", "local")).containsPattern("local-1 +live +yes"));
+        ZoneSubject.await()
+                .untilAsserted(
+                        () -> assertThat(second.ok("regions", "info", "local")).containsPattern("local-1 +live +yes"));
 
-        callers.keySet().forEach(actor -> assertThat(inPod(actor, "echo >/dev/shm/stop; cat /dev/shm/calls").succeeded().lines()).hasSizeGreaterThan(3).containsOnly(PAGE));
+        callers.keySet()
+                .forEach(actor -> assertThat(inPod(actor, "echo >/dev/shm/stop; cat /dev/shm/calls")
+                                .succeeded()
+                                .lines())
+                        .hasSizeGreaterThan(3)
+                        .containsOnly(PAGE));
     }
 
-    @Test @Order(5)
+    @Test
+    @Order(5)
     void aRevocationRemovesTheNames() {
         second.ok("peers", "revoke", "local-1/default");
 
-        ZoneSubject.await().untilAsserted(() -> assertThat(first.kubectl("get", "services,endpointslices", "-A", "-l", "statemesh.net/peer-zone", "-o", "name").succeeded()).isEmpty());
+        ZoneSubject.await()
+                .untilAsserted(() -> assertThat(first.kubectl(
+                                        "get",
+                                        "services,endpointslices",
+                                        "-A",
+                                        "-l",
+                                        "statemesh.net/peer-zone",
+                                        "-o",
+                                        "name")
+                                .succeeded())
+                        .isEmpty());
     }
 
     /** The CA asks only the first zone's name server, which must also publish the second zone's challenge. */
-    @Test @Order(6)
+    @Test
+    @Order(6)
     void theRegionalNameGetsAPublicCertificate() {
         awaitPage(secondPort, second.folder() + "/ca.crt");
 
-        second.kubectl("create", "secret", "generic", "-n", "statemesh-system", "acme-bindings", "--from-literal=127.0.0.1=zone " + PlayedInternet.ACCOUNT_KEY).succeeded();
+        second.kubectl(
+                        "create",
+                        "secret",
+                        "generic",
+                        "-n",
+                        "statemesh-system",
+                        "acme-bindings",
+                        "--from-literal=127.0.0.1=zone " + PlayedInternet.ACCOUNT_KEY)
+                .succeeded();
 
         awaitPage(secondPort, root);
     }
 
-    @Test @Order(7)
+    @Test
+    @Order(7)
     void dnsAndRoutersFollowTheHealthyZone() {
         String ownRouter = "10." + zone.names().substring("sm-".length()) + ".0.1";
         String authority = zone.folder() + "/ca.crt";
         first.ok("apps", "stop", "web");
-        ZoneSubject.await().untilAsserted(() -> assertThat(resolved()).hasSize(1).doesNotContain(ownRouter));
+        ZoneSubject.await()
+                .untilAsserted(() -> assertThat(resolved()).hasSize(1).doesNotContain(ownRouter));
         awaitPage(zone.httpsPort(), authority);
 
         first.ok("apps", "start", "web", "--no-wait");
@@ -140,12 +201,23 @@ class RegionTest {
     }
 
     private List<String> resolved() {
-        return internet.resolve(host, "A").lines().filter(line -> line.startsWith("10.")).toList();
+        return internet.resolve(host, "A")
+                .lines()
+                .filter(line -> line.startsWith("10."))
+                .toList();
     }
 
     private void awaitPage(int port, String authority) {
         String address = host + ":" + port;
-        ZoneSubject.await().untilAsserted(() -> assertThat(zone.curl("https://" + address, "--cacert", authority, "--resolve", address + ":127.0.0.1").succeeded()).isEqualTo(PAGE));
+        ZoneSubject.await()
+                .untilAsserted(() -> assertThat(zone.curl(
+                                        "https://" + address,
+                                        "--cacert",
+                                        authority,
+                                        "--resolve",
+                                        address + ":127.0.0.1")
+                                .succeeded())
+                        .isEqualTo(PAGE));
     }
 
     private static String call(String zone) {
