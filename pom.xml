@@ -49,6 +49,8 @@
     <module>node/datapath</module>
     <module>region/mesh</module>
     <module>node/network</module>
+    <module>region/directory</module>
+    <module>region/gateway</module>
     <module>node/agent</module>
     <module>zone/master</module>
     <module>tests/load</module>
@@ -267,6 +269,16 @@
       <dependency>
         <groupId>net.statemesh</groupId>
         <artifactId>mesh</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>net.statemesh</groupId>
+        <artifactId>directory</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>net.statemesh</groupId>
+        <artifactId>gateway</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

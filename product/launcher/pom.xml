@@ -92,6 +92,14 @@
     </dependency>
     <dependency>
       <groupId>net.statemesh</groupId>
+      <artifactId>directory</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>net.statemesh</groupId>
+      <artifactId>gateway</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>net.statemesh</groupId>
       <artifactId>network</artifactId>
     </dependency>
     <dependency>

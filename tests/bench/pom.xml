@@ -70,6 +70,20 @@
     </dependency>
     <dependency>
       <groupId>net.statemesh</groupId>
+      <artifactId>network</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>net.statemesh</groupId>
+      <artifactId>gateway</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>net.statemesh</groupId>
+      <artifactId>gateway</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+    </dependency>
+    <dependency>
+      <groupId>net.statemesh</groupId>
       <artifactId>mesh</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>

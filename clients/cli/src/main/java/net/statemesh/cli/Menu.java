@@ -51,6 +51,7 @@ import net.statemesh.cli.projects.CreateProject;
 import net.statemesh.cli.projects.DeleteProject;
 import net.statemesh.cli.projects.ListProjects;
 import net.statemesh.cli.projects.UseProject;
+import net.statemesh.cli.regions.RegionCommands;
 import net.statemesh.cli.tokens.CreateToken;
 import net.statemesh.cli.tokens.ListTokens;
 import net.statemesh.cli.tokens.RevokeToken;
@@ -145,6 +146,9 @@ final class Menu {
                 UserCommands.login(),
                 UserCommands.logout(),
                 NODES,
+                RegionCommands.zones(),
+                RegionCommands.regions(),
+                RegionCommands.peers(),
                 leaf("towers", "List the Time Towers of the zone and their election status.", ListTowers::new),
                 ChainCommands.group(),
                 VdfCommands.group(),

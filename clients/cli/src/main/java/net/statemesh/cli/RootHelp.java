@@ -20,7 +20,7 @@ final class RootHelp {
             new Topic("Applications", List.of("apps", "logs", "run", "runs", "volumes", "domains")),
             new Topic("Projects and access", List.of("login", "logout", "projects", "users", "tokens")),
             new Topic("Local zone", List.of("up", "down", "status", "doctor", "trust", "dev")),
-            new Topic("Nodes and zones", List.of("node", "zone")),
+            new Topic("Nodes and zones", List.of("node", "zone", "zones", "regions", "peers")),
             new Topic("Chain", List.of("chain", "towers", "vdf")));
 
     private static final String[] FOOTER = {

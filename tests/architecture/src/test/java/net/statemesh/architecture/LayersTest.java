@@ -69,6 +69,8 @@ class LayersTest {
             Map.entry("dns", List.of()),
             Map.entry("datapath", List.of("machine")),
             Map.entry("mesh", List.of("api.error", "daemon", "machine")),
+            Map.entry("directory", List.of("api", "api.error", "client", "contracts", "evm", "machine", "mesh")),
+            Map.entry("gateway", List.of("api", "api.error", "daemon", "directory", "machine", "mesh")),
             Map.entry("cluster", List.of("api.error", "machine")),
             Map.entry("join", List.of("api", "api.error", "daemon", "evm", "identity", "machine", "mesh")),
             Map.entry("health", List.of()),
@@ -82,7 +84,9 @@ class LayersTest {
                     List.of("api", "api.error", "csi", "daemon", "datapath", "dns", "health", "identity", "machine")),
             Map.entry("zone", List.of("api", "api.error", "cron", "daemon", "health", "identity", "machine")),
             Map.entry("ingress", List.of("api", "api.error", "daemon", "dns", "identity", "machine")),
-            Map.entry("cli", List.of("api", "api.error", "client", "contracts", "evm", "images", "machine", "vdf")),
+            Map.entry(
+                    "cli",
+                    List.of("api", "api.error", "client", "contracts", "directory", "evm", "images", "machine", "vdf")),
             Map.entry(
                     "launcher",
                     List.of(
@@ -94,6 +98,8 @@ class LayersTest {
                             "images",
                             "machine",
                             "mesh",
+                            "directory",
+                            "gateway",
                             "cluster",
                             "join",
                             "kube",

@@ -23,6 +23,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import net.statemesh.api.ZoneSettings;
 import net.statemesh.api.error.StateMeshException;
+import net.statemesh.api.region.RegionalHosts;
 import net.statemesh.identity.CertificateAuthority;
 import net.statemesh.ingress.admin.AdminServer;
 import net.statemesh.ingress.limit.Meter;
@@ -196,7 +197,11 @@ public final class Router implements AutoCloseable {
         }
         ConnectionLimits limits = ConnectionLimits.of(config.limits());
         listen(config, contexts, limits);
-        serveNames(config, limits, watch == null ? List::of : watch::healthyRouters);
+        serveNames(
+                config,
+                limits,
+                watch == null ? List::of : watch::healthyRouters,
+                watch == null ? () -> RegionalHosts.NONE : watch::regionalHosts);
         followAddresses();
         listening = true;
         if (environment.sweepsItself()) {
@@ -237,8 +242,13 @@ public final class Router implements AutoCloseable {
         }
     }
 
-    private void serveNames(RouterConfig config, ConnectionLimits limits, Supplier<List<InetAddress>> routers) {
+    private void serveNames(
+            RouterConfig config,
+            ConnectionLimits limits,
+            Supplier<List<InetAddress>> routers,
+            Supplier<RegionalHosts> region) {
         NameServer server = new NameServer(() -> routes.get().zone(), routers, issued::dnsProofs, meter.clients());
+        server.serveRegion(region);
         for (String address : config.dnsListen()) {
             InetSocketAddress bound = listeners.open(
                     ListenAddress.parse(address),

@@ -18,6 +18,7 @@ import net.statemesh.launcher.person.CurrentZone;
 import net.statemesh.launcher.person.Person;
 import net.statemesh.launcher.person.Surroundings;
 import net.statemesh.launcher.person.Typed;
+import net.statemesh.launcher.region.LocalRegion;
 import net.statemesh.launcher.up.Progress;
 import net.statemesh.launcher.up.Up;
 import net.statemesh.launcher.up.UpOptions;
@@ -53,6 +54,13 @@ public final class UpCommand implements Callable<Integer> {
             description =
                     "With --engine kubernetes: folder with the upstream executables and a SHA256SUMS file (default: download the pinned releases).")
     private @Nullable Path binaries;
+
+    @Option(
+            names = "--zones",
+            paramLabel = "N",
+            description =
+                    "Number of zones, which form one region on one chain. Each has --nodes nodes, and a folder beside the first (default: 1).")
+    private @Nullable Integer zones;
 
     @Option(names = "--nodes", paramLabel = "N", description = "Number of virtual nodes (default: 3).")
     private @Nullable Integer nodes;
@@ -127,7 +135,7 @@ public final class UpCommand implements Callable<Integer> {
         up.check();
         boolean onKubernetes = (engine == null ? Engine.of(folder) : engine) == Engine.KUBERNETES;
         if (onKubernetes) {
-            InapplicableOptions.reject(command, "--engine kubernetes", "--validators", "--allow-unisolated");
+            InapplicableOptions.reject(command, "--engine kubernetes", "--validators", "--allow-unisolated", "--zones");
             CommandSpec.forAnnotatedObject(new EdgeOptions())
                     .options()
                     .forEach(
@@ -135,11 +143,22 @@ public final class UpCommand implements Callable<Integer> {
         } else {
             InapplicableOptions.reject(command, "the embedded engine", "--binaries");
         }
+        Optional<LocalRegion> planned = LocalRegion.plan(session, folder, optional(zones), options(), progress);
         RootOnly.require(session, command);
-        UpResult result = onKubernetes ? up.runOnKubernetes(Optional.ofNullable(binaries)) : up.run();
+        LocalRegion.Result region = planned.isEmpty()
+                ? null
+                : planned.get()
+                        .start((each, own) -> new Up(each, own, progress, Clock.systemUTC(), session.environment()));
+        UpResult result = region != null
+                ? region.first()
+                : onKubernetes ? up.runOnKubernetes(Optional.ofNullable(binaries)) : up.run();
         choose(folder);
         Typed typed = Typed.by(session.environment().variables());
-        new UpPage(session.console(), typed).print(output.format(), result);
+        if (region != null && output.format().isDocument()) {
+            session.console().result(Documents.render(output.format(), region));
+        } else {
+            new UpPage(session.console(), typed).print(output.format(), result);
+        }
         if (!detach) {
             new Foreground(folder, session, typed).watch();
         }

@@ -15,11 +15,13 @@ import net.statemesh.cli.Session;
 import net.statemesh.cli.ZoneContext;
 import net.statemesh.cli.output.OutputOption;
 import net.statemesh.cli.output.Table;
+import net.statemesh.gateway.linux.Tunnel;
 import net.statemesh.launcher.control.ControlLock;
 import net.statemesh.launcher.control.ControlMachine;
 import net.statemesh.launcher.control.ControlMember;
 import net.statemesh.launcher.control.ControlPeers;
 import net.statemesh.launcher.folder.ZoneFolder;
+import net.statemesh.machine.RegionTraffic;
 import net.statemesh.mesh.Mesh;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -152,6 +154,7 @@ public final class ZoneControlCommands {
                                 + peers.machine().settings().name() + " from this machine?")) {
                     peers.plane().removeServices();
                     Mesh.remove();
+                    Tunnel.remove(RegionTraffic.INTERFACE_PREFIX);
                     Path aside = Files.move(
                             folder.root(),
                             folder.root()

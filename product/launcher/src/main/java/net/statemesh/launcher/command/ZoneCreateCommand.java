@@ -17,6 +17,7 @@ import net.statemesh.cluster.ClusterErrors;
 import net.statemesh.launcher.control.ControlLock;
 import net.statemesh.launcher.control.ZoneCreation;
 import net.statemesh.launcher.folder.ZoneFolder;
+import net.statemesh.launcher.region.RegionOptions;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -56,7 +57,7 @@ public final class ZoneCreateCommand implements Callable<Integer> {
             names = "--range",
             paramLabel = "CIDR",
             description =
-                    "Private range from /10 to /16 for the zone's machines, pods and Services (default: 10.32.0.0/11).")
+                    "Private range from /10 to /16 for the zone's machines, pods and Services (default: 10.32.0.0/11, or a free range of --region).")
     private @Nullable String range;
 
     @Option(names = "--https-port", paramLabel = "PORT", description = "HTTPS port of the routers (default: 443).")
@@ -80,6 +81,9 @@ public final class ZoneCreateCommand implements Callable<Integer> {
     private final EdgeOptions edge = new EdgeOptions();
 
     @Mixin
+    private final RegionOptions region = new RegionOptions();
+
+    @Mixin
     private final ControlOptions control = new ControlOptions();
 
     @Mixin
@@ -101,6 +105,7 @@ public final class ZoneCreateCommand implements Callable<Integer> {
                 givenSettings());
         ZoneFolder folder = ControlOptions.folder(session, command);
         try (Closeable _ = ControlLock.take(folder)) {
+            creation = region.register(session, folder, creation, control.setup(session));
             ControlOptions.conclude(
                     session,
                     output,

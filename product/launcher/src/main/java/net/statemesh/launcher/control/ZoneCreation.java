@@ -49,6 +49,19 @@ public record ZoneCreation(
         return setup.plane().startZone(machine, settings -> SettingChanges.apply(settings, changes));
     }
 
+    public ZoneCreation withRange(ZoneAddresses chosen) {
+        return new ZoneCreation(name, domain, address, behindNat, machineName, Optional.of(chosen), changes);
+    }
+
+    /** Throws if {@link #run} would refuse this machine. It changes nothing. */
+    public void check(ZoneFolder folder, MachineSetup setup) throws IOException {
+        if (ControlMachine.isIn(folder)) {
+            requireSame(ControlMachine.read(folder));
+        } else {
+            setup.check(new ControlMachine(folder, plan()));
+        }
+    }
+
     ControlRecord plan() throws IOException {
         ZoneAddresses addresses = range.orElse(ZoneAddresses.DEFAULT);
         AddressCheck.requireUsable(address, addresses.range());

@@ -21,6 +21,7 @@ import net.statemesh.launcher.component.Launch;
 import net.statemesh.launcher.component.Site;
 import net.statemesh.launcher.folder.ChainRecord.ValidatorRecord;
 import net.statemesh.launcher.folder.PrivateFile;
+import net.statemesh.launcher.folder.RegionRecord;
 import net.statemesh.launcher.folder.ZoneFolder;
 import net.statemesh.launcher.pki.ZoneIdentity;
 import net.statemesh.launcher.role.Role;
@@ -163,10 +164,14 @@ public final class ValidatorProgram implements Program {
                             .toJson());
         }
 
-        /** Towers reach it from their nodes. */
+        /** Towers reach it from their nodes, and region services from their namespaces. */
         private String rpcListen() {
             String port = ":" + validator.rpcPort();
-            return "127.0.0.1" + port + (site.chain().elections() ? "," + site.rootAddress() + port : "");
+            return "127.0.0.1" + port
+                    + (site.chain().elections()
+                                    || RegionRecord.in(site.folder()).isPresent()
+                            ? "," + site.rootAddress() + port
+                            : "");
         }
 
         /** Once: a chain keeps its beginning. */

@@ -49,6 +49,12 @@ public final class Up {
     private final Progress progress;
     private final Clock clock;
     private final Environment environment;
+    private Preparation preparation = _ -> {};
+
+    /** A further step, once the zone has its network and before it gets certificates and configuration files. */
+    public interface Preparation {
+        void prepare(Site site) throws IOException;
+    }
 
     public Up(ZoneFolder folder, UpOptions options, Progress progress, Clock clock, Environment environment) {
         this.folder = folder;
@@ -68,6 +74,12 @@ public final class Up {
     public UpResult run() throws IOException {
         Engine.EMBEDDED.require(folder, "--engine embedded");
         return locked(this::runAlone);
+    }
+
+    /** The same with a further step. */
+    public UpResult run(Preparation step) throws IOException {
+        preparation = step;
+        return run();
     }
 
     /** The same on upstream Kubernetes. A zone that does not become ready keeps running, so that the next call resumes. */
@@ -253,6 +265,7 @@ public final class Up {
         VirtualNode.restoreAll(folder, zone);
         long nodeBytes = NodeShare.memoryBytes(zone.nodes().size());
         new ZoneCgroups(zone.network()).ensure(zone.nodeNames(), nodeBytes, NodeShare.podBytes(nodeBytes));
+        preparation.prepare(new Site(folder, zone));
         new Renewal(folder, clock).run(zone);
         return zone;
     }

@@ -24,6 +24,7 @@ import java.util.function.ToIntFunction;
 import net.statemesh.api.EdgeSettings;
 import net.statemesh.api.Hostnames;
 import net.statemesh.api.ZoneSettings;
+import net.statemesh.api.region.RegionalHosts;
 import net.statemesh.dns.PublicZone;
 import net.statemesh.dns.Replies;
 import net.statemesh.ingress.limit.ClientRates;
@@ -42,6 +43,7 @@ public final class NameServer {
     private final Supplier<List<InetAddress>> routers;
     private final Function<String, List<String>> proofs;
     private final ClientRates rates;
+    private volatile Supplier<RegionalHosts> region = () -> RegionalHosts.NONE;
     private final AtomicInteger turn = new AtomicInteger();
 
     /** {@code routers} are those that are well, for a zone whose settings name no addresses. */
@@ -56,6 +58,17 @@ public final class NameServer {
         this.rates = rates;
     }
 
+    /** Also serves the regional host names. */
+    public void serveRegion(Supplier<RegionalHosts> hosts) {
+        region = hosts;
+    }
+
+    private Message reply(ZoneSettings settings, Message query) {
+        int next = turn.incrementAndGet() & Short.MAX_VALUE;
+        return RegionalNames.answer(region.get(), settings.edge().caa(), query, next)
+                .orElseGet(() -> names(settings).answer(query, next));
+    }
+
     /** Empty for what is no question, and while the zone has no public names: an answer to an answer could go on for ever. */
     private Optional<byte[]> answer(ByteBuf bytes, ToIntFunction<Message> maxBytes) {
         ZoneSettings settings = zone.get();
@@ -65,9 +78,7 @@ public final class NameServer {
                             || settings.edge().dnsPort() == 0
                             || query.getHeader().getFlag(Flags.QR)
                     ? Optional.empty()
-                    : Optional.of(names(settings)
-                            .answer(query, turn.incrementAndGet() & Short.MAX_VALUE)
-                            .toWire(maxBytes.applyAsInt(query)));
+                    : Optional.of(reply(settings, query).toWire(maxBytes.applyAsInt(query)));
         } catch (IOException | IllegalArgumentException _) {
             return Optional.empty();
         }

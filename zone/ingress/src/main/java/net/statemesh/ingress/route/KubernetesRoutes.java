@@ -33,6 +33,7 @@ import net.statemesh.api.Labels;
 import net.statemesh.api.SystemNames;
 import net.statemesh.api.ZoneSettings;
 import net.statemesh.api.application.Application;
+import net.statemesh.api.region.RegionalHosts;
 import net.statemesh.daemon.Daemon;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -57,6 +58,7 @@ public final class KubernetesRoutes implements AutoCloseable {
     private final SharedIndexInformer<Pod> routers;
     private final IngressWatch ingresses;
     private final DomainWatch domains;
+    private final RegionWatch region;
     private volatile List<InetAddress> healthyRouters = List.of();
     private final Set<String> deadNodes = ConcurrentHashMap.newKeySet();
     private final Set<String> changed = new LinkedHashSet<>();
@@ -81,6 +83,7 @@ public final class KubernetesRoutes implements AutoCloseable {
         nodes.addEventHandler(new DeadNodes(deadNodes, this::noteNode));
         settings.addEventHandler(onChange(any -> ""));
         domains = new DomainWatch(client, this::noteChange);
+        region = new RegionWatch(client, this::noteChange);
         ingresses = new IngressWatch(client, applications, pods, domains, this::noteChange);
         routers = informer(
                 client.pods()
@@ -98,6 +101,10 @@ public final class KubernetesRoutes implements AutoCloseable {
     /** Where the public reaches the routers that are pods, and well. */
     public List<InetAddress> healthyRouters() {
         return healthyRouters;
+    }
+
+    public RegionalHosts regionalHosts() {
+        return region.hosts();
     }
 
     static <T extends HasMetadata> SharedIndexInformer<T> informer(Informable<T> objects, RoutedParts<T> kept) {
@@ -209,8 +216,14 @@ public final class KubernetesRoutes implements AutoCloseable {
                                     .flatMap(application -> routesOf(name, application, zone)))
                     .ifPresentOrElse(wanted::add, () -> removed.add(key));
         }
+        region.startIfNamedIn(maps.getFirst());
+        for (String key : region.touchedBy(touched)) {
+            Optional.ofNullable(applications.getStore().getByKey(key))
+                    .flatMap(application -> region.routes(application, zone, () -> routesOf(key, application, zone)))
+                    .ifPresentOrElse(wanted::add, () -> removed.add(RegionalRoutes.key(key)));
+        }
         Map<Boolean, List<String>> ofIngresses = touched.stream()
-                .filter(key -> !DomainRoutes.isKey(key))
+                .filter(key -> !DomainRoutes.isKey(key) && !RegionalRoutes.isKey(key))
                 .collect(Collectors.partitioningBy(IngressWatch::isKey));
         for (String key : ofIngresses.getOrDefault(false, List.of())) {
             Application application = applications.getStore().getByKey(key);
@@ -330,6 +343,7 @@ public final class KubernetesRoutes implements AutoCloseable {
         }
         ingresses.close();
         domains.close();
+        region.close();
         routers.stop();
         applications.stop();
         pods.stop();
