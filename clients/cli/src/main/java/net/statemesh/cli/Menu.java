@@ -57,6 +57,7 @@ import net.statemesh.cli.tokens.ListTokens;
 import net.statemesh.cli.tokens.RevokeToken;
 import net.statemesh.cli.users.UserCommands;
 import net.statemesh.cli.vdf.VdfCommands;
+import net.statemesh.cli.vms.VmCommands;
 import net.statemesh.cli.volumes.VolumeCommands;
 
 /** The commands of the CLI. {@link RootHelp} sorts the top-level ones into topics. */
@@ -137,6 +138,7 @@ final class Menu {
                 APPS,
                 leaf("run", "Run a one-off command in an image or in an application's environment.", StartRun::new),
                 RUNS,
+                VmCommands.group(),
                 VolumeCommands.group(),
                 DomainCommands.group(),
                 PriceCommands.group(),

@@ -68,6 +68,7 @@ public record ContainerdConfig(
                   max_container_log_line_size = 16384
                   enable_unprivileged_ports = true
                   enable_unprivileged_icmp = true
+                  device_ownership_from_security_context = true
                   [plugins."io.containerd.grpc.v1.cri".cni]
                     bin_dir = %s
                     conf_dir = %s

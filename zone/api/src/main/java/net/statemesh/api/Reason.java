@@ -45,6 +45,12 @@ public final class Reason {
     public static final String RUN_CANCELLED = "RunCancelled";
     public static final String RUN_LOST = "RunLost";
 
+    /** The guest of a virtual machine powered itself off. */
+    public static final String GUEST_POWERED_OFF = "GuestPoweredOff";
+
+    /** The image or the user data of a virtual machine is invalid. */
+    public static final String BOOT_DATA_REJECTED = "BootDataRejected";
+
     // why a replica started or ended
     public static final String REPLICA_CREATED = "ReplicaCreated";
     public static final String REPLICA_NOT_CREATED = "ReplicaNotCreated";

@@ -45,6 +45,7 @@ import net.statemesh.zone.project.ProjectTriggers;
 import net.statemesh.zone.queue.WorkQueue;
 import net.statemesh.zone.run.RunController;
 import net.statemesh.zone.service.ServiceController;
+import net.statemesh.zone.vm.VmController;
 import net.statemesh.zone.workload.NodeNews;
 import net.statemesh.zone.workload.WorkloadController;
 import net.statemesh.zone.workload.WorkloadTriggers;
@@ -151,6 +152,7 @@ final class Controllers implements AutoCloseable {
         view.settings().onChange(gateways::judgeAll);
         parts.keep(new AutoscaleController(guarded, cache, events, clock));
         parts.keep(new RunController(guarded, cache, view.settings(), nodes::life, events, clock));
+        parts.keep(new VmController(guarded, cache, events));
         parts.keep(new DomainController(guarded, cache, view.settings(), clock));
         PublicAuthority authority = new PublicAuthority(guarded);
         parts.keep(Daemon.start("public-ca", Set.of(KubernetesClientException.class), () -> {

@@ -60,7 +60,8 @@ abstract class ChangeVerb implements Callable<Integer> {
         try (ApiClient api = session.api()) {
             Applications applications = new Applications(api, project.name(session));
             ApplicationView before = applications.find(name.value());
-            ObjectNode patch = patchOf(before);
+            VmOwnership.rejectChange(before.object());
+ObjectNode patch = patchOf(before);
             JsonNode written = patch.isEmpty()
                     ? before.object()
                     : api.mergePatch(ApiPaths.application(applications.project(), before.name()), signed(patch, api));

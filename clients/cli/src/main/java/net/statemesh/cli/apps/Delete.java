@@ -82,7 +82,8 @@ public final class Delete implements Callable<Integer> {
         List<ApplicationView> doomed = new ArrayList<>();
         for (String name : which.names.isEmpty() ? which.ids : which.names) {
             try {
-                doomed.add(applications.findExactly(name));
+                ApplicationView found = applications.findExactly(name);
+VmOwnership.rejectChange(found.object());doomed.add(found);
             } catch (StateMeshException e) {
                 if (!ignoreMissing || !e.code().equals(ClientErrors.NOT_FOUND)) {
                     throw e;

@@ -13,7 +13,7 @@ import net.statemesh.cli.CliErrors;
 import net.statemesh.machine.SystemProgram;
 
 /** This process's terminal without line editing and echo, until it is closed. Uses stty, which every Unix has. */
-final class RawTerminal implements AutoCloseable {
+public final class RawTerminal implements AutoCloseable {
     private static final Duration STTY_LIMIT = Duration.ofSeconds(5);
 
     private final String before;
@@ -27,7 +27,7 @@ final class RawTerminal implements AutoCloseable {
         this.restoring = new Thread(() -> stty(before), "restore terminal");
     }
 
-    static RawTerminal enter() {
+    public static RawTerminal enter() {
         RawTerminal terminal = new RawTerminal(stty("-g").strip());
         Runtime.getRuntime().addShutdownHook(terminal.restoring);
         stty("raw", "-echo");

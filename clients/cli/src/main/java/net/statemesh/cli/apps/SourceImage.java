@@ -10,6 +10,7 @@ import net.statemesh.cli.client.ClientTls;
 import net.statemesh.cli.output.Console;
 import net.statemesh.images.BuildOptions;
 import net.statemesh.images.DockerfileBuild;
+import net.statemesh.images.ImageBuilder;
 import net.statemesh.images.ImageErrors;
 import net.statemesh.images.ImageReference;
 import net.statemesh.images.RecipeBuild;
@@ -24,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param repository project and application
  */
-record SourceImage(String repository, ApiClient api, Console console) {
+public record SourceImage(String repository, ApiClient api, Console console) {
     /** Builds by a Dockerfile, and says so. */
     static DockerfileBuild.Built build(
             Path folder, BuildOptions options, String project, String application, ApiClient api, Console console) {
@@ -43,11 +44,15 @@ record SourceImage(String repository, ApiClient api, Console console) {
 
     /** Gives the name under which nodes pull the web pages. */
     String pack(Path folder, SiteOptions site) {
-        ImageReference reference = new ImageReference(repository, "latest");
+        return send(StaticSite.describe(folder, site), "latest");
+    }
+
+    /** Pushes an image, and returns the name under which nodes pull it. */
+    public String send(ImageBuilder image, String tag) {
+        ImageReference reference = new ImageReference(repository, tag);
         try (Registry registry = Registry.secure(
                 registry(), ClientTls.context(api.who()), api.who().token())) {
-            SentImage sent =
-                    registry.send(StaticSite.describe(folder, site), reference.toString(), new SentParts(console));
+            SentImage sent = registry.send(image, reference.toString(), new SentParts(console));
             String name = registry.pullName(reference, sent.digest());
             console.done("image    " + name + "  " + (sent.sizeBytes() >> 10) + " KiB");
             return name;

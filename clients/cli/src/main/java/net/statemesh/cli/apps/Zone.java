@@ -16,7 +16,7 @@ public final class Zone {
     private Zone() {}
 
     /** Whether the zone runs on the embedded API server, and so on StateMesh's own node agents and DNS. */
-    static boolean isEmbedded(ApiClient api) {
+    public static boolean isEmbedded(ApiClient api) {
         return api.get("/version").path("gitVersion").asText().endsWith("+statemesh");
     }
 

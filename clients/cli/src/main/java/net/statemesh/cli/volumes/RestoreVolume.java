@@ -294,7 +294,7 @@ final class RestoreVolume extends VolumeVerb {
                 .done("restored  " + name + "; to use it: statemesh apps deploy APP --volume " + name + ":/PATH");
     }
 
-    private static ObjectNode claim(ProjectVolumes volumes, String name, long bytes, String storageClass) {
+    static ObjectNode claim(ProjectVolumes volumes, String name, long bytes, String storageClass) {
         if (volumes.all().stream()
                 .anyMatch(volume -> !volume.isDeleted() && volume.name().equals(name))) {
             throw VolumeErrors.of(

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.volumes;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -36,25 +37,7 @@ final class TakeSnapshot extends VolumeVerb {
 
     @Override
     void run(ProjectVolumes volumes, Console console) {
-        volumes.changeSpec(name, (volume, spec) -> {
-            String remove = "statemesh volumes delete " + name + " --snapshot ";
-            if (volume.wantedSnapshots().contains(snapshot)
-                    || volume.takenSnapshots().contains(snapshot)) {
-                throw VolumeErrors.of(
-                        VolumeErrors.IN_USE,
-                        "'" + name + "' already has a snapshot '" + snapshot + "'.",
-                        "choose another name",
-                        remove + snapshot);
-            }
-            if (volume.wantedSnapshots().size() >= VolumeSpec.MAX_SNAPSHOTS) {
-                throw VolumeErrors.of(
-                        VolumeErrors.REFUSED,
-                        "'" + name + "' has " + VolumeSpec.MAX_SNAPSHOTS + " snapshots, which is the limit.",
-                        remove + volume.wantedSnapshots().getFirst());
-            }
-            Stream.concat(volume.wantedSnapshots().stream(), Stream.of(label("SNAPSHOT", snapshot)))
-                    .forEach(spec.putArray("snapshots")::add);
-        });
+        volumes.changeSpec(name, (volume, spec) -> add(volume, snapshot, spec));
         if (wait.wanted()) {
             volumes.await(
                     volumes.find(name).claim(),
@@ -69,5 +52,27 @@ final class TakeSnapshot extends VolumeVerb {
         } else {
             console.result(snapshot);
         }
+    }
+
+    /** Adds a snapshot to a patch of the volume's spec. */
+    static void add(VolumeView volume, String snapshot, ObjectNode spec) {
+        String name = volume.name();
+        String remove = "statemesh volumes delete " + name + " --snapshot ";
+        if (volume.wantedSnapshots().contains(snapshot)
+                || volume.takenSnapshots().contains(snapshot)) {
+            throw VolumeErrors.of(
+                    VolumeErrors.IN_USE,
+                    "'" + name + "' already has a snapshot '" + snapshot + "'.",
+                    "choose another name",
+                    remove + snapshot);
+        }
+        if (volume.wantedSnapshots().size() >= VolumeSpec.MAX_SNAPSHOTS) {
+            throw VolumeErrors.of(
+                    VolumeErrors.REFUSED,
+                    "'" + name + "' has " + VolumeSpec.MAX_SNAPSHOTS + " snapshots, which is the limit.",
+                    remove + volume.wantedSnapshots().getFirst());
+        }
+        Stream.concat(volume.wantedSnapshots().stream(), Stream.of(label("SNAPSHOT", snapshot)))
+                .forEach(spec.putArray("snapshots")::add);
     }
 }

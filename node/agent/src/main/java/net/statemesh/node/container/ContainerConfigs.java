@@ -5,6 +5,8 @@ import io.fabric8.kubernetes.api.model.Container;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import net.statemesh.api.Quantities;
+import net.statemesh.api.vm.VirtualMachine;
 import net.statemesh.node.cri.ImageView;
 import net.statemesh.node.cri.Labels;
 import net.statemesh.node.cri.wire.ContainerConfig;
@@ -13,6 +15,7 @@ import net.statemesh.node.cri.wire.ImageSpec;
 import net.statemesh.node.cri.wire.KeyValue;
 import net.statemesh.node.cri.wire.LinuxContainerConfig;
 import net.statemesh.node.cri.wire.Mount;
+import net.statemesh.node.preflight.Kvm;
 import net.statemesh.node.state.PodPaths;
 
 /** What the runtime is asked to create as one container. */
@@ -62,6 +65,13 @@ public final class ContainerConfigs {
                 config.addEnvs(KeyValue.newBuilder().setKey(name).setValue(value)));
         container.getCommand().forEach(c -> config.addCommand(Expansion.expand(c, environment)));
         container.getArgs().forEach(a -> config.addArgs(Expansion.expand(a, environment)));
+        if (container.getResources() != null
+                && Quantities.count(container.getResources().getLimits().get(VirtualMachine.KVM_RESOURCE)) > 0) {
+            config.addDevicesBuilder()
+                    .setHostPath(Kvm.DEVICE)
+                    .setContainerPath(Kvm.DEVICE)
+                    .setPermissions("rw");
+        }
         return config.build();
     }
 }

@@ -41,6 +41,7 @@ final class MachineReader {
                 pci(),
                 DEVICES.stream()
                         .filter(d -> Files.exists(root.resolve("dev").resolve(d)))
+                        .filter(d -> !d.equals("kvm") || Kvm.works(root))
                         .collect(Collectors.toSet()),
                 addresses);
     }

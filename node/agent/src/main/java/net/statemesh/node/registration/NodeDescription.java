@@ -11,8 +11,10 @@ import net.statemesh.api.Annotations;
 import net.statemesh.api.ApiGroup;
 import net.statemesh.api.Labels;
 import net.statemesh.api.Quantities;
+import net.statemesh.api.vm.VirtualMachine;
 import net.statemesh.node.AgentConfig;
 import net.statemesh.node.preflight.Capabilities;
+import net.statemesh.node.preflight.Kvm;
 
 /** What a node tells the zone about itself: labels to select by, all capabilities as JSON, capacity. Pure. */
 public final class NodeDescription {
@@ -62,10 +64,18 @@ public final class NodeDescription {
     public static Map<String, Quantity> capacity(AgentConfig config, Capabilities found) {
         long cpuMillis = config.cpuMillis() == null ? (long) found.cores() * MILLIS_PER_CORE : config.cpuMillis();
         long memory = config.memoryBytes() == null ? found.memoryBytes() : config.memoryBytes();
-        return Map.of(
-                "cpu", Quantities.ofCpuMillis(cpuMillis),
-                "memory", Quantities.ofBytes(memory),
-                "ephemeral-storage", Quantities.ofBytes(found.dataDiskBytes()),
-                "pods", new Quantity(String.valueOf(MAX_PODS)));
+        Map<String, Quantity> capacity = new HashMap<>(Map.of(
+                "cpu",
+                Quantities.ofCpuMillis(cpuMillis),
+                "memory",
+                Quantities.ofBytes(memory),
+                "ephemeral-storage",
+                Quantities.ofBytes(found.dataDiskBytes()),
+                "pods",
+                new Quantity(String.valueOf(MAX_PODS))));
+        if (found.hardwareVirtualisation()) {
+            capacity.put(VirtualMachine.KVM_RESOURCE, new Quantity(String.valueOf(Kvm.UNITS)));
+        }
+        return Map.copyOf(capacity);
     }
 }

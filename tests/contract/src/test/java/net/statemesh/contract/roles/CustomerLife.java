@@ -46,6 +46,7 @@ final class CustomerLife {
         replicas();
         runs();
         volumes();
+machines();
         configuration();
         walls();
         tokens();
@@ -117,7 +118,13 @@ final class CustomerLife {
         type("delete", "played-db", "--volumes", "--yes");
     }
 
-    /** Applications name Secrets and ConfigMaps, which people make and change with kubectl. */
+    private void machines() {
+type("vms", "create", "played-guest", "--image", "tiny", "--no-wait");
+type("vms", "stop", "played-guest");
+kubectl("get", "virtualmachines", "--watch", "--request-timeout=1s");
+type("vms", "delete", "played-guest", "--yes"); }
+
+/** Applications name Secrets and ConfigMaps, which people make and change with kubectl. */
     private void configuration() {
         kubectl("create", "secret", "generic", "played", "--from-literal=k=v");
         kubectl("create", "configmap", "played", "--from-literal=k=v");

@@ -17,6 +17,7 @@ public final class Definitions {
             "histories.yaml",
             "volumes.yaml",
             "runs.yaml",
+            "virtualmachines.yaml",
             "customdomains.yaml");
 
     private Definitions() {}

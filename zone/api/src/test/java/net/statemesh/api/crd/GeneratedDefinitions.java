@@ -27,6 +27,7 @@ import net.statemesh.api.domain.CustomDomain;
 import net.statemesh.api.history.History;
 import net.statemesh.api.project.Project;
 import net.statemesh.api.run.Run;
+import net.statemesh.api.vm.VirtualMachine;
 import net.statemesh.api.volume.Volume;
 
 /** CustomResourceDefinitions as the Java types of today give them, and what the generator has no annotation for. */
@@ -48,8 +49,13 @@ final class GeneratedDefinitions {
             "Age");
     private static final String DNS_LABEL = "^[a-z0-9]([-a-z0-9]*[a-z0-9])?$";
     /** Entrypoints carry guards, which a misspelling must not remove. */
-    private static final Map<String, String> STRICT_FIELDS =
-            Map.of("Application", "spec.entrypoints", "Release", "spec.template.entrypoints");
+    private static final Map<String, String> STRICT_FIELDS = Map.of(
+            "Application",
+            "spec.entrypoints",
+            "VirtualMachine",
+            "spec.entrypoints",
+            "Release",
+            "spec.template.entrypoints");
 
     private GeneratedDefinitions() {}
 
@@ -71,6 +77,7 @@ final class GeneratedDefinitions {
                         History.class,
                         Volume.class,
                         Run.class,
+                        VirtualMachine.class,
                         CustomDomain.class)
                 .generate();
         Map<String, String> byResource = new TreeMap<>();

@@ -15,7 +15,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import net.statemesh.api.ApiGroup;
-import net.statemesh.api.application.Application;
 import net.statemesh.api.crd.Definitions;
 
 /**
@@ -25,11 +24,14 @@ import net.statemesh.api.crd.Definitions;
 public final class StrictEntrypoints {
     static final String POLICY = "statemesh-entrypoints";
 
+    /** Their entrypoints have the same schema. */
+    private static final List<String> RESOURCES = List.of("applications", "virtualmachines");
+
     private StrictEntrypoints() {}
 
-    /** Returns the Application CRD as the policy needs it, and any other object unchanged. */
+    /** Returns a CRD with entrypoints as the policy needs it, and any other object unchanged. */
     public static HasMetadata preservingUnknownFields(HasMetadata object) {
-        if (object instanceof CustomResourceDefinition definition && definesApplications(definition)) {
+        if (object instanceof CustomResourceDefinition definition && hasEntrypoints(definition)) {
             CustomResourceDefinition copy = new KubernetesSerialization().clone(definition);
             objectsInEntrypoint(copy).values().forEach(schema -> schema.setXKubernetesPreserveUnknownFields(true));
             return copy;
@@ -38,9 +40,9 @@ public final class StrictEntrypoints {
     }
 
     static PolicyBuilder policy() {
-        PolicyBuilder policy = new PolicyBuilder(POLICY).on(ApiGroup.GROUP, List.of("applications"), CREATE, UPDATE);
+        PolicyBuilder policy = new PolicyBuilder(POLICY).on(ApiGroup.GROUP, RESOURCES, CREATE, UPDATE);
         CustomResourceDefinition definition = Definitions.all().stream()
-                .filter(StrictEntrypoints::definesApplications)
+                .filter(StrictEntrypoints::hasEntrypoints)
                 .findFirst()
                 .orElseThrow();
         objectsInEntrypoint(definition).forEach((path, schema) -> {
@@ -58,8 +60,9 @@ public final class StrictEntrypoints {
         return policy;
     }
 
-    private static boolean definesApplications(CustomResourceDefinition definition) {
-        return definition.getMetadata().getName().equals(HasMetadata.getFullResourceName(Application.class));
+    private static boolean hasEntrypoints(CustomResourceDefinition definition) {
+        return definition.getSpec().getGroup().equals(ApiGroup.GROUP)
+                && RESOURCES.contains(definition.getSpec().getNames().getPlural());
     }
 
     /** Returns the schemas with named fields by their path from the entrypoint, such as {@code .rules.cors}. */

@@ -30,6 +30,7 @@ import net.statemesh.api.application.Release;
 import net.statemesh.api.domain.CustomDomain;
 import net.statemesh.api.project.Project;
 import net.statemesh.api.run.Run;
+import net.statemesh.api.vm.VirtualMachine;
 import net.statemesh.zone.install.ZoneManifests;
 import net.statemesh.zone.plan.project.PodDefaults;
 import net.statemesh.zone.plan.project.ProjectObjects;
@@ -53,6 +54,7 @@ public final class ZoneCache implements AutoCloseable {
     private final SharedIndexInformer<Application> applications;
     private final SharedIndexInformer<Release> releases;
     private final SharedIndexInformer<Run> runs;
+    private final SharedIndexInformer<VirtualMachine> machines;
     private final SharedIndexInformer<Project> projects;
     private final SharedIndexInformer<Pod> pods;
     private final SharedIndexInformer<Node> nodes;
@@ -78,6 +80,7 @@ public final class ZoneCache implements AutoCloseable {
         applications = prepare(client.resources(Application.class).inAnyNamespace());
         releases = prepare(client.resources(Release.class).inAnyNamespace());
         releases.addIndexers(Map.of(BY_APPLICATION, release -> List.of(applicationKey(release))));
+        machines = prepare(client.resources(VirtualMachine.class).inAnyNamespace());
         runs = prepare(client.resources(Run.class).inAnyNamespace());
         runs.addIndexers(Map.of(BY_APPLICATION, run -> List.of(applicationKey(run))));
         projects = prepare(client.resources(Project.class));
@@ -124,6 +127,10 @@ public final class ZoneCache implements AutoCloseable {
 
     public SharedIndexInformer<Run> runs() {
         return runs;
+    }
+
+    public SharedIndexInformer<VirtualMachine> machines() {
+        return machines;
     }
 
     public SharedIndexInformer<Project> projects() {
@@ -205,7 +212,7 @@ public final class ZoneCache implements AutoCloseable {
     }
 
     /** The ConfigMap of the zone's settings alone. */
-    SharedIndexInformer<ConfigMap> settings() {
+    public SharedIndexInformer<ConfigMap> settings() {
         return settings;
     }
 
@@ -220,7 +227,7 @@ public final class ZoneCache implements AutoCloseable {
     }
 
     /** Pods labelled as replicas of this application, also those of a deleted one of the same name. */
-    List<Pod> podsOfApplication(ObjectKey application) {
+    public List<Pod> podsOfApplication(ObjectKey application) {
         return ConsistentIndex.read(pods.getIndexer(), BY_APPLICATION, application.toString());
     }
 
@@ -252,6 +259,7 @@ public final class ZoneCache implements AutoCloseable {
                 applications,
                 releases,
                 runs,
+                machines,
                 projects,
                 pods,
                 nodes,

@@ -52,11 +52,13 @@ public final class Roles {
     static ClusterRole master() {
         return clusterRole(
                 MASTER,
-                rule(ApiGroup.GROUP, "applications", "list", "watch", "update", "patch", "delete"),
+                rule(ApiGroup.GROUP, "applications", "list", "watch", "create", "update", "patch", "delete"),
                 rule(ApiGroup.GROUP, "projects", "list", "watch", "update"),
                 rule(ApiGroup.GROUP, "releases", "list", "watch", "create", "delete"),
                 rule(ApiGroup.GROUP, "runs", "get", "list", "watch", "create", "delete"),
                 rule(ApiGroup.GROUP, "runs/status", "update"),
+                rule(ApiGroup.GROUP, "virtualmachines", "list", "watch", "patch", "delete"),
+                rule(ApiGroup.GROUP, "virtualmachines/status", "update"),
                 rule(ApiGroup.GROUP, List.of("customdomains"), FOLLOW),
                 rule(ApiGroup.GROUP, "customdomains/status", "update"),
                 rule(
@@ -194,6 +196,7 @@ public final class Roles {
                 PROJECT_OWNER,
                 rule(ApiGroup.GROUP, "applications", "get", "list", "watch", "create", "patch", "delete"),
                 rule(ApiGroup.GROUP, "applications/scale", "patch"),
+                rule(ApiGroup.GROUP, "virtualmachines", "get", "list", "watch", "create", "patch", "delete"),
                 rule(ApiGroup.GROUP, "releases", "get", "list"),
                 rule(ApiGroup.GROUP, "customdomains", "list", "watch", "create", "patch", "delete"),
                 rule(ApiGroup.GROUP, "runs", "list", "watch", "create", "patch"),

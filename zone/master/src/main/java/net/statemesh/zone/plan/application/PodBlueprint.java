@@ -28,6 +28,7 @@ import net.statemesh.api.application.Entrypoint;
 import net.statemesh.api.application.Placement;
 import net.statemesh.api.application.ReplicaPorts;
 import net.statemesh.api.application.Requirements;
+import net.statemesh.zone.plan.vm.VmPods;
 
 /** From an application to one of its pods; the same every time but for the name. */
 public final class PodBlueprint {
@@ -79,7 +80,7 @@ public final class PodBlueprint {
                         .addToAnnotations(ContainerOverrides.annotations(spec))
                         .addToAnnotations(Annotations.PORTS, json(ReplicaPorts.of(spec)))
                         .build())
-                .withSpec(podSpec(spec))
+                .withSpec(VmPods.adapt(application, podSpec(spec)))
                 .editSpec()
                 // with both, the replica has a name of its own below that of the application's Service
                 .withHostname(metadata.getName().length() <= MAX_HOST_NAME ? metadata.getName() : null)

@@ -1,0 +1,182 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.cli.vms;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import net.statemesh.api.ApiGroup;
+import net.statemesh.api.Hostnames;
+import net.statemesh.api.Labels;
+import net.statemesh.api.application.ApplicationSpec;
+import net.statemesh.api.application.ContainerSpec;
+import net.statemesh.api.error.StateMeshException;
+import net.statemesh.api.validation.ApplicationValidation;
+import net.statemesh.api.validation.HostOwners;
+import net.statemesh.api.validation.Violation;
+import net.statemesh.api.validation.VmValidation;
+import net.statemesh.api.vm.RunnerPod;
+import net.statemesh.api.vm.VmDisk;
+import net.statemesh.api.vm.VmSpec;
+import net.statemesh.api.vm.VmStatus;
+import net.statemesh.cli.Environment;
+import net.statemesh.cli.apps.Zone;
+import net.statemesh.cli.client.ApiClient;
+import net.statemesh.cli.client.ApiPaths;
+import net.statemesh.cli.client.ClientErrors;
+import net.statemesh.cli.client.RemoteCommand;
+import net.statemesh.cli.projects.ProjectLookup;
+import net.statemesh.cli.text.Nearest;
+import net.statemesh.cli.volumes.ProjectVolumes;
+import net.statemesh.cli.volumes.VolumeView;
+import net.statemesh.machines.VmErrors;
+
+/** The virtual machines of a project, through the API. */
+record ProjectVms(ApiClient api, String project) {
+    private static final int MAX_ATTEMPTS = 10;
+
+    String path() {
+        return "/apis/" + ApiGroup.API_VERSION + "/namespaces/" + ApiPaths.encode(project) + "/virtualmachines";
+    }
+
+    String path(String name) {
+        return path() + "/" + ApiPaths.encode(name);
+    }
+
+    ProjectVolumes volumes() {
+        return new ProjectVolumes(api, project);
+    }
+
+    List<VmView> all() {
+        List<VmView> all = api.list(path()).stream().map(VmView::new).toList();
+        if (all.isEmpty()) {
+            ProjectLookup.require(api, project);
+        }
+        return all;
+    }
+
+    VmView find(String name) {
+        return Optional.of(name)
+                .filter(Hostnames::isDnsLabel)
+                .flatMap(_ -> api.find(path(name)))
+                .map(VmView::new)
+                .orElseThrow(() -> new StateMeshException(
+                        VmErrors.NOT_FOUND,
+                        "Project '" + project + "' has no virtual machine '" + name + "'.",
+                        Nearest.didYouMean(
+                                name, all().stream().map(VmView::name).toList()),
+                        List.of("statemesh vms list")));
+    }
+
+    /** Returns the machine's current volumes, and those that a restore has replaced. */
+    List<VolumeView> volumesOf(VmView machine) {
+        return volumes().all().stream()
+                .filter(volume -> !volume.isDeleted())
+                .filter(volume -> machine.claims().contains(volume.name())
+                        || (volume.claim()
+                                        .at("/metadata/labels")
+                                        .path(Labels.APPLICATION)
+                                        .asText()
+                                        .equals(machine.name())
+                                && machine.spec().disks().stream().anyMatch(disk -> isVolumeOf(machine, disk, volume))))
+                .toList();
+    }
+
+    static boolean isVolumeOf(VmView machine, VmDisk disk, VolumeView volume) {
+        return volume.name().equals(disk.claim(machine.name()))
+                || volume.name().replaceFirst("-r\\d+$", "").equals(machine.name() + "-" + disk.name());
+    }
+
+    boolean hasVolume(String name) {
+        return api.find(ApiPaths.claims(project) + "/" + name).isPresent();
+    }
+
+    /** Rejects an invalid spec or a name that is taken. */
+    void checkNew(String name, VmSpec spec) {
+        validate(name, spec);
+        ProjectLookup.require(api, project);
+        if (api.find(path(name))
+                .or(() -> api.find(ApiPaths.application(project, name)))
+                .isPresent()) {
+            throw VmErrors.of(
+                    VmErrors.CONFLICT,
+                    "Project '" + project + "' already has a virtual machine or an application named '" + name + "'.",
+                    "choose another name");
+        }
+    }
+
+    VmView create(String name, JsonNode spec) {
+        ObjectNode machine = VmView.JSON
+                .createObjectNode()
+                .put("apiVersion", ApiGroup.API_VERSION)
+                .put("kind", "VirtualMachine");
+        machine.putObject("metadata").put("name", name);
+        return new VmView(api.create(path(), machine.set("spec", spec)));
+    }
+
+    /** Applies a change to a copy of the latest spec. */
+    VmView change(String name, BiConsumer<VmView, ObjectNode> change) {
+        for (int attempt = 1; ; attempt++) {
+            VmView current = find(name);
+            ObjectNode spec = current.copyOfSpec();
+            change.accept(current, spec);
+            ObjectNode patch = VmView.JSON.createObjectNode().set("spec", spec);
+            patch.putObject("metadata")
+                    .set("resourceVersion", current.document().at("/metadata/resourceVersion"));
+            try {
+                return new VmView(api.mergePatch(path(name), patch));
+            } catch (StateMeshException e) {
+                if (attempt == MAX_ATTEMPTS || !e.code().equals(ClientErrors.CONFLICT)) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    void validate(String name, VmSpec spec) {
+        List<Violation> violations = VmValidation.check(name, spec);
+        if (violations.isEmpty()) {
+            ApplicationSpec routes = ApplicationSpec.of(
+                            ContainerSpec.of(RunnerPod.CONTAINER, "runner").withPorts(spec.forwardedPorts()))
+                    .entrypoints(spec.entrypoints())
+                    .build();
+            violations = ApplicationValidation.check(name, routes, Zone.settings(api), HostOwners.UNKNOWN);
+        }
+        if (!violations.isEmpty()) {
+            throw new StateMeshException(
+                    VmErrors.INVALID,
+                    violations.getFirst().sentence() + ".",
+                    violations.stream().skip(1).map(Violation::sentence).toList(),
+                    List.of());
+        }
+    }
+
+    /**
+     * Runs socat in the machine's pod.
+     *
+     * @param streams {@code STDIO} with its options, or {@code STDOUT} to send nothing
+     */
+    RemoteCommand connect(VmView machine, String address, String streams, Environment environment) {
+        boolean hasInput = !streams.equals("STDOUT");
+        List<String> command = List.of(RunnerPod.SOCAT, hasInput ? "-b65536" : "-u", address, streams);
+        return RemoteCommand.start(
+                api,
+                new RemoteCommand.Call(project, podOf(machine), RunnerPod.CONTAINER, command, hasInput, false),
+                environment.out(),
+                environment.err());
+    }
+
+    static String podOf(VmView machine) {
+        VmStatus status = machine.status();
+        if (status.pod() == null
+                || (status.phase() != VmStatus.Phase.RUNNING && status.phase() != VmStatus.Phase.STOPPING)) {
+            throw new StateMeshException(
+                    VmErrors.CONFLICT,
+                    "The virtual machine '" + machine.name() + "' is not running.",
+                    List.of(machine.state()),
+                    List.of("statemesh vms start " + machine.name()));
+        }
+        return status.pod();
+    }
+}

@@ -1,0 +1,118 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.machines.runner;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.UUID;
+import java.util.stream.Stream;
+import net.statemesh.api.vm.RunnerConfig;
+import net.statemesh.api.vm.VmSpec;
+import net.statemesh.machines.ImagePaths;
+
+/** Builds QEMU's command line. The guest starts paused, with its serial port on QEMU's standard input and output. */
+final class QemuCommand {
+    static final String QMP_SOCKET = "qmp";
+
+    /** RFC 5737 reserves this range, so it hides no address that a guest might need. */
+    private static final String GUEST_NETWORK = "192.0.2.0/24";
+
+    private final RunnerConfig config;
+    private final PodFiles files;
+    private final List<String> words =
+            new ArrayList<>(List.of(ImagePaths.QEMU, "-S", "-nodefaults", "-no-user-config"));
+
+    private QemuCommand(RunnerConfig config, PodFiles files) {
+        this.config = config;
+        this.files = files;
+    }
+
+    /** @param resolverLines the pod's {@code /etc/resolv.conf} */
+    static List<String> of(RunnerConfig config, PodFiles files, boolean isTiny, List<String> resolverLines) {
+        QemuCommand command = new QemuCommand(config, files);
+        command.machine();
+        command.boot(isTiny);
+        // The interface comes before the disks, so that another disk does not change its PCI address and its name.
+        command.network(resolverLines);
+        command.disks();
+        return List.copyOf(command.words);
+    }
+
+    static String blockNode(String disk) {
+        return "disk-" + disk;
+    }
+
+    private void machine() {
+        add("-sandbox", "on,obsolete=deny,elevateprivileges=deny,spawn=deny,resourcecontrol=deny");
+        add("-machine", "q35,graphics=off,sata=off,smbus=off,vmport=off");
+        add("-accel", config.kvm() ? "kvm" : "tcg,tb-size=64");
+        add("-cpu", config.kvm() ? "host,vmx=off,svm=off" : "max");
+        add("-smp", Integer.toString(config.cpus()));
+        add("-m", (config.memoryBytes() >> 20) + "M");
+        add("-uuid", UUID.nameUUIDFromBytes(config.instanceId().getBytes(UTF_8)).toString());
+        // This tells cloud-init to use the seed instead of looking for a metadata server.
+        add("-smbios", "type=1,manufacturer=StateMesh,serial=ds=nocloud");
+        add("-display", "none");
+        // The boot loaders of some cloud images need a display adapter.
+        add("-device", "VGA,vgamem_mb=4");
+        add("-device", "virtio-rng-pci");
+        add("-chardev", "stdio,id=serial,signal=off");
+        add("-serial", "chardev:serial");
+        add("-qmp", "unix:" + files.scratch(QMP_SOCKET));
+    }
+
+    private void boot(boolean isTiny) {
+        if (config.firmware() == VmSpec.Firmware.UEFI) {
+            add("-drive", "if=pflash,format=raw,readonly=on,file=" + ImagePaths.UEFI_CODE);
+            add(
+                    "-drive",
+                    "if=pflash,format=raw,file="
+                            + files.uefiVariables(config.disks().getFirst()));
+        }
+        if (isTiny) {
+            add("-kernel", files.at(ImagePaths.TINY + "/kernel").toString());
+            add("-initrd", files.at(ImagePaths.TINY + "/initrd").toString());
+            add("-append", "console=ttyS0 quiet no_timer_check cryptomgr.notests panic=10");
+        }
+    }
+
+    private void network(List<String> resolverLines) {
+        StringBuilder options = new StringBuilder("user,id=net,ipv6=off,net=" + GUEST_NETWORK);
+        resolverLines.stream()
+                .filter(line -> line.startsWith("search "))
+                .flatMap(line -> Stream.of(line.split("\\s+")).skip(1))
+                .filter(domain -> domain.matches("\\w[-\\w.]*"))
+                .forEach(domain -> options.append(",dnssearch=").append(domain));
+        config.ports()
+                .forEach(port -> options.append(",hostfwd=%s::%d-:%d"
+                        .formatted(port.protocol().name().toLowerCase(Locale.ROOT), port.port(), port.port())));
+        add("-netdev", options.toString());
+        add("-device", "virtio-net-pci,netdev=net,romfile=");
+    }
+
+    /** The format is never probed, because a guest could write a qcow2 header to its disk. */
+    private void disks() {
+        for (String disk : config.disks()) {
+            add(
+                    "-blockdev",
+                    "driver=file,node-name=%s,filename=%s,cache.direct=on,discard=unmap,locking=on"
+                            .formatted(blockNode(disk), files.disk(disk)));
+            add(
+                    "-device",
+                    "virtio-blk-pci,drive=%s,serial=%s,werror=stop,rerror=stop%s"
+                            .formatted(
+                                    blockNode(disk),
+                                    disk,
+                                    disk.equals(config.disks().getFirst()) ? ",bootindex=1" : ""));
+        }
+        add("-blockdev", "driver=vvfat,node-name=seed,read-only=on,label=CIDATA,dir=" + files.scratch(Seed.FOLDER));
+        add("-device", "virtio-blk-pci,drive=seed,serial=cloud-init");
+    }
+
+    private void add(String option, String value) {
+        words.add(option);
+        words.add(value);
+    }
+}

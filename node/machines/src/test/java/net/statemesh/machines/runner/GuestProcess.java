@@ -1,0 +1,112 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.machines.runner;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.Channels;
+import java.nio.channels.SocketChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import net.statemesh.api.application.PortSpec;
+import net.statemesh.api.vm.RunnerConfig;
+import net.statemesh.api.vm.RunnerPod;
+import net.statemesh.api.vm.VmImage;
+import net.statemesh.api.vm.VmSpec;
+import net.statemesh.machines.image.RunnerImage;
+
+/** The runner with real QEMU, in an empty network namespace. */
+record GuestProcess(PodFiles files, Process process, Path log) implements AutoCloseable {
+    private static final Duration LIMIT = Duration.ofMinutes(8);
+
+    static PodFiles podFiles(Path root) throws IOException {
+        PodFiles files = new PodFiles(root);
+        for (String folder : List.of(RunnerPod.SIZES, RunnerPod.SCRATCH, RunnerPod.DISKS + "/root", "/dev")) {
+            Files.createDirectories(files.at(folder));
+        }
+        Files.writeString(files.at(RunnerPod.SIZES + "/root"), Integer.toString(64 << 20));
+        Files.writeString(files.at("/etc/resolv.conf"), "search shop.svc.cluster.local\n");
+        return files;
+    }
+
+    static RunnerConfig config(VmImage image, VmSpec.Firmware firmware) {
+        return new RunnerConfig(
+                "shop",
+                "demo",
+                1,
+                256 << 20,
+                firmware,
+                false,
+                image,
+                false,
+                List.of("root"),
+                List.of(PortSpec.tcp(22)),
+                List.of());
+    }
+
+    static GuestProcess start(PodFiles files, VmSpec.Firmware firmware) throws IOException {
+        new ObjectMapper()
+                .writeValue(files.at(RunnerPod.CONFIG).toFile(), config(new VmImage("tiny", null, null), firmware));
+        List<String> command = new ArrayList<>(List.of(
+                "unshare",
+                "--net",
+                System.getProperty("java.home") + "/bin/java",
+                "-cp",
+                System.getProperty("java.class.path")));
+        command.addAll(RunnerImage.JVM_OPTIONS);
+        command.addAll(List.of(Runner.class.getName(), files.root().toString()));
+        Path log = Files.createTempFile(files.root(), "runner", ".log");
+        return new GuestProcess(
+                files,
+                new ProcessBuilder(command)
+                        .redirectErrorStream(true)
+                        .redirectOutput(log.toFile())
+                        .start(),
+                log);
+    }
+
+    void type(String line) throws IOException {
+        try (SocketChannel console = connect(RunnerPod.CONSOLE)) {
+            console.write(UTF_8.encode(line + "\n"));
+            console.shutdownOutput();
+            Channels.newInputStream(console).transferTo(OutputStream.nullOutputStream());
+        }
+    }
+
+    void awaitConsole(String pattern) {
+        await().atMost(LIMIT)
+                .pollInterval(Duration.ofMillis(500))
+                .ignoreExceptionsInstanceOf(IOException.class)
+                .failFast(() ->
+                        assertThat(process.isAlive()).as(Files.readString(log)).isTrue())
+                .untilAsserted(() -> {
+                    try (InputStream scrollback = Channels.newInputStream(connect(RunnerPod.SCROLLBACK))) {
+                        assertThat(new String(scrollback.readAllBytes(), UTF_8)).containsPattern("(?s)" + pattern);
+                    }
+                });
+    }
+
+    int exitCode() throws InterruptedException {
+        assertThat(process.waitFor(LIMIT)).isTrue();
+        return process.exitValue();
+    }
+
+    private SocketChannel connect(String socket) throws IOException {
+        return SocketChannel.open(UnixDomainSocketAddress.of(files.at(socket)));
+    }
+
+    @Override
+    public void close() {
+        process.descendants().forEach(ProcessHandle::destroyForcibly);
+        process.destroyForcibly();
+    }
+}

@@ -1,0 +1,127 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.zone.plan.vm;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.util.List;
+import java.util.stream.Stream;
+import net.statemesh.api.Quantities;
+import net.statemesh.api.application.ApplicationSpec;
+import net.statemesh.api.application.ApplicationSpecBuilder;
+import net.statemesh.api.application.ComputeResources;
+import net.statemesh.api.application.ContainerSpec;
+import net.statemesh.api.application.Mounts;
+import net.statemesh.api.application.ProbeSpec;
+import net.statemesh.api.application.Requirements;
+import net.statemesh.api.vm.RunnerConfig;
+import net.statemesh.api.vm.RunnerPod;
+import net.statemesh.api.vm.VirtualMachine;
+import net.statemesh.api.vm.VmDisk;
+import net.statemesh.api.vm.VmImage;
+import net.statemesh.api.vm.VmSpec;
+
+/**
+ * Builds the Application that runs a virtual machine.
+ *
+ * @param importOnly whether the pod only copies a registry image to the root disk. Later pods then do not need that image.
+ */
+record VmBlueprint(VirtualMachine machine, String runnerImage, boolean kvm, boolean importOnly) {
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    /** Memory for QEMU, its translation cache and the runner. Page tables take a further 1/256 of the guest's memory. */
+    private static final long OVERHEAD_BYTES = 256L << 20;
+
+    private static final int EXIT_SECONDS = 10;
+
+    /** By KubeVirt's convention, the file in a disk image belongs to this user. */
+    private static final String DISK_OWNER = "107:107";
+
+    private static final String SHELL = RunnerPod.SCRATCH + "/busybox";
+    private static final String COPY_DISK =
+            """
+        set -- /disk/*
+        [ $# = 1 ] && [ -f "$1" ] && [ -r "$1" ] || { echo 'The container image must have exactly one readable file in /disk.'; exit %3$d; }
+        [ `%1$s stat -Lc %%s "$1"` -le %4$d ] || { echo 'The image file is larger than %4$d bytes.'; exit %3$d; }
+        %1$s cat "$1" >%2$s
+        """.formatted(SHELL, RunnerPod.IMAGE, RunnerPod.EXIT_REJECTED, VmImage.MAX_FILE_BYTES);
+
+    ApplicationSpec spec() {
+        VmSpec spec = machine.getSpec();
+        ApplicationSpecBuilder application = ApplicationSpec.of(container(RunnerPod.CONTAINER, runnerImage)
+                        .withPorts(spec.forwardedPorts())
+                        .withProbes(ProbeSpec.tcp(RunnerPod.READY_PORT, 1), null, null))
+                .volumes(spec.disks().stream().map(this::volume).toList())
+                .files(files())
+                .secrets(Stream.ofNullable(spec.userData())
+                        .map(key -> new Mounts.Secret(RunnerPod.USER_DATA, key, "0444"))
+                        .toList())
+                .scratch(List.of(
+                        new Mounts.Scratch(RunnerPod.SCRATCH, Quantities.ofBytes(VmImage.MAX_FILE_BYTES + (1L << 30)))))
+                .requirements(kvm ? new Requirements(List.of(), null, null, List.of(), 0, true, null, List.of()) : null)
+                .entrypoints(spec.entrypoints())
+                .access(spec.access())
+                .egress(spec.egress())
+                .placement(spec.placement())
+                .stopped(spec.stopped())
+                .restartNonce(spec.restartNonce())
+                .terminationGracePeriodSeconds(RunnerPod.SHUTDOWN_SECONDS + EXIT_SECONDS)
+                .progressDeadlineSeconds(ApplicationSpec.MAX_PROGRESS_DEADLINE_SECONDS)
+                .automaticRollback(false);
+        VmImage image = spec.image();
+        if (importOnly && image != null) {
+            // A disk image has no programs, so the first init container provides one.
+            application
+                    .imagePullSecrets(Stream.ofNullable(image.pullSecret()).toList())
+                    .initContainers(List.of(
+                            container("tools", runnerImage)
+                                    .withCommand(List.of(RunnerPod.BUSYBOX, "cp", RunnerPod.BUSYBOX, SHELL), List.of()),
+                            container("image", image.source())
+                                    .withCommand(List.of(SHELL, "sh", "-c", COPY_DISK), List.of())
+                                    .withProcess(null, DISK_OWNER)));
+        }
+        return application.build();
+    }
+
+    private ContainerSpec container(String name, String image) {
+        long memoryBytes = Quantities.bytes(machine.getSpec().memory());
+        return ContainerSpec.of(name, image)
+                .withResources(ComputeResources.exactly(
+                        Quantities.ofCpuMillis(machine.getSpec().cpus() * 1000L),
+                        Quantities.ofBytes(memoryBytes + memoryBytes / 256 + OVERHEAD_BYTES)));
+    }
+
+    private Mounts.Volume volume(VmDisk disk) {
+        String name = machine.getMetadata().getName();
+        return new Mounts.Volume(
+                disk.claim(name).substring(name.length() + 1),
+                RunnerPod.DISKS + "/" + disk.name(),
+                Quantities.ofBytes(disk.volumeBytes()),
+                disk.storageClass());
+    }
+
+    private List<Mounts.File> files() {
+        VmSpec spec = machine.getSpec();
+        RunnerConfig config = new RunnerConfig(
+                machine.getMetadata().getNamespace(),
+                machine.getMetadata().getName(),
+                spec.cpus(),
+                Quantities.bytes(spec.memory()),
+                spec.firmware(),
+                kvm,
+                spec.image(),
+                importOnly,
+                spec.disks().stream().map(VmDisk::name).toList(),
+                spec.forwardedPorts(),
+                spec.sshKeys());
+        return Stream.concat(
+                        Stream.of(new Mounts.File(
+                                RunnerPod.CONFIG, JSON.valueToTree(config).toString(), null, null, false)),
+                        spec.disks().stream()
+                                .map(disk -> new Mounts.File(
+                                        RunnerPod.SIZES + "/" + disk.name(),
+                                        Long.toString(disk.sizeBytes()),
+                                        null,
+                                        null,
+                                        true)))
+                .toList();
+    }
+}

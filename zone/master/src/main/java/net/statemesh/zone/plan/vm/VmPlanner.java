@@ -1,0 +1,196 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.zone.plan.vm;
+
+import io.fabric8.kubernetes.api.model.Pod;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import net.statemesh.api.Condition;
+import net.statemesh.api.ConditionTypes;
+import net.statemesh.api.Labels;
+import net.statemesh.api.Reason;
+import net.statemesh.api.application.Absent;
+import net.statemesh.api.application.Application;
+import net.statemesh.api.application.ApplicationSpec;
+import net.statemesh.api.application.ApplicationStatus;
+import net.statemesh.api.application.Phase;
+import net.statemesh.api.application.ReplicaStatus;
+import net.statemesh.api.validation.Violation;
+import net.statemesh.api.validation.VmValidation;
+import net.statemesh.api.vm.VirtualMachine;
+import net.statemesh.api.vm.VmImage;
+import net.statemesh.api.vm.VmSettings;
+import net.statemesh.api.vm.VmSpec;
+import net.statemesh.api.vm.VmStatus;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides the next step for a virtual machine.
+ *
+ * @param application the Application with the machine's name, whatever its owner
+ * @param pods the replicas of that Application
+ * @param hasKvmNode whether a schedulable node has KVM
+ */
+public record VmPlanner(
+        VirtualMachine machine,
+        @Nullable Application application,
+        List<Pod> pods,
+        VmSettings settings,
+        boolean hasKvmNode) {
+    public VmStep next() {
+        VmSpec spec = machine.getSpec();
+        String name = machine.getMetadata().getName();
+        if (application != null && !application.hasOwnerReferenceFor(machine)) {
+            return report(
+                    VmStatus.Phase.FAILED,
+                    Reason.INVALID,
+                    "The project already has an application named '" + name + "'.");
+        }
+        if (!spec.stopped() && StopCause.recordedIn(machine).isPresent()) {
+            return new VmStep.ClearStopCause();
+        }
+        List<Violation> violations = VmValidation.check(name, spec);
+        if (!violations.isEmpty()) {
+            // An invalid change leaves the guest running, but must not prevent a stop.
+            return spec.stopped()
+                            && application != null
+                            && !application.getSpec().stopped()
+                    ? new VmStep.Apply(
+                            application.getSpec().toBuilder().stopped(true).build())
+                    : report(
+                            VmStatus.Phase.FAILED,
+                            Reason.INVALID,
+                            violations.getFirst().sentence() + ".");
+        }
+        if (runnerImage().isEmpty()) {
+            return report(
+                    VmStatus.Phase.FAILED,
+                    Reason.INVALID,
+                    "Virtual machines are not enabled. The zone's administrator must run: statemesh vms enable");
+        }
+        ApplicationSpec wanted = new VmBlueprint(machine, runnerImage(), usesKvm(), isImportOnly()).spec();
+        if (application == null || !wanted.equals(application.getSpec())) {
+            return new VmStep.Apply(wanted);
+        }
+        if (!observed().observedGeneration().equals(application.getMetadata().getGeneration())) {
+            return report(spec.stopped() ? VmStatus.Phase.STOPPING : startingPhase(), null, null);
+        }
+        return spec.stopped() ? whileStopped() : requestedStop().orElseGet(this::whileStarted);
+    }
+
+    /** Returns the current spec while the guest must not be restarted for a new runner image or a new KVM node. */
+    private Optional<ApplicationSpec> pinned() {
+        return Optional.ofNullable(application)
+                .map(Application::getSpec)
+                .filter(current -> !current.stopped()
+                        && Objects.equals(
+                                current.restartNonce(), machine.getSpec().restartNonce()));
+    }
+
+    private String runnerImage() {
+        return application != null
+                        && (pinned().isPresent() || settings.runnerImage().isEmpty())
+                ? application.getSpec().containers().getFirst().image()
+                : settings.runnerImage();
+    }
+
+    private boolean usesKvm() {
+        boolean isPreferred = hasKvmNode || !settings.allowsEmulationOf(machine.getSpec());
+        boolean isPlaced = pods.stream().anyMatch(pod -> pod.getSpec().getNodeName() != null);
+        return Objects.equals(machine.getSpec().allowEmulation(), false)
+                || pinned().map(current -> VmPods.usesKvm(current) && (isPlaced || isPreferred))
+                        .orElse(isPreferred);
+    }
+
+    private boolean isImportOnly() {
+        VmImage image = machine.getSpec().image();
+        return !wasImported() && image != null && image.origin() == VmImage.Origin.REGISTRY;
+    }
+
+    private Optional<VmStep> requestedStop() {
+        return pods.stream()
+                .filter(pod -> pod.getMetadata().getDeletionTimestamp() == null)
+                .filter(pod -> Objects.equals(
+                        observed().revision(), pod.getMetadata().getLabels().get(Labels.REVISION)))
+                .flatMap(
+                        pod -> StopCause.reportedBy(pod)
+                                .<VmStep>map(cause ->
+                                        new VmStep.Stop(cause, pod.getMetadata().getUid()))
+                                .stream())
+                .findFirst();
+    }
+
+    private VmStep whileStopped() {
+        Optional<StopCause> cause = StopCause.recordedIn(machine);
+        VmStatus.Phase phase = pods.isEmpty() ? VmStatus.Phase.STOPPED : VmStatus.Phase.STOPPING;
+        return cause.map(it -> report(it.isFailure() ? VmStatus.Phase.FAILED : phase, it.reason(), it.message()))
+                .orElseGet(() -> report(phase, Reason.STOPPED_BY_USER, null));
+    }
+
+    private VmStep whileStarted() {
+        Optional<Condition> rejection =
+                observed().condition(ConditionTypes.ACCEPTED).filter(accepted -> !accepted.holds());
+        if (rejection.isPresent()) {
+            return report(
+                    VmStatus.Phase.FAILED,
+                    rejection.get().reason(),
+                    rejection.get().message());
+        }
+        Phase phase = Absent.or(observed().phase(), Phase.PENDING);
+        if (phase == Phase.SERVING) {
+            return report(isImportOnly() ? VmStatus.Phase.STARTING : VmStatus.Phase.RUNNING, null, null, true);
+        }
+        // The readiness port is closed during an import, which is not a fault.
+        Optional<Condition> obstacle = observed()
+                .condition(ConditionTypes.SERVING)
+                .filter(serving -> !serving.holds()
+                        && !List.of(Reason.PORT_NOT_LISTENING, Reason.PROBE_FAILED, Reason.WAITING_FOR_READINESS)
+                                .contains(serving.reason()));
+        if (obstacle.isEmpty()) {
+            return report(startingPhase(), null, null);
+        }
+        return report(
+                switch (phase) {
+                    case FAILED -> VmStatus.Phase.FAILED;
+                    case STOPPING -> VmStatus.Phase.STOPPING;
+                    case STOPPED -> VmStatus.Phase.STOPPED;
+                    case PENDING, DEPLOYING, DEGRADED, SERVING -> startingPhase();
+                },
+                obstacle.get().reason(),
+                obstacle.get().message());
+    }
+
+    private VmStatus.Phase startingPhase() {
+        return wasImported() ? VmStatus.Phase.STARTING : VmStatus.Phase.IMPORTING;
+    }
+
+    private boolean wasImported() {
+        return Absent.or(machine.getStatus(), VmStatus.NEW).imported();
+    }
+
+    private ApplicationStatus observed() {
+        return application == null || !application.hasOwnerReferenceFor(machine)
+                ? ApplicationStatus.NONE
+                : Absent.or(application.getStatus(), ApplicationStatus.NONE);
+    }
+
+    private VmStep report(VmStatus.Phase phase, @Nullable String reason, @Nullable String message) {
+        return report(phase, reason, message, wasImported());
+    }
+
+    private VmStep report(VmStatus.Phase phase, @Nullable String reason, @Nullable String message, boolean imported) {
+        // Replicas with a problem, such as the one on a lost node, come first.
+        Optional<ReplicaStatus> replica =
+                observed().replicaStatuses().reversed().stream().findFirst();
+        return new VmStep.Report(new VmStatus(
+                phase,
+                reason,
+                message,
+                machine.getMetadata().getGeneration(),
+                imported,
+                application != null && !VmPods.usesKvm(application.getSpec()),
+                replica.map(ReplicaStatus::name).orElse(null),
+                replica.map(ReplicaStatus::node).orElse(null),
+                observed().urls()));
+    }
+}

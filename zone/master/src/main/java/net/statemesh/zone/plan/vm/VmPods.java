@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.zone.plan.vm;
+
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.PodSpec;
+import io.fabric8.kubernetes.api.model.Quantity;
+import java.util.stream.Stream;
+import net.statemesh.api.application.Absent;
+import net.statemesh.api.application.Application;
+import net.statemesh.api.application.ApplicationSpec;
+import net.statemesh.api.vm.VirtualMachine;
+import net.statemesh.zone.plan.Confinement;
+
+/** Adds to the pod of a virtual machine what an Application cannot express. */
+public final class VmPods {
+    private VmPods() {}
+
+    /** Removes all privileges and requests the KVM device. The pod of any other application is returned unchanged. */
+    public static PodSpec adapt(Application application, PodSpec pod) {
+        if (!Absent.map(application.getMetadata().getLabels()).containsKey(VirtualMachine.LABEL)) {
+            return pod;
+        }
+        PodSpec adapted = pod.edit()
+                .withSecurityContext(Confinement.ofPod()
+                        .edit()
+                        .addNewSysctl("net.ipv4.ip_unprivileged_port_start", "0")
+                        .build())
+                .build();
+        Stream.concat(adapted.getInitContainers().stream(), adapted.getContainers().stream())
+                .forEach(container -> container.setSecurityContext(Confinement.ofContainer()
+                        .edit()
+                        .withRunAsUser(container.getSecurityContext().getRunAsUser())
+                        .withRunAsGroup(container.getSecurityContext().getRunAsGroup())
+                        .build()));
+        if (usesKvm(application.getSpec())) {
+            Container runner = adapted.getContainers().getFirst();
+            Quantity one = new Quantity("1");
+            runner.setResources(runner.getResources()
+                    .edit()
+                    .addToRequests(VirtualMachine.KVM_RESOURCE, one)
+                    .addToLimits(VirtualMachine.KVM_RESOURCE, one)
+                    .build());
+        }
+        return adapted;
+    }
+
+    static boolean usesKvm(ApplicationSpec spec) {
+        return spec.requirements() != null && spec.requirements().virtualisation();
+    }
+}

@@ -1,0 +1,20 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.zone.plan.vm;
+
+import net.statemesh.api.application.ApplicationSpec;
+import net.statemesh.api.vm.VmStatus;
+
+/** The next write that a virtual machine needs. Each write triggers another reconciliation. */
+public sealed interface VmStep {
+    /** Creates or updates the Application. */
+    record Apply(ApplicationSpec spec) implements VmStep {}
+
+    /** Sets {@code spec.stopped}, and a new restart nonce so that a later start cannot reuse the pod that has exited. */
+    record Stop(StopCause cause, String restartNonce) implements VmStep {}
+
+    /** Removes the cause of the previous stop from a machine that was started again. */
+    record ClearStopCause() implements VmStep {}
+
+    /** Writes the status if it has changed. */
+    record Report(VmStatus status) implements VmStep {}
+}

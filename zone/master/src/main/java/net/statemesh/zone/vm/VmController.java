@@ -1,0 +1,160 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.zone.vm;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import java.util.Map;
+import java.util.Optional;
+import net.statemesh.api.Quantities;
+import net.statemesh.api.application.Absent;
+import net.statemesh.api.application.Application;
+import net.statemesh.api.application.ApplicationSpec;
+import net.statemesh.api.node.NodeLife;
+import net.statemesh.api.node.NodeUse;
+import net.statemesh.api.vm.VirtualMachine;
+import net.statemesh.api.vm.VmSettings;
+import net.statemesh.api.vm.VmStatus;
+import net.statemesh.machine.Parts;
+import net.statemesh.zone.cache.ChangeHandler;
+import net.statemesh.zone.cache.ObjectKey;
+import net.statemesh.zone.cache.ZoneCache;
+import net.statemesh.zone.event.EventRecorder;
+import net.statemesh.zone.plan.vm.StopCause;
+import net.statemesh.zone.plan.vm.VmPlanner;
+import net.statemesh.zone.plan.vm.VmStep;
+import net.statemesh.zone.queue.WorkQueue;
+import net.statemesh.zone.queue.Workers;
+import org.jspecify.annotations.Nullable;
+
+/** Maintains the Application and the status of each VirtualMachine. */
+public final class VmController implements AutoCloseable {
+    private final KubernetesClient client;
+    private final ZoneCache cache;
+    private final EventRecorder events;
+    private final WorkQueue<ObjectKey> queue = new WorkQueue<>();
+    private final Parts parts = new Parts();
+
+    public VmController(KubernetesClient client, ZoneCache cache, EventRecorder events) {
+        this.client = client;
+        this.cache = cache;
+        this.events = events;
+        cache.machines().addEventHandler(ChangeHandler.of(this::changed, _ -> {}));
+        cache.applications().addEventHandler(ChangeHandler.of(this::changed, this::changed));
+        cache.pods().addEventHandler(ChangeHandler.of(this::podChanged, this::podChanged));
+        cache.settings()
+                .addEventHandler(ChangeHandler.of(
+                        _ -> cache.machines().getIndexer().list().forEach(this::changed), _ -> {}));
+        parts.keep(Workers.start("virtual-machine", 1, queue, this::reconcile));
+    }
+
+    private void changed(HasMetadata object) {
+        enqueue(ObjectKey.of(object).toString());
+    }
+
+    private void podChanged(Pod pod) {
+        enqueue(ZoneCache.applicationKey(pod));
+    }
+
+    private void enqueue(String key) {
+        Optional.ofNullable(cache.machines().getIndexer().getByKey(key))
+                .map(ObjectKey::of)
+                .ifPresent(queue::add);
+    }
+
+    private void reconcile(ObjectKey key) {
+        VirtualMachine machine = cache.machines().getIndexer().getByKey(key.toString());
+        if (machine == null || machine.isMarkedForDeletion()) {
+            return;
+        }
+        Application application = cache.applications().getIndexer().getByKey(key.toString());
+        VmSettings settings = VmSettings.from(cache.settings().getIndexer().list().stream()
+                .findFirst()
+                .map(ConfigMap::getData)
+                .orElse(Map.of()));
+        switch (new VmPlanner(machine, application, cache.podsOfApplication(key), settings, hasKvmNode()).next()) {
+            case VmStep.Apply(ApplicationSpec spec) -> apply(machine, application, spec);
+            case VmStep.Stop(StopCause cause, String nonce) -> {
+                ObjectNode patch = causePatch(machine, cause.reason(), cause.message());
+                patch.putObject("spec").put("stopped", true).put("restartNonce", nonce);
+                patch(machine, patch);
+                events.record(
+                        application == null ? machine : application,
+                        cause.isFailure() ? EventRecorder.WARNING : EventRecorder.NORMAL,
+                        cause.reason(),
+                        cause.message());
+            }
+            case VmStep.ClearStopCause() -> patch(machine, causePatch(machine, null, null));
+            case VmStep.Report(VmStatus status) -> report(machine, status);
+        }
+    }
+
+    private boolean hasKvmNode() {
+        return cache.nodes().getIndexer().list().stream()
+                .anyMatch(node -> NodeLife.of(node) == NodeLife.READY
+                        && NodeUse.of(node).isOpen()
+                        && Quantities.count(Absent.map(node.getStatus().getAllocatable())
+                                        .get(VirtualMachine.KVM_RESOURCE))
+                                > 0);
+    }
+
+    private void apply(VirtualMachine machine, @Nullable Application current, ApplicationSpec spec) {
+        Application wanted = new Application();
+        wanted.setSpec(spec);
+        if (current != null) {
+            wanted.setMetadata(current.getMetadata());
+            client.resource(wanted).update();
+            return;
+        }
+        ObjectMeta owner = machine.getMetadata();
+        wanted.setMetadata(new ObjectMetaBuilder()
+                .withNamespace(owner.getNamespace())
+                .withName(owner.getName())
+                .addToLabels(VirtualMachine.LABEL, owner.getName())
+                .addNewOwnerReference()
+                .withApiVersion(machine.getApiVersion())
+                .withKind(machine.getKind())
+                .withName(owner.getName())
+                .withUid(owner.getUid())
+                .withController(true)
+                .endOwnerReference()
+                .build());
+        client.resource(wanted).create();
+    }
+
+    private static ObjectNode causePatch(VirtualMachine machine, @Nullable String reason, @Nullable String message) {
+        ObjectNode patch = JsonNodeFactory.instance.objectNode();
+        patch.putObject("metadata")
+                .put("resourceVersion", machine.getMetadata().getResourceVersion())
+                .putObject("annotations")
+                .put(StopCause.REASON, reason)
+                .put(StopCause.MESSAGE, message);
+        return patch;
+    }
+
+    private void patch(VirtualMachine machine, ObjectNode patch) {
+        client.resource(machine).patch(PatchContext.of(PatchType.JSON_MERGE), patch.toString());
+    }
+
+    private void report(VirtualMachine machine, VmStatus status) {
+        if (!status.equals(machine.getStatus())) {
+            VirtualMachine changed = new VirtualMachine();
+            changed.setMetadata(machine.getMetadata());
+            changed.setSpec(machine.getSpec());
+            changed.setStatus(status);
+            client.resource(changed).updateStatus();
+        }
+    }
+
+    @Override
+    public void close() {
+        parts.close();
+    }
+}
