@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.acceptance;
 
+import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import java.nio.file.Files;
@@ -29,7 +30,25 @@ abstract class DebianVmLife extends ZoneSubject<EmbeddedZone> {
               systemd-run busybox httpd -f -h /srv
         """;
 
-    private final GuestMachine debian;
+    private static final String ECHO = """
+        apiVersion: statemesh.net/v1alpha1
+        kind: Application
+        metadata: {name: echo}
+        spec:
+          containers:
+            - name: echo
+              image: %s
+              command: [busybox, httpd, -f, -p, '0.0.0.0:8080', -h, /web]
+              ports: [{port: 8080}]
+          files:
+            - path: /web/cgi-bin/me
+              mode: '0755'
+              content: |
+                #!/bin/sh
+                echo; echo "from $REMOTE_ADDR."
+        """;
+
+private final GuestMachine debian;
 
     DebianVmLife(EmbeddedZone zone) {
         super(zone);
@@ -62,15 +81,15 @@ abstract class DebianVmLife extends ZoneSubject<EmbeddedZone> {
     @Test @Order(2)
     void guestReachesOnlyItsProjectAndOnlyWithItsOwnAddress() throws IOException {
         zone.createProject("stranger");
-        ok("deploy", "other", "--project=stranger", "--path=" + site(zone.home().resolve("other"), "private"));
-        String echo = "mkdir -p /web/cgi-bin; printf '#!/bin/sh\\necho; echo from $REMOTE_ADDR.' >/web/cgi-bin/me; chmod +x /web/cgi-bin/me; exec busybox httpd -f -p 0.0.0.0:8080 -h /web";
-        ok("deploy", "echo", "--image=" + image(), "--port=8080", "--scratch=/web:1Mi", "--", "sh", "-c", echo);
+        Path echo = Files.writeString(zone.home().resolve("echo.yaml"), ECHO.formatted(image()));
+zone.shareImagesWith("stranger");
+List.of("default", "stranger").forEach(project -> ok("deploy", "-f", echo.toString(), "--project", project));
         String own = "from " + podAddress("default", "debian") + ".";
-        String other = podAddress("stranger", "other");
+        String other = podAddress("stranger", "echo");
         String peer = podAddress("default", "echo");
 
         assertThat(debian.ssh("busybox wget -qO- http://echo:8080/cgi-bin/me")).isEqualTo(own);
-        assertThat(debian.ssh("timeout 15 busybox wget -qO- http://" + other + ":8080 || echo denied")).isEqualTo("denied");
+        assertThat(debian.ssh("timeout 15 busybox wget -qO- http://" + other + ":8080/cgi-bin/me || echo denied")).isEqualTo("denied");
         assertThat(debian.ssh("""
             sudo sh -ec 'ip address add %1$s/32 dev lo; ip route add %2$s via 192.0.2.2 src %1$s' &&
               { timeout 15 busybox wget -qO- http://%2$s:8080/cgi-bin/me || echo denied; }

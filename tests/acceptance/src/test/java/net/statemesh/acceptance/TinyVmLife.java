@@ -98,7 +98,7 @@ abstract class TinyVmLife extends ZoneSubject<EmbeddedZone> {
         demo.awaitPage(PAGE);
         assertThat(demo.ssh(read + "; echo new | " + write)).isEqualTo("old");
 
-        zone.admin().ok("dev", "node", "isolate", node, "--heal");
+        zone.startNode(node);
         GuestMachine.await().until(() -> guestsInZone() == 1);
         assertThat(demo.ssh(read)).isEqualTo("new");
     }

@@ -61,7 +61,7 @@ abstract class ChangeVerb implements Callable<Integer> {
             Applications applications = new Applications(api, project.name(session));
             ApplicationView before = applications.find(name.value());
             VmOwnership.rejectChange(before.object());
-ObjectNode patch = patchOf(before);
+            ObjectNode patch = patchOf(before);
             JsonNode written = patch.isEmpty()
                     ? before.object()
                     : api.mergePatch(ApiPaths.application(applications.project(), before.name()), signed(patch, api));

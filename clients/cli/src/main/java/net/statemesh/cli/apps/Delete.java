@@ -83,7 +83,8 @@ public final class Delete implements Callable<Integer> {
         for (String name : which.names.isEmpty() ? which.ids : which.names) {
             try {
                 ApplicationView found = applications.findExactly(name);
-VmOwnership.rejectChange(found.object());doomed.add(found);
+                VmOwnership.rejectChange(found.object());
+                doomed.add(found);
             } catch (StateMeshException e) {
                 if (!ignoreMissing || !e.code().equals(ClientErrors.NOT_FOUND)) {
                     throw e;

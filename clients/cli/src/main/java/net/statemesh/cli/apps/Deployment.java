@@ -99,7 +99,7 @@ final class Deployment {
 
         for (int attempt = 1; ; attempt++) {
             Optional<JsonNode> before = applications.byName(name);
-before.ifPresent(VmOwnership::rejectChange);
+            before.ifPresent(VmOwnership::rejectChange);
             String image = built.map(SourceBuild.Result::image)
                     .or(() -> Optional.ofNullable(source.image))
                     .or(() -> before.map(object ->

@@ -48,7 +48,7 @@ public final class Rollback implements Callable<Integer> {
         try (ApiClient api = session.api()) {
             Applications applications = new Applications(api, project.name(session));
             ApplicationView application = applications.find(name.value());
-VmOwnership.rejectChange(application.object());
+            VmOwnership.rejectChange(application.object());
             ReleaseView target = target(application, ListReleases.of(applications, application));
             session.console().progress(application.name() + "  back to release " + target.number());
             Deployment deployment = new Deployment(

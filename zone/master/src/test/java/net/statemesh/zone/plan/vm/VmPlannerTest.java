@@ -1,48 +1,61 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.zone.plan.vm;
 
-import net.statemesh.zone.TestZone;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodSpec;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import java.util.List;
+import net.statemesh.api.Labels;
+import net.statemesh.api.Reason;
 import net.statemesh.api.application.Application;
 import net.statemesh.api.application.ApplicationSpec;
-import net.statemesh.api.validation.ApplicationValidation;
 import net.statemesh.api.application.ContainerSpec;
-import org.junit.jupiter.params.provider.CsvSource;
+import net.statemesh.api.validation.ApplicationValidation;
 import net.statemesh.api.validation.HostOwners;
-import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
-import net.statemesh.api.Labels;
-import java.util.List;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.fabric8.kubernetes.api.model.Pod;
-import net.statemesh.zone.plan.application.PodBlueprint;
-import io.fabric8.kubernetes.api.model.PodSpec;
-import net.statemesh.api.Reason;
 import net.statemesh.api.vm.RunnerPod;
-import org.junit.jupiter.api.Test;
 import net.statemesh.api.vm.VirtualMachine;
 import net.statemesh.api.vm.VmSettings;
 import net.statemesh.api.vm.VmSpec;
 import net.statemesh.api.vm.VmStatus;
-import static org.assertj.core.api.Assertions.assertThat;
+import net.statemesh.zone.TestZone;
+import net.statemesh.zone.plan.application.PodBlueprint;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
 class VmPlannerTest {
     private static final KubernetesSerialization YAML = new KubernetesSerialization();
     private static final String TINY = "image: {source: tiny}, disks: [{name: root, size: 1Gi}]";
 
-    private final VirtualMachine machine = YAML.unmarshal("metadata: {namespace: shop, name: demo, uid: vm, generation: 1}", VirtualMachine.class);
+    private final VirtualMachine machine =
+            YAML.unmarshal("metadata: {namespace: shop, name: demo, uid: vm, generation: 1}", VirtualMachine.class);
     private VmSettings settings = new VmSettings("runner:1", true);
     private Application application;
     private List<Pod> pods = List.of();
     private boolean hasKvmNode;
 
     @ParameterizedTest
-    @CsvSource({"true,,false,false", "true,,true,true", "false,,false,true", "false,true,false,false", "true,false,false,true"})
-    void emulatesOnlyWhereAllowedAndNecessary(boolean zoneAllows, Boolean customerAllows, boolean hasNode, boolean usesKvm) {
+    @CsvSource({
+        "true,,false,false",
+        "true,,true,true",
+        "false,,false,true",
+        "false,true,false,false",
+        "true,false,false,true"
+    })
+    void emulatesOnlyWhereAllowedAndNecessary(
+            boolean zoneAllows, Boolean customerAllows, boolean hasNode, boolean usesKvm) {
         settings = new VmSettings("runner:1", zoneAllows);
         hasKvmNode = hasNode;
-        assertThat(settle(TINY + ", allowEmulation: " + customerAllows).emulated()).isEqualTo(!usesKvm);
+        assertThat(settle(TINY + ", allowEmulation: " + customerAllows).emulated())
+                .isEqualTo(!usesKvm);
 
         PodSpec pod = VmPods.adapt(application, PodBlueprint.podSpec(application, "abcde", TestZone.SETTINGS));
-        assertThat(pod.getNodeSelector().containsKey(Labels.NODE_VIRTUALISATION)).isEqualTo(usesKvm);
-        assertThat(pod.getContainers().getFirst().getResources().getLimits().containsKey(VirtualMachine.KVM_RESOURCE)).isEqualTo(usesKvm);
+        assertThat(pod.getNodeSelector().containsKey(Labels.NODE_VIRTUALISATION))
+                .isEqualTo(usesKvm);
+        assertThat(pod.getContainers().getFirst().getResources().getLimits().containsKey(VirtualMachine.KVM_RESOURCE))
+                .isEqualTo(usesKvm);
     }
 
     @Test
@@ -71,7 +84,9 @@ class VmPlannerTest {
     void registryImageIsNeededOnlyUntilItIsImported() {
         String spec = TINY.replace("tiny", "example.net/debian");
         assertThat(settle(spec).phase()).isEqualTo(VmStatus.Phase.STARTING);
-        assertThat(application.getSpec().initContainers()).extracting(ContainerSpec::image).contains("example.net/debian");
+        assertThat(application.getSpec().initContainers())
+                .extracting(ContainerSpec::image)
+                .contains("example.net/debian");
 
         assertThat(settle(spec).phase()).isEqualTo(VmStatus.Phase.RUNNING);
         assertThat(application.getSpec().initContainers()).isEmpty();
@@ -87,12 +102,22 @@ class VmPlannerTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {"tiny}|tiny}, memory: 512|spec.memory", "tiny}|tiny}, sshKeys: [BEGIN PRIVATE KEY]|spec.sshKeys[0]",
-        "tiny|\"http://example.net/a\"|spec.image.checksum", "tiny|\"file:///disk\"|spec.image.source", "root|\"a,b\"|spec.disks[0].name", "1Gi|1Gi, volume: db|spec.disks[0].volume"})
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "tiny}|tiny}, memory: 512|spec.memory",
+                "tiny}|tiny}, sshKeys: [BEGIN PRIVATE KEY]|spec.sshKeys[0]",
+                "tiny|\"http://example.net/a\"|spec.image.checksum",
+                "tiny|\"file:///disk\"|spec.image.source",
+                "root|\"a,b\"|spec.disks[0].name",
+                "1Gi|1Gi, volume: db|spec.disks[0].volume"
+            })
     void invalidChangeLeavesTheGuestRunningButCanStopIt(String valid, String invalid, String field) {
         settle(TINY);
         ApplicationSpec running = application.getSpec();
-        assertThat(settle(TINY.replace(valid, invalid)).message()).startsWith(field).doesNotContain("PRIVATE");
+        assertThat(settle(TINY.replace(valid, invalid)).message())
+                .startsWith(field)
+                .doesNotContain("PRIVATE");
         assertThat(application.getSpec()).isEqualTo(running);
         settle(TINY.replace(valid, invalid) + ", stopped: true");
         assertThat(application.getSpec().stopped()).isTrue();
@@ -106,13 +131,16 @@ class VmPlannerTest {
         assertThat(application.getSpec().stopped()).isFalse();
     }
 
-    private VmStep next() { return new VmPlanner(machine, application, pods, settings, hasKvmNode).next(); }
+    private VmStep next() {
+        return new VmPlanner(machine, application, pods, settings, hasKvmNode).next();
+    }
 
     /** Applies a spec, lets the application serve, and stores the status. */
     private VmStatus settle(String spec) {
         machine.setSpec(YAML.unmarshal("---\n{" + spec + "}", VmSpec.class));
         if (next() instanceof VmStep.Apply(ApplicationSpec wanted)) {
-            assertThat(ApplicationValidation.check("demo", wanted, TestZone.SETTINGS, HostOwners.UNKNOWN)).isEmpty();
+            assertThat(ApplicationValidation.check("demo", wanted, TestZone.SETTINGS, HostOwners.UNKNOWN))
+                    .isEmpty();
             application = YAML.unmarshal("""
                 metadata: {namespace: shop, name: demo, generation: 1, ownerReferences: [{uid: vm}], labels: {statemesh.net/virtual-machine: demo}}
                 status: {phase: Serving, observedGeneration: 1, revision: current}
