@@ -1,46 +1,81 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.acceptance;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
-import java.time.Duration;
-import java.nio.file.Files;
-import com.fasterxml.jackson.databind.JsonNode;
-import java.nio.file.Path;
-import java.util.stream.Stream;
-import static org.assertj.core.api.Assertions.assertThat;
+
 /** A virtual machine as the owner of its project uses it. */
 record GuestMachine(Zone zone, String name, String user) {
     /** Emulation on a busy machine is slow. */
     private static final Duration BOOT_LIMIT = Duration.ofMinutes(15);
 
-    static ConditionFactory await() { return Awaitility.await().atMost(BOOT_LIMIT).pollDelay(Duration.ZERO).pollInterval(Duration.ofSeconds(5)); }
+    static ConditionFactory await() {
+        return Awaitility.await().atMost(BOOT_LIMIT).pollDelay(Duration.ZERO).pollInterval(Duration.ofSeconds(5));
+    }
 
-    Path key() { return zone.home().resolve("vm-key"); }
+    Path key() {
+        return zone.home().resolve("vm-key");
+    }
 
     Shell.Result create(String... options) {
-        if (Files.notExists(key())) { zone.shell().run("ssh-keygen", "-qt", "ed25519", "-N", "", "-f", key().toString()).succeeded(); }
-        return run("create", Stream.concat(Stream.of("--timeout=9m", "--ssh-key=" + key() + ".pub"), Stream.of(options)).toArray(String[]::new));
+        if (Files.notExists(key())) {
+            zone.shell()
+                    .run("ssh-keygen", "-qt", "ed25519", "-N", "", "-f", key().toString())
+                    .succeeded();
+        }
+        return run(
+                "create",
+                Stream.concat(Stream.of("--timeout=9m", "--ssh-key=" + key() + ".pub"), Stream.of(options))
+                        .toArray(String[]::new));
     }
 
     Shell.Result run(String verb, String... options) {
-        return zone.statemesh(Stream.concat(Stream.of("vms", verb, name), Stream.of(options)).toArray(String[]::new));
+        return zone.statemesh(
+                Stream.concat(Stream.of("vms", verb, name), Stream.of(options)).toArray(String[]::new));
     }
 
     /** Fails if the host key has changed since the first connection. */
     String ssh(String script) {
-        return zone.statemesh("vms", "ssh", user + "@" + name, "-i", key().toString(), "--", "-oBatchMode=yes", knownHostsOption(), script).succeeded().strip();
+        return zone.statemesh(
+                        "vms",
+                        "ssh",
+                        user + "@" + name,
+                        "-i",
+                        key().toString(),
+                        "--",
+                        "-oBatchMode=yes",
+                        knownHostsOption(),
+                        script)
+                .succeeded()
+                .strip();
     }
 
-    String knownHostsOption() { return "-oUserKnownHostsFile=" + zone.home().resolve("known_hosts"); }
+    String knownHostsOption() {
+        return "-oUserKnownHostsFile=" + zone.home().resolve("known_hosts");
+    }
 
-    String bootId() { return ssh("cat /proc/sys/kernel/random/boot_id"); }
+    String bootId() {
+        return ssh("cat /proc/sys/kernel/random/boot_id");
+    }
 
-    JsonNode status() { return zone.kubectl("get", "virtualmachine", name, "-o", "json").json().path("status"); }
+    JsonNode status() {
+        return zone.kubectl("get", "virtualmachine", name, "-o", "json").json().path("status");
+    }
 
-    String node() { return status().path("node").asText(); }
+    String node() {
+        return status().path("node").asText();
+    }
 
-    String url() { return status().at("/urls/0").asText(); }
+    String url() {
+        return status().at("/urls/0").asText();
+    }
 
     void awaitPage(String text) {
         String url = url();
@@ -48,6 +83,9 @@ record GuestMachine(Zone zone, String name, String user) {
     }
 
     void awaitRunningAwayFrom(String node) {
-        await().until(this::status, status -> status.path("phase").asText().equals("Running") && !status.path("node").asText().equals(node));
+        await().until(
+                        this::status,
+                        status -> status.path("phase").asText().equals("Running")
+                                && !status.path("node").asText().equals(node));
     }
 }

@@ -1,17 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.acceptance;
 
-import org.junit.jupiter.api.BeforeAll;
-import java.nio.file.Files;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
-import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
-import static org.assertj.core.api.Assertions.assertThat;
+
 /** The life of one tiny guest. The steps share it, because each boot is expensive without KVM. */
 @Timeout(1800)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -31,15 +33,18 @@ abstract class TinyVmLife extends ZoneSubject<EmbeddedZone> {
         demo.awaitPage(PAGE);
     }
 
-    @Test @Order(1)
+    @Test
+    @Order(1)
     void qemuIsUnprivilegedAndTheConsoleHasScrollback() {
         assertThat(demo.run("console", "--log").succeeded()).contains("The tiny guest demo is ready.");
         assertThat(ok("exec", "demo", "--", "/bin/busybox", "sh", "-c", "cat /proc/$(pidof qemu-system-x86_64)/status"))
-            .contains("Uid:\t65532", "CapBnd:\t0000000000000000", "NoNewPrivs:\t1").containsPattern("Seccomp_filters:\t[2-9]");
+                .contains("Uid:\t65532", "CapBnd:\t0000000000000000", "NoNewPrivs:\t1")
+                .containsPattern("Seccomp_filters:\t[2-9]");
         assertThat(zone.statemesh("apps", "stop", "demo").err()).contains("SM-VM-005");
     }
 
-    @Test @Order(2)
+    @Test
+    @Order(2)
     void guestSurvivesRestartsOfTheAgentTheMasterAndStorage() {
         String boot = demo.bootId();
         String node = demo.node();
@@ -50,7 +55,8 @@ abstract class TinyVmLife extends ZoneSubject<EmbeddedZone> {
         assertThat(demo.bootId()).isEqualTo(boot);
     }
 
-    @Test @Order(3)
+    @Test
+    @Order(3)
     void diskGrowsOnlineAndNeverShrinks() {
         String boot = demo.bootId();
         demo.run("resize", "--disk=1Gi").succeeded();
@@ -59,7 +65,8 @@ abstract class TinyVmLife extends ZoneSubject<EmbeddedZone> {
         assertThat(demo.run("resize", "--disk=512Mi").err()).contains("cannot shrink");
     }
 
-    @Test @Order(4)
+    @Test
+    @Order(4)
     void poweredOffGuestHoldsOnlyItsDisksAndStartsFromASnapshot() {
         demo.ssh("echo before >/root/state; sync");
         demo.run("snapshot", "first").succeeded();
@@ -75,7 +82,8 @@ abstract class TinyVmLife extends ZoneSubject<EmbeddedZone> {
         assertThat(demo.ssh("cat /root/state /sys/block/vdb/serial")).isEqualTo("before\ndata");
     }
 
-    @Test @Order(5)
+    @Test
+    @Order(5)
     void drainShutsTheGuestDownAndStartsItElsewhere() {
         String node = demo.node();
         demo.ssh("echo 0 >/proc/sys/vm/dirty_writeback_centisecs; echo unsynced >/root/drained");
@@ -87,7 +95,8 @@ abstract class TinyVmLife extends ZoneSubject<EmbeddedZone> {
     }
 
     /** The old guest keeps writing to its second disk while its node is cut off. */
-    @Test @Order(6)
+    @Test
+    @Order(6)
     void guestOnAnIsolatedNodeCannotWriteAfterItsReplacementStarts() {
         String node = demo.node();
         String write = "dd of=/dev/vdb bs=4k conv=sync,fsync";
@@ -103,25 +112,44 @@ abstract class TinyVmLife extends ZoneSubject<EmbeddedZone> {
         assertThat(demo.ssh(read)).isEqualTo("new");
     }
 
-    @Test @Order(7)
+    @Test
+    @Order(7)
     void rejectedInputLeavesNothingBehind() throws IOException {
         GuestMachine bad = new GuestMachine(zone, "bad", "root");
         Path file = Files.writeString(zone.home().resolve("input"), "#!/bin/sh\n");
         assertThat(bad.create("--image=" + file).err()).contains("SM-VM-002", "truncated");
-        assertThat(bad.create("--image=tiny", "--user-data=" + demo.key() + ".pub").err()).contains("SM-VM-003");
-        assertThat(bad.create("--image=http://demo/index.html", "--checksum=sha256:" + "0".repeat(64), "--disk=64Mi", "--memory=128Mi", "--user-data=" + file).err())
-            .contains("SM-VM-002", "was expected");
-        await().untilAsserted(() -> assertThat(zone.kubectl("get", "virtualmachines,applications,pods,secrets,configmaps,pvc,volumes").succeeded()).doesNotContainPattern("\\bbad\\b"));
+        assertThat(bad.create("--image=tiny", "--user-data=" + demo.key() + ".pub")
+                        .err())
+                .contains("SM-VM-003");
+        assertThat(bad.create(
+                                "--image=http://demo/index.html",
+                                "--checksum=sha256:" + "0".repeat(64),
+                                "--disk=64Mi",
+                                "--memory=128Mi",
+                                "--user-data=" + file)
+                        .err())
+                .contains("SM-VM-002", "was expected");
+        await().untilAsserted(() -> assertThat(
+                        zone.kubectl("get", "virtualmachines,applications,pods,secrets,configmaps,pvc,volumes")
+                                .succeeded())
+                .doesNotContainPattern("\\bbad\\b"));
     }
 
-    @Test @Order(8)
+    @Test
+    @Order(8)
     void deleteRemovesTheGuestAndAllOfItsVolumes() {
         demo.run("delete", "--yes").succeeded();
         assertThat(guestsInZone()).isZero();
-        await().untilAsserted(() -> assertThat(zone.kubectl("get", "pvc").succeeded()).doesNotContain("demo-"));
+        await().untilAsserted(
+                        () -> assertThat(zone.kubectl("get", "pvc").succeeded()).doesNotContain("demo-"));
     }
 
     private long guestsInZone() {
-        return zone.shell().run("ps", "-wwC", "qemu-system-x86", "-o", "cgroup=").out().lines().filter(line -> line.matches(".*/" + zone.names() + "\\b.*")).count();
+        return zone.shell()
+                .run("ps", "-wwC", "qemu-system-x86", "-o", "cgroup=")
+                .out()
+                .lines()
+                .filter(line -> line.matches(".*/" + zone.names() + "\\b.*"))
+                .count();
     }
 }

@@ -1,28 +1,43 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.acceptance;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
-import static org.assertj.core.api.Assertions.assertThat;
+import org.junit.jupiter.api.parallel.Isolated;
+
 /** Virtual machines in a zone of their own, because these tests stop nodes. */
 @Tag("acceptance")
 @Tag("long")
 @Isolated("an emulated guest needs a whole CPU")
 class VirtualMachineTest extends ZoneSubjects<EmbeddedZone> {
     @Override
-    EmbeddedZone start() { return EmbeddedZone.startWith("--no-elections", "--validators=0"); }
+    EmbeddedZone start() {
+        return EmbeddedZone.startWith("--no-elections", "--validators=0");
+    }
 
     @BeforeAll
     void enable() {
-        assertThat(zone().statemesh("vms", "create", "early", "--image=tiny").err()).contains("SM-VM-006");
+        assertThat(zone().statemesh("vms", "create", "early", "--image=tiny").err())
+                .contains("SM-VM-006");
         zone().admin().ok("vms", "enable");
     }
 
-    @Nested @ZoneLocks.Alone
-    class Tiny extends TinyVmLife { Tiny() { super(zone()); } }
+    @Nested
+    @ZoneLocks.Alone
+    class Tiny extends TinyVmLife {
+        Tiny() {
+            super(zone());
+        }
+    }
 
-    @Nested @ZoneLocks.Alone
-    class Debian extends DebianVmLife { Debian() { super(zone()); } }
+    @Nested
+    @ZoneLocks.Alone
+    class Debian extends DebianVmLife {
+        Debian() {
+            super(zone());
+        }
+    }
 }

@@ -46,7 +46,7 @@ final class CustomerLife {
         replicas();
         runs();
         volumes();
-machines();
+        machines();
         configuration();
         walls();
         tokens();
@@ -119,12 +119,13 @@ machines();
     }
 
     private void machines() {
-type("vms", "create", "played-guest", "--image", "tiny", "--no-wait");
-type("vms", "stop", "played-guest");
-kubectl("get", "virtualmachines", "--watch", "--request-timeout=1s");
-type("vms", "delete", "played-guest", "--yes"); }
+        type("vms", "create", "played-guest", "--image", "tiny", "--no-wait");
+        type("vms", "stop", "played-guest");
+        kubectl("get", "virtualmachines", "--watch", "--request-timeout=1s");
+        type("vms", "delete", "played-guest", "--yes");
+    }
 
-/** Applications name Secrets and ConfigMaps, which people make and change with kubectl. */
+    /** Applications name Secrets and ConfigMaps, which people make and change with kubectl. */
     private void configuration() {
         kubectl("create", "secret", "generic", "played", "--from-literal=k=v");
         kubectl("create", "configmap", "played", "--from-literal=k=v");

@@ -1,30 +1,49 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.contract.roles;
 
+import static net.statemesh.zone.TestZone.await;
+
 import io.fabric8.kubernetes.client.KubernetesClient;
-import net.statemesh.api.vm.RunnerPod;
+import io.fabric8.kubernetes.client.dsl.Resource;
 import net.statemesh.api.SystemNames;
+import net.statemesh.api.vm.RunnerPod;
 import net.statemesh.api.vm.VirtualMachine;
 import net.statemesh.api.vm.VmSettings;
 import net.statemesh.api.vm.VmStatus;
-import static net.statemesh.zone.TestZone.await;
-
-import io.fabric8.kubernetes.client.dsl.Resource;
 
 /** A virtual machine whose guest powers off. It stays until its project is deleted. */
 record PlayedMachines(PlayedCloud zone, String project) {
     void run() {
         KubernetesClient admin = zone.admin();
-        admin.configMaps().inNamespace(SystemNames.NAMESPACE).withName(SystemNames.ZONE_CONFIG_MAP)
-            .edit(settings -> settings.edit().addToData(VmSettings.RUNNER_IMAGE, "runner:1").build());
-        Resource<VirtualMachine> machine = admin.resources(VirtualMachine.class).inNamespace(project).resource(admin.getKubernetesSerialization().unmarshal("""
+        admin.configMaps()
+                .inNamespace(SystemNames.NAMESPACE)
+                .withName(SystemNames.ZONE_CONFIG_MAP)
+                .edit(settings -> settings.edit()
+                        .addToData(VmSettings.RUNNER_IMAGE, "runner:1")
+                        .build());
+        Resource<VirtualMachine> machine = admin.resources(VirtualMachine.class)
+                .inNamespace(project)
+                .resource(admin.getKubernetesSerialization().unmarshal("""
             metadata: {name: played-vm}
             spec: {allowEmulation: true, memory: 128Mi, image: {source: tiny}, disks: [{name: root, size: 1Gi}]}
             """, VirtualMachine.class));
         machine.create();
-        String pod = await().until(() -> machine.get().getStatus(), status -> status.phase() == VmStatus.Phase.RUNNING).pod();
-        admin.pods().inNamespace(project).withName(pod).editStatus(running -> running.edit().editStatus().editFirstContainerStatus()
-            .withNewLastState().withNewTerminated().withExitCode(RunnerPod.EXIT_POWERED_OFF).endTerminated().endLastState().endContainerStatus().endStatus().build());
+        String pod = await().until(() -> machine.get().getStatus(), status -> status.phase() == VmStatus.Phase.RUNNING)
+                .pod();
+        admin.pods()
+                .inNamespace(project)
+                .withName(pod)
+                .editStatus(running -> running.edit()
+                        .editStatus()
+                        .editFirstContainerStatus()
+                        .withNewLastState()
+                        .withNewTerminated()
+                        .withExitCode(RunnerPod.EXIT_POWERED_OFF)
+                        .endTerminated()
+                        .endLastState()
+                        .endContainerStatus()
+                        .endStatus()
+                        .build());
         await().until(() -> machine.get().getStatus().phase() == VmStatus.Phase.STOPPED);
     }
 }
