@@ -57,6 +57,7 @@
     <module>zone/ingress</module>
     <module>zone/cluster</module>
     <module>node/join</module>
+    <module>node/machines</module>
     <module>money/metering</module>
     <module>clients/cli</module>
     <module>product/launcher</module>
@@ -189,6 +190,11 @@
       <dependency>
         <groupId>net.statemesh</groupId>
         <artifactId>kube-embedded</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>net.statemesh</groupId>
+        <artifactId>machines</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -76,6 +76,7 @@ class LayersTest {
             Map.entry("health", List.of()),
             Map.entry("health.simulator", List.of("health", "simulator")),
             Map.entry("identity", List.of("api.error", "machine")),
+            Map.entry("machines", List.of("api", "api.error", "images", "machine")),
             Map.entry("images", List.of("api.error", "machine")),
             Map.entry("api", List.of("api.error", "cron", "machine")),
             Map.entry("kube", List.of("api.error", "cron", "daemon", "machine")),
@@ -86,7 +87,17 @@ class LayersTest {
             Map.entry("ingress", List.of("api", "api.error", "daemon", "dns", "identity", "machine")),
             Map.entry(
                     "cli",
-                    List.of("api", "api.error", "client", "contracts", "directory", "evm", "images", "machine", "vdf")),
+                    List.of(
+                            "api",
+                            "api.error",
+                            "client",
+                            "contracts",
+                            "directory",
+                            "evm",
+                            "images",
+                            "machine",
+                            "machines",
+                            "vdf")),
             Map.entry(
                     "launcher",
                     List.of(

@@ -27,6 +27,8 @@ import net.statemesh.mesh.state.MeshFolder;
 import net.statemesh.node.ContainerdConfig;
 import net.statemesh.node.Privileges;
 import net.statemesh.node.RegistryHosts;
+import net.statemesh.node.kvm.KvmPlugin;
+import net.statemesh.node.preflight.Kvm;
 
 /** Writes the configuration of an enrolled machine's components, and describes them as host services. */
 record NodeComponents(NodeFolder folder, NodeFolder.State state, NodeSettings settings) {
@@ -55,16 +57,21 @@ record NodeComponents(NodeFolder folder, NodeFolder.State state, NodeSettings se
     }
 
     Service node() throws IOException {
-        return product(
-                        NodeServices.NODE,
-                        "node service",
-                        "--data",
-                        folder.path(),
-                        "--node-key",
-                        TowerKeys.NODE,
-                        "--state",
-                        Files.createDirectories(Places.MEMBER))
-                .confinedTo(folder.path(), Places.MEMBER)
+        List<Object> options = new ArrayList<>(List.of(
+                "--data",
+                folder.path(),
+                "--node-key",
+                TowerKeys.NODE,
+                "--state",
+                Files.createDirectories(Places.MEMBER)));
+        List<Path> writable = new ArrayList<>(List.of(folder.path(), Places.MEMBER));
+        // The confined service cannot see devices, so it cannot probe KVM itself.
+        if (Kvm.works()) {
+            options.addAll(List.of("--kvm", Kvm.DEVICE));
+            writable.add(Files.createDirectories(KvmPlugin.FOLDER));
+        }
+        return product(NodeServices.NODE, "node service", options.toArray())
+                .confinedTo(writable.toArray(Path[]::new))
                 .withUnitSettings("OOMScoreAdjust=-999");
     }
 

@@ -25,6 +25,7 @@ import net.statemesh.launcher.role.RoleLife;
 import net.statemesh.launcher.role.RoleOptions;
 import net.statemesh.node.health.MemberLoop;
 import net.statemesh.node.kube.KubernetesApi;
+import net.statemesh.node.kvm.KvmPlugin;
 
 /** The node service of an enrolled machine: it renews the certificates, balances the API servers, and is the node's health member. */
 final class NodeProgram implements Program {
@@ -44,8 +45,8 @@ final class NodeProgram implements Program {
     public Optional<Role> role() {
         return Optional.of(new Role(
                 Set.of("--data", "--node-key", "--state"),
-                Set.of(),
-                "--data DIR --node-key FILE --state DIR",
+                Set.of("--kvm"),
+                "--data DIR --node-key FILE --state DIR [--kvm DEVICE]",
                 NodeProgram::run));
     }
 
@@ -55,6 +56,9 @@ final class NodeProgram implements Program {
         SigningKey nodeKey = KeyFile.read(options.file("--node-key"));
         try (RoleLife life = new RoleLife();
                 ApiBalancer balancer = new ApiBalancer(NodeFolder.API_PORT, apiServers(state.zone()));
+                Daemon _ = options.text("--kvm") == null
+                        ? null
+                        : KvmPlugin.start(KvmPlugin.FOLDER, options.required("--kvm"));
                 Daemon _ = Daemon.start(
                         "renewal",
                         Set.of(StateMeshException.class, IOException.class),
