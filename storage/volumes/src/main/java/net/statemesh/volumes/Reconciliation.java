@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
@@ -53,6 +54,9 @@ final class Reconciliation {
                     .delete();
         }
     }
+
+    /** How long nodes get to report to a new catalog before a single replica is taken to be the last one. */
+    private static final Duration REPORTING_TIME = Duration.ofMinutes(2);
 
     private static final Logger LOG = LoggerFactory.getLogger(Reconciliation.class);
 
@@ -137,6 +141,14 @@ final class Reconciliation {
                         .filter(entry -> id.equals(entry.id()))
                         .ifPresent(entry -> remembered.put(node, entry)));
         Optional<Command.Recover> recovery = Recovery.of(remembered);
+        long catalogAgeMillis =
+                means.clock.millis() - means.membership.directory().generation();
+        if (recovery.isEmpty() && !remembered.isEmpty() && catalogAgeMillis > REPORTING_TIME.toMillis()) {
+            recovery = Recovery.ofLastReplica(
+                    remembered,
+                    before.copies().stream().map(VolumeStatus.Copy::node).collect(Collectors.toSet()),
+                    means.objects.standings().keySet());
+        }
         if (recovery.isPresent()) {
             means.storage.catalog().decide(recovery.get());
             LOG.info("event=volume-recovered volume={} nodes={}", id, remembered.keySet());

@@ -1,11 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.block.catalog;
 
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Reconstructs a volume's entry in a lost catalog from the entries that its nodes saw last. */
 public final class Recovery {
@@ -31,17 +34,44 @@ public final class Recovery {
                         && 2 * same.size() > same.getFirst().copies().placed().size())
                 .flatMap(List::stream)
                 .max(Comparator.comparingLong(VolumeState::revision))
-                .map(state -> new Command.Recover(
+                .map(Recovery::command);
+    }
+
+    /**
+     * Returns the entry of the only node that is left of a volume. No other node can confirm it, and no other replica can be lost by it.
+     *
+     * @param recorded the nodes that had replicas according to the zone's own record, which no node can change
+     * @param members all nodes of the zone, including those that are down
+     */
+    public static Optional<Command.Recover> ofLastReplica(
+            Map<String, VolumeState> remembered, Set<String> recorded, Set<String> members) {
+        return remembered.entrySet().stream()
+                .filter(each -> recorded.contains(each.getKey())
+                        && each.getValue().copies().inStep().containsKey(each.getKey()))
+                .filter(each -> Stream.of(
+                                recorded,
+                                remembered.keySet(),
+                                each.getValue().copies().placed())
+                        .flatMap(Collection::stream)
+                        .filter(members::contains)
+                        .collect(Collectors.toSet())
+                        .equals(Set.of(each.getKey())))
+                .findFirst()
+                .map(each -> command(each.getValue()));
+    }
+
+    private static Command.Recover command(VolumeState state) {
+        return new Command.Recover(
+                state.id(),
+                new VolumeState(
                         state.id(),
-                        new VolumeState(
-                                state.id(),
-                                state.revision() + REVISION_GAP,
-                                state.sizeBytes(),
-                                state.keyCheck(),
-                                state.filling(),
-                                state.scrubbedAtMillis(),
-                                state.term(),
-                                state.copies(),
-                                state.snapshots())));
+                        state.revision() + REVISION_GAP,
+                        state.sizeBytes(),
+                        state.keyCheck(),
+                        state.filling(),
+                        state.scrubbedAtMillis(),
+                        state.term(),
+                        state.copies(),
+                        state.snapshots()));
     }
 }

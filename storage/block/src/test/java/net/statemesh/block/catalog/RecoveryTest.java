@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -39,6 +40,33 @@ class RecoveryTest {
 
         assertThat(recovered.copies().inStep()).containsOnlyKeys("a", "b");
         assertThat(recovered.term().epoch()).isEqualTo(8);
+    }
+
+    @Test
+    void lastReplicaCountsOnlyWhenAllOtherNodesHaveLeftTheZone() {
+        Map<String, VolumeState> remembered = Map.of("c", entry(9, NODES, "a", "b", "c"));
+
+        assertThat(Recovery.ofLastReplica(remembered, Set.copyOf(NODES), Set.of("c", "new")))
+                .isPresent();
+        assertThat(Recovery.ofLastReplica(remembered, Set.of("a", "c"), Set.of("b", "c")))
+                .isEmpty();
+    }
+
+    @Test
+    void outdatedOrSelfDeclaredReplicaIsNotTheLastOne() {
+        VolumeState alone = entry(9, List.of("c"), "c");
+
+        assertThat(Recovery.ofLastReplica(Map.of("c", alone), Set.copyOf(NODES), Set.of("b", "c")))
+                .isEmpty();
+        assertThat(Recovery.ofLastReplica(Map.of("c", alone), Set.of("a", "b"), Set.of("c")))
+                .isEmpty();
+        assertThat(Recovery.ofLastReplica(Map.of("c", entry(9, NODES, "a", "b")), Set.copyOf(NODES), Set.of("c")))
+                .isEmpty();
+        assertThat(Recovery.ofLastReplica(
+                        Map.of("c", alone, "d", entry(12, List.of("d", "e"), "d", "e")),
+                        Set.copyOf(NODES),
+                        Set.of("c", "d")))
+                .isEmpty();
     }
 
     @Test

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param addresses the address of each control machine, by the name of its storage service
  */
 record ControlVoters(NavigableMap<String, String> addresses, String controllerAddress) {
-    /** @param generation a positive number that no earlier catalog of the zone had */
+    /** @param generation the current time in milliseconds, which no earlier catalog of the zone had */
     Directory found(long generation) {
         List<Voter> all = addresses.keySet().stream()
                 .flatMap(name -> locator().located(name).stream())
