@@ -2,6 +2,8 @@
 package net.statemesh.node;
 
 import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
 
 /**
  * How containerd reaches the zone's registry, and authenticates to its token service with the node's certificate. Pure: {@link #render()} gives the
@@ -23,14 +25,19 @@ public record RegistryHosts(String registry, Path ca, Path certificate, Path key
 
     /** The whole {@code hosts.toml}. */
     public String render() {
-        String url = "https://" + registry;
-        return """
-                server = %s
+        return render(List.of(registry));
+    }
+
+    /** Renders the file for a registry that has replicas at these hosts and ports, which containerd tries in order. */
+    public String render(List<String> replicas) {
+        String access = """
                 capabilities = ["pull", "resolve"]
                 ca = %s
                 client = [[%s, %s]]
-
-                [host]
-                """.formatted(Toml.text(url), Toml.text(ca), Toml.text(certificate), Toml.text(key));
+                """.formatted(Toml.text(ca), Toml.text(certificate), Toml.text(key));
+        return "server = " + Toml.text("https://" + replicas.getLast()) + "\n" + access + "\n[host]\n"
+                + replicas.subList(0, replicas.size() - 1).stream()
+                        .map(replica -> "\n[host." + Toml.text("https://" + replica) + "]\n" + access)
+                        .collect(Collectors.joining());
     }
 }

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
@@ -24,6 +25,7 @@ import java.util.stream.Stream;
 import net.statemesh.api.ZoneSettings;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.api.region.RegionalHosts;
+import net.statemesh.daemon.Daemon;
 import net.statemesh.identity.CertificateAuthority;
 import net.statemesh.ingress.admin.AdminServer;
 import net.statemesh.ingress.limit.Meter;
@@ -197,11 +199,7 @@ public final class Router implements AutoCloseable {
         }
         ConnectionLimits limits = ConnectionLimits.of(config.limits());
         listen(config, contexts, limits);
-        serveNames(
-                config,
-                limits,
-                watch == null ? List::of : watch::healthyRouters,
-                watch == null ? () -> RegionalHosts.NONE : watch::regionalHosts);
+        serveNames(config, limits, watch);
         followAddresses();
         listening = true;
         if (environment.sweepsItself()) {
@@ -242,13 +240,13 @@ public final class Router implements AutoCloseable {
         }
     }
 
-    private void serveNames(
-            RouterConfig config,
-            ConnectionLimits limits,
-            Supplier<List<InetAddress>> routers,
-            Supplier<RegionalHosts> region) {
+    private void serveNames(RouterConfig config, ConnectionLimits limits, @Nullable KubernetesRoutes watch) {
+        Supplier<List<InetAddress>> routers = watch == null ? List::of : watch::healthyRouters;
         NameServer server = new NameServer(() -> routes.get().zone(), routers, issued::dnsProofs, meter.clients());
-        server.serveRegion(region);
+        server.serveRegion(watch == null ? () -> RegionalHosts.NONE : watch::regionalHosts);
+        if (watch != null && !config.dnsListen().isEmpty()) {
+            parts.keep(Daemon.start("router-probes", Set.of(), () -> server.probeRouters(watch.controlMachines())));
+        }
         for (String address : config.dnsListen()) {
             InetSocketAddress bound = listeners.open(
                     ListenAddress.parse(address),

@@ -37,6 +37,7 @@ public final class ApiClient implements AutoCloseable {
     private static final int GONE = 410;
 
     private final Kubeconfig who;
+    private final URI endpoint;
     private final Duration answerTimeout;
     private final HttpClient http;
 
@@ -48,7 +49,9 @@ public final class ApiClient implements AutoCloseable {
     public ApiClient(Kubeconfig who, Duration answerTimeout) {
         this.who = who;
         this.answerTimeout = answerTimeout;
-        this.http = http(who);
+        Kubeconfig reachable = ServerFailover.apply(who);
+        this.endpoint = reachable.server();
+        this.http = http(reachable);
     }
 
     private static HttpClient http(Kubeconfig who) {
@@ -197,7 +200,7 @@ public final class ApiClient implements AutoCloseable {
 
     /** Address of the server without a slash at its end. */
     String base() {
-        String server = who.server().toString();
+        String server = endpoint.toString();
         return server.endsWith("/") ? server.substring(0, server.length() - 1) : server;
     }
 

@@ -3,6 +3,7 @@ package net.statemesh.join.client;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
@@ -94,7 +95,9 @@ public final class EnrollmentClient {
                 outsideValidity |= cause instanceof CertificateExpiredException
                         || cause instanceof CertificateNotYetValidException;
                 evidence.add("TCP port " + server.getPort() + " of " + server.getHost() + ": "
-                        + (e instanceof SSLHandshakeException ? "the server was not verified with the zone's CA: " : "")
+                        + (e instanceof SSLHandshakeException && !(cause instanceof EOFException)
+                                ? "the server was not verified with the zone's CA: "
+                                : "")
                         + cause.getMessage());
             }
         }

@@ -88,7 +88,7 @@ final class BackupContents {
         addChainKeys(now);
     }
 
-    void addChainKeys(Instant now) throws IOException {
+    private void addChainKeys(Instant now) throws IOException {
         String inactive = RECOVERED + "/" + stamp(now) + "/";
         add(inactive + "account.key", folder.accountKey());
         add(inactive + "network.json", folder.network());

@@ -13,7 +13,13 @@ import java.util.Objects;
  * @param images whether it holds the content of the zone's registry
  */
 public record BackupManifest(
-        int format, String zone, String createdAt, String authority, List<String> volumeKeys, boolean images) {
+        int format,
+        String zone,
+        String createdAt,
+        String authority,
+        List<String> volumeKeys,
+        boolean images,
+        boolean chain) {
     /** The format for local zones. */
     static final int FORMAT = 1;
 
@@ -25,6 +31,12 @@ public record BackupManifest(
         Objects.requireNonNull(createdAt, "createdAt");
         Objects.requireNonNull(authority, "authority");
         volumeKeys = List.copyOf(volumeKeys);
+    }
+
+    /** A backup without the blocks and balances of a chain. */
+    public BackupManifest(
+            int format, String zone, String createdAt, String authority, List<String> volumeKeys, boolean images) {
+        this(format, zone, createdAt, authority, volumeKeys, images, false);
     }
 
     public boolean ofControlMachine() {

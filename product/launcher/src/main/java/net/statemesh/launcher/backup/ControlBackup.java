@@ -15,6 +15,7 @@ import net.statemesh.launcher.control.ControlMachine;
 import net.statemesh.launcher.control.ControlPeers;
 import net.statemesh.launcher.control.ControlPlane;
 import net.statemesh.launcher.control.ControlRecord;
+import net.statemesh.launcher.control.OwnChain;
 import net.statemesh.launcher.control.UnpackedBackup;
 import net.statemesh.launcher.down.Folders;
 import net.statemesh.launcher.folder.JsonFile;
@@ -59,8 +60,11 @@ public final class ControlBackup {
                     etcd.keysBelow("/registry/secrets/" + VolumeNames.KEY_NAMESPACE + "/").stream()
                             .filter(RestoredObjects::isVolumeId)
                             .toList(),
-                    withImages && machine.hasRegistry());
+                    withImages,
+                    new OwnChain(machine.folder()).exists());
             etcd.snapshot(work.resolve(UnpackedBackup.SNAPSHOT));
+            // The chain is copied second, so that no restored object refers to a block that it lacks.
+            new OwnChain(machine.folder()).copyTo(OwnChain.inBackup(work));
             JsonFile.write(work.resolve(UnpackedBackup.VERSIONS), machine.versions());
             JsonFile.write(
                     work.resolve(ControlRecord.FILE),
@@ -81,9 +85,7 @@ public final class ControlBackup {
 
     BackupManifest pack(ControlMachine machine, BackupManifest manifest, Path work, Path file) throws IOException {
         return new ZoneBackup(archive, plane.clock(), this::report).publish(file, manifest, entries -> {
-            for (Path generated : BackupContents.children(work)) {
-                entries.add(generated.getFileName().toString(), generated);
-            }
+            new BackupContents(new ZoneFolder(work), entries, ControlContents::isAllowed).addTree(work);
             ControlContents.add(machine, plane.components(machine), manifest, entries);
         });
     }

@@ -3,7 +3,6 @@ package net.statemesh.launcher.backup;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -15,7 +14,7 @@ import net.statemesh.launcher.control.ControlRecord;
 import net.statemesh.launcher.control.UnpackedBackup;
 import net.statemesh.launcher.folder.ZoneFolder;
 
-/** Decides which files the backup of a control machine holds. As in {@link BackupContents}, chain keys are stored where no process reads them. */
+/** Decides which files the backup of a control machine holds. No entry can replace the files of a running chain node. */
 final class ControlContents {
     static final List<String> REQUIRED = Stream.concat(
                     Stream.of(ControlRecord.FILE, UnpackedBackup.SNAPSHOT, UnpackedBackup.VERSIONS),
@@ -44,7 +43,7 @@ final class ControlContents {
         for (Path path : paths) {
             contents.addTree(path);
         }
-        contents.addChainKeys(Instant.parse(manifest.createdAt()));
+
         if (manifest.images()) {
             contents.addImages();
         }

@@ -22,6 +22,7 @@ import net.statemesh.launcher.control.ControlPeers;
 import net.statemesh.launcher.control.ControlPlane;
 import net.statemesh.launcher.control.ControlRecord;
 import net.statemesh.launcher.control.MachineSetup;
+import net.statemesh.launcher.control.OwnChain;
 import net.statemesh.launcher.control.SettingChanges;
 import net.statemesh.launcher.control.UnpackedBackup;
 import net.statemesh.launcher.down.Folders;
@@ -40,8 +41,9 @@ public record ControlRestore(MachineSetup setup, boolean replaces) {
         Instant now = plane.clock().instant();
         ClockCheck.requireAfter(now, backup.createdAt(), "the backup was taken");
         ControlRecord stored = backup.source().record().withPhase(ControlRecord.Phase.RESTORING);
-        boolean keepsChain = stored.ownChain() && Files.exists(folder.network());
-        ControlMachine planned = new ControlMachine(folder, keepsChain ? stored : stored.withoutOwnChain());
+        OwnChain chain = new OwnChain(folder);
+        ControlMachine planned = new ControlMachine(
+                folder, stored.withOwnChain(chain.exists() || backup.chain().exists()));
         check(planned, backup);
         ControlRecord record = setup.install(planned, Optional.of(backup.versions()));
 
@@ -50,11 +52,11 @@ public record ControlRestore(MachineSetup setup, boolean replaces) {
         ControlMachine machine = planned.save(record);
         plane.removeServices();
         backup.moveInto(machine, _ -> true);
+        backup.chain().copyTo(chain);
         restoreEtcd(machine.etcd(), backup, now);
         plane.startApi(machine);
         prepareObjects(machine, now);
-        return plane.startZone(
-                machine, settings -> keepsChain ? settings : SettingChanges.withoutChainOf(settings, record.self()));
+        return plane.startZone(machine, settings -> SettingChanges.movingChain(settings, record.self(), record));
     }
 
     private void check(ControlMachine planned, UnpackedBackup backup) throws IOException {

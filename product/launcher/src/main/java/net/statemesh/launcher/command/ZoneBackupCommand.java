@@ -56,7 +56,14 @@ public final class ZoneBackupCommand implements Callable<Integer> {
     private final OutputOption output = new OutputOption();
 
     /** The result for {@code -o json}, also of {@code zone restore --verify}. */
-    record Summary(String file, String zone, String createdAt, int format, List<String> volumeKeys, boolean images) {
+    record Summary(
+            String file,
+            String zone,
+            String createdAt,
+            int format,
+            List<String> volumeKeys,
+            boolean images,
+            boolean chain) {
         static Summary of(Path file, BackupManifest backup) {
             return new Summary(
                     file.toAbsolutePath().toString(),
@@ -64,15 +71,17 @@ public final class ZoneBackupCommand implements Callable<Integer> {
                     backup.createdAt(),
                     backup.format(),
                     backup.volumeKeys(),
-                    backup.images());
+                    backup.images(),
+                    backup.chain());
         }
 
         String text() {
             return file + " is a verified backup of zone " + zone + " as of " + createdAt + ".\n"
                     + "  Included:      API objects and Secrets, volume keys (" + volumeKeys.size()
-                    + "), CAs, chain keys" + (images ? ", images" : "") + "\n"
+                    + "), CAs, chain keys" + (chain ? ", the chain's blocks and balances" : "")
+                    + (images ? ", images" : "") + "\n"
                     + "  Not included:  " + (images ? "" : "images, ")
-                    + "the data in volumes, the chain's blocks and balances, logs";
+                    + "the data in volumes, " + (chain ? "" : "the chain's blocks and balances, ") + "logs";
         }
     }
 

@@ -8,18 +8,20 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
-import net.statemesh.api.ZoneSettings;
 import net.statemesh.cli.CommandEntry;
 import net.statemesh.cli.Confirmation;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.ZoneContext;
 import net.statemesh.cli.output.OutputOption;
 import net.statemesh.cli.output.Table;
+import net.statemesh.client.ChainClient;
+import net.statemesh.client.ChainState;
 import net.statemesh.gateway.linux.Tunnel;
 import net.statemesh.launcher.control.ControlLock;
 import net.statemesh.launcher.control.ControlMachine;
 import net.statemesh.launcher.control.ControlMember;
 import net.statemesh.launcher.control.ControlPeers;
+import net.statemesh.launcher.control.OwnChain;
 import net.statemesh.launcher.folder.ZoneFolder;
 import net.statemesh.machine.RegionTraffic;
 import net.statemesh.mesh.Mesh;
@@ -43,6 +45,14 @@ public final class ZoneControlCommands {
                         "reset",
                         "Uninstall the services of this control machine, and move its data aside.",
                         Reset::new));
+    }
+
+    private static String chainAfterRemoval(ZoneFolder folder) {
+        if (!new OwnChain(folder).exists()) {
+            return "This machine has no copy of it, so the removal turns elections off.";
+        }
+        ChainState chain = ChainState.at(new ChainClient("http://127.0.0.1:" + ControlMachine.CHAIN_PORT));
+        return "This machine takes over, and has all blocks up to " + chain.block() + " of " + chain.time() + ".";
     }
 
     private static ControlPeers peers(Session session, ZoneFolder folder) throws IOException {
@@ -108,15 +118,8 @@ public final class ZoneControlCommands {
             try (Closeable _ = ControlLock.take(folder)) {
                 ControlPeers peers = peers(session, folder);
                 ControlMember member = peers.removable(name);
-                ZoneSettings zone = peers.machine().settings();
-                if (member.hasRegistry(zone)) {
-                    session.console()
-                            .progress(name
-                                    + " runs the registry, which is unavailable until a machine joins with the address "
-                                    + member.address() + ".");
-                }
-                if (zone.chain().equals(member.chainUrl())) {
-                    session.console().progress(name + " runs the zone's chain. Removing it turns elections off.");
+                if (peers.validates(member)) {
+                    session.console().progress(name + " validates the zone's chain. " + chainAfterRemoval(folder));
                 }
                 if (confirmation.given(session, "Remove the control machine " + name + "?")) {
                     peers.remove(member);

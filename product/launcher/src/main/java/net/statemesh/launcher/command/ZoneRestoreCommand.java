@@ -22,6 +22,7 @@ import net.statemesh.launcher.backup.RestoreResult;
 import net.statemesh.launcher.backup.ZoneRestore;
 import net.statemesh.launcher.control.ControlLock;
 import net.statemesh.launcher.control.ControlMachine;
+import net.statemesh.launcher.control.OwnChain;
 import net.statemesh.launcher.folder.ChainRecord;
 import net.statemesh.launcher.folder.ZoneFolder;
 import net.statemesh.launcher.person.Person;
@@ -38,7 +39,7 @@ import picocli.CommandLine.Spec;
         description = {
             "Restore a backup into an empty folder (--data DIR), or into the stopped zone that it was taken from.",
             "The whole file is verified before anything is changed, and no existing file is overwritten. Start the zone afterwards with 'statemesh up'.",
-            "An existing chain is left as it is. Without one, the zone starts a new chain with new keys.",
+            "An existing chain is left as it is. Without one, a local zone starts a new chain, and a control machine continues that of the backup.",
             "The backup of a control machine is restored on a machine with the same address, and the zone starts at once. Only then do --binaries, --no-install and --timeout apply."
         },
         footer = {
@@ -132,6 +133,7 @@ public final class ZoneRestoreCommand implements Callable<Integer> {
         if (replacesStore && !confirmation.given(session, loss + " Replace the zone's data?")) {
             return;
         }
+        boolean hadChain = new OwnChain(folder).exists();
         ControlRestore restore = new ControlRestore(control.setup(session), replacesStore);
         try (Closeable _ = ControlLock.take(folder)) {
             ControlMachine machine = new ControlBackup(secret, restore.setup().plane())
@@ -141,9 +143,12 @@ public final class ZoneRestoreCommand implements Callable<Integer> {
             if (machine.settings().chain().isEmpty()) {
                 notes.add("The zone has no chain, so it holds no elections and uses all nodes.");
             }
+            if (machine.record().ownChain() && !hadChain) {
+                notes.add("The zone's chain continues from that time. Later transactions are undone.");
+            }
             if (!backup.images()) {
-                notes.add("The backup has no images. The zone expects its registry at "
-                        + machine.settings().registry() + ".");
+                notes.add(
+                        "The backup has no images. Deploy again every application whose image is missing from the zone's registry.");
             }
             ControlOptions.conclude(session, output, machine, notes);
         }

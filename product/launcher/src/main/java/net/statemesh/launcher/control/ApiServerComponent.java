@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.rbac.ClusterRoleBindingBuilder;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import net.statemesh.api.Hostnames;
 import net.statemesh.cluster.etcd.EtcdServer;
 import net.statemesh.cluster.kubernetes.KubernetesServers;
 import net.statemesh.cluster.service.Service;
@@ -32,6 +33,7 @@ record ApiServerComponent(ControlMachine machine) implements ControlComponent {
                         new Subject(USER),
                         Usage.CLIENT_AND_SERVER,
                         List.of(
+                                "api." + Hostnames.suffix(machine.settings()),
                                 "localhost",
                                 "kubernetes",
                                 "kubernetes.default",

@@ -30,7 +30,8 @@ public record ControlJoin(String address, boolean behindNat, Optional<String> ma
         ControlMachine machine =
                 ControlMachine.isIn(folder) ? resume(ControlMachine.read(folder), backup) : begin(folder, backup);
         if (machine.record().phase() == ControlRecord.Phase.JOINING) {
-            backup.moveInto(machine, name -> name.equals("pki") || (name.equals("registry") && machine.hasRegistry()));
+            backup.moveInto(machine, "pki"::equals);
+            backup.chain().copyTo(new OwnChain(folder));
             plane.issueCertificates(machine);
             joinEtcd(machine);
         }
@@ -83,6 +84,10 @@ public record ControlJoin(String address, boolean behindNat, Optional<String> ma
                             false,
                             "",
                             members));
+            if (OwnChain.validator(planned.settings(), members).isPresent()) {
+                backup.chain()
+                        .requireRecent(backup.createdAt(), setup.plane().clock().instant());
+            }
             setup.check(planned);
             Version running = Version.in(remote.getKubernetesVersion().getGitVersion())
                     .orElse(backup.versions().kubernetes());

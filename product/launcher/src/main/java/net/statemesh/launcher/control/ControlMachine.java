@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Locale;
+import net.statemesh.api.ControlAddresses;
 import net.statemesh.api.ZoneSettings;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.api.node.ZoneAddresses;
@@ -31,7 +32,7 @@ import net.statemesh.machine.AtomicFile;
 public record ControlMachine(ZoneFolder folder, ControlRecord record) {
     public static final Path FOLDER = Path.of("/var/lib/statemesh/zone");
     public static final int API_PORT = 6443;
-    public static final int REGISTRY_PORT = 5000;
+    public static final int REGISTRY_PORT = ControlAddresses.REGISTRY_PORT;
     public static final int CHAIN_PORT = 8545;
 
     /** The API server as the machine's own processes reach it. */
@@ -136,8 +137,9 @@ public record ControlMachine(ZoneFolder folder, ControlRecord record) {
         return ControlVersions.in(Path.of(record.binaries()));
     }
 
-    public boolean hasRegistry() {
-        return record.self().hasRegistry(settings());
+    /** Returns the address of this machine's registry. Image names keep that of the zone's first machine. */
+    public String registry() {
+        return address() + ":" + REGISTRY_PORT;
     }
 
     /** Returns a component's private folder, and creates it if necessary. */

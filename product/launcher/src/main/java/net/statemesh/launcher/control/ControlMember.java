@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.launcher.control;
 
-import net.statemesh.api.ZoneSettings;
 import net.statemesh.api.node.ZoneAddresses;
 
 /**
@@ -12,16 +11,11 @@ import net.statemesh.api.node.ZoneAddresses;
  */
 public record ControlMember(String name, int number, String address, String meshAddress) {
     /** etcd recommends at most five members, and a sixth lets one be replaced. */
-    static final int MAX_MACHINES = 6;
+    public static final int MAX_MACHINES = 6;
 
     public static ControlMember numbered(String name, int number, String address, ZoneAddresses addresses) {
         return new ControlMember(
                 name, number, address, addresses.controlAddress(number - 1).toString());
-    }
-
-    /** Image names contain the registry's address, so the registry runs on the machine that has this address. */
-    public boolean hasRegistry(ZoneSettings zone) {
-        return zone.registry().equals(address + ":" + ControlMachine.REGISTRY_PORT);
     }
 
     public String apiUrl() {

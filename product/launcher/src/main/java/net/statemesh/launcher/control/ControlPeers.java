@@ -15,6 +15,7 @@ import net.statemesh.cluster.etcd.EtcdClient;
 import net.statemesh.cluster.etcd.EtcdMember;
 import net.statemesh.cluster.etcd.EtcdServer;
 import net.statemesh.cluster.kubernetes.KubernetesServers;
+import net.statemesh.machine.TcpProbe;
 
 /** Inspects and removes the control machines of a zone from one of them. */
 public record ControlPeers(ControlPlane plane, ControlMachine machine) {
@@ -71,23 +72,60 @@ public record ControlPeers(ControlPlane plane, ControlMachine machine) {
             }
         });
         try (KubernetesClient administrator = machine.administrator()) {
-            plane.progress().retry(KubernetesServers.API_SERVER, () -> forget(administrator, member));
+            plane.progress().retry(KubernetesServers.API_SERVER, () -> {
+                for (ControlComponent component : plane.components(machine)) {
+                    component.forget(administrator, member.name());
+                }
+            });
+            ControlMachine successor = machine.record().phase() == ControlRecord.Phase.ESTABLISHED
+                            && new OwnChain(machine.folder()).exists()
+                    ? takeOverChain(administrator, member)
+                    : machine;
+            plane.progress().retry(KubernetesServers.API_SERVER, () -> forget(administrator, successor, member));
         }
         plane.progress().done(member.name(), "removed");
     }
 
-    private void forget(KubernetesClient administrator, ControlMember member) throws IOException {
-        for (ControlComponent component : plane.components(machine)) {
-            component.forget(administrator, member.name());
+    /** Returns whether a machine validates the zone's own chain. */
+    public boolean validates(ControlMember member) {
+        try (KubernetesClient administrator = machine.administrator()) {
+            return ZoneObjects.settings(administrator, machine).chain().equals(member.chainUrl());
         }
+    }
+
+    /** A key must sign in one place only. The chain is reachable only through the mesh, so leaving the mesh fences the previous validator. */
+    private ControlMachine takeOverChain(KubernetesClient administrator, ControlMember previous) throws IOException {
+        plane.progress()
+                .await(
+                        "mesh",
+                        () -> TcpProbe.accepts(previous.meshAddress(), ControlMachine.CHAIN_PORT)
+                                ? Optional.of(previous.name() + " is still connected")
+                                : Optional.empty());
+        // The settings change first, so that repeating the removal on a third machine cannot start a second validator.
+        ControlRecord validating = machine.record().withOwnChain(true);
+        plane.progress()
+                .retry(
+                        KubernetesServers.API_SERVER,
+                        () -> ZoneObjects.changeSettings(
+                                administrator,
+                                machine,
+                                present -> SettingChanges.movingChain(present, previous, validating)));
+        return validates(validating.self())
+                ? plane.startZone(machine.save(validating), UnaryOperator.identity())
+                : machine;
+    }
+
+    private static void forget(KubernetesClient administrator, ControlMachine machine, ControlMember member)
+            throws IOException {
         UnaryOperator<List<ControlMember>> without = members ->
                 members.stream().filter(other -> !other.equals(member)).toList();
         List<ControlMember> before = ControlMembers.read(administrator);
         ZoneSettings settings = ZoneObjects.changeSettings(
                 administrator,
                 machine,
-                present -> SettingChanges.withoutChainOf(
-                        SettingChanges.following(present, before, without.apply(before)), member));
+                present -> SettingChanges.movingChain(
+                        SettingChanges.following(present, before, without.apply(before)), member, machine.record()));
+        ZoneObjects.publishAddresses(administrator, without.apply(before));
         machine.save(machine.record().withSettings(settings).withPeers(ControlMembers.update(administrator, without)));
     }
 

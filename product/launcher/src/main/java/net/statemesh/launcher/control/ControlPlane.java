@@ -90,6 +90,9 @@ public record ControlPlane(
             for (List<ControlComponent> stage : laterStages(machine)) {
                 start(machine, stage, administrator);
             }
+            progress.retry(
+                    KubernetesServers.API_SERVER,
+                    () -> ZoneObjects.publishAddresses(administrator, ControlMembers.read(administrator)));
             ControlMachine established = machine.save(machine.record().withPhase(ControlRecord.Phase.ESTABLISHED));
             new EtcdComponent(established).configure();
             return established;

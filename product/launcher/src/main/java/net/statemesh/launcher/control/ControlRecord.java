@@ -71,8 +71,8 @@ public record ControlRecord(
         return new ControlRecord(format, phase, self, behindNat, next, range, ownChain, binaries, peers);
     }
 
-    public ControlRecord withoutOwnChain() {
-        return new ControlRecord(format, phase, self, behindNat, settings, range, false, binaries, peers);
+    public ControlRecord withOwnChain(boolean validates) {
+        return new ControlRecord(format, phase, self, behindNat, settings, range, validates, binaries, peers);
     }
 
     public ControlRecord withBinaries(Path folder) {

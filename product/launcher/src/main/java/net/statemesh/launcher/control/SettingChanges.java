@@ -33,9 +33,13 @@ public final class SettingChanges {
         }
     }
 
-    /** Turns elections off if they depend on the chain of a machine that no longer runs it. */
-    public static ZoneSettings withoutChainOf(ZoneSettings settings, ControlMember member) {
-        return settings.chain().equals(member.chainUrl()) ? apply(settings, Map.of("chain", "")) : settings;
+    /** If the zone's chain is that of {@code from}, names the successor's instead, or turns elections off if the successor has none. */
+    public static ZoneSettings movingChain(ZoneSettings settings, ControlMember from, ControlRecord successor) {
+        return settings.chain().equals(from.chainUrl())
+                ? apply(
+                        settings,
+                        Map.of("chain", successor.ownChain() ? successor.self().chainUrl() : ""))
+                : settings;
     }
 
     /** Makes the routers' published addresses follow the control machines, unless the administrator has set others, such as a load balancer's. */

@@ -32,6 +32,10 @@ public record UnpackedBackup(ControlMachine source, Instant createdAt) {
         return source.folder().root().resolve(SNAPSHOT);
     }
 
+    public OwnChain chain() {
+        return OwnChain.inBackup(source.folder().root());
+    }
+
     public ControlVersions versions() throws IOException {
         return JsonFile.read(source.folder().root().resolve(VERSIONS), ControlVersions.class)
                 .orElseThrow();
@@ -56,7 +60,7 @@ public record UnpackedBackup(ControlMachine source, Instant createdAt) {
     public void moveInto(ControlMachine target, Predicate<String> selected) throws IOException {
         for (Path folder : children(source.folder().root())) {
             String name = folder.getFileName().toString();
-            if (!Files.isDirectory(folder) || !selected.test(name)) {
+            if (!Files.isDirectory(folder) || name.equals(OwnChain.SNAPSHOT) || !selected.test(name)) {
                 continue;
             }
             Path home = target.home(name);

@@ -2,11 +2,14 @@
 package net.statemesh.launcher.control;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.networking.v1.IngressClass;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import net.statemesh.api.ControlAddresses;
 import net.statemesh.api.FieldManagers;
 import net.statemesh.api.SystemNames;
 import net.statemesh.api.ZoneSettings;
@@ -39,6 +42,20 @@ final class ZoneObjects {
                 .resource(changed.toConfigMap())
                 .patch(ServerSideApply.as(FieldManagers.INSTALL), changed.toConfigMap());
         return changed;
+    }
+
+    /** Tells clients and routers which machines serve. The key has its own field manager, so that a change of the settings keeps it. */
+    static void publishAddresses(KubernetesClient administrator, List<ControlMember> members) {
+        ConfigMap addresses = new ConfigMapBuilder()
+                .withNewMetadata()
+                .withNamespace(SystemNames.NAMESPACE)
+                .withName(SystemNames.ZONE_CONFIG_MAP)
+                .endMetadata()
+                .addToData(
+                        ControlAddresses.KEY,
+                        members.stream().map(ControlMember::address).collect(Collectors.joining(",")))
+                .build();
+        administrator.resource(addresses).patch(ServerSideApply.as("statemesh-control-machines"), addresses);
     }
 
     /** Returns the machine's record with the settings and peers that the zone has now. */

@@ -26,7 +26,6 @@ import net.statemesh.mesh.state.MeshConfig;
 import net.statemesh.mesh.state.MeshFolder;
 import net.statemesh.node.ContainerdConfig;
 import net.statemesh.node.Privileges;
-import net.statemesh.node.RegistryHosts;
 import net.statemesh.node.kvm.KvmPlugin;
 import net.statemesh.node.preflight.Kvm;
 
@@ -102,10 +101,8 @@ record NodeComponents(NodeFolder folder, NodeFolder.State state, NodeSettings se
 
     /** The sandbox image comes from the zone's registry, so that containerd can pull it again after a garbage collection. */
     Service containerd() throws IOException {
-        Path registries = folder.path().resolve("registries");
-        RegistryHosts hosts = new RegistryHosts(
-                state.zone().registry(), folder.authority(), folder.clientCertificate(), folder.key());
-        PrivateFile.write(hosts.directory(registries).resolve("hosts.toml"), hosts.render());
+        RegistryMirrors registries = new RegistryMirrors(folder);
+        registries.write(state.zone());
         Files.createDirectories(Places.CNI);
         ContainerdConfig containerd = new ContainerdConfig(
                 Places.CONTAINERD,
@@ -115,7 +112,7 @@ record NodeComponents(NodeFolder folder, NodeFolder.State state, NodeSettings se
                 Places.CNI.resolve("bin"),
                 Places.CNI,
                 state.zone().registry() + "/" + PauseImage.REFERENCE,
-                registries,
+                registries.directory(),
                 Privileges.maySetResources(),
                 Privileges.hasAppArmor());
         Path config = folder.path().resolve("containerd.toml");

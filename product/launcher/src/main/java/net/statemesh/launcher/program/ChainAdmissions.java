@@ -62,8 +62,11 @@ final class ChainAdmissions {
                 new ChainClient("http://127.0.0.1:" + ControlMachine.CHAIN_PORT),
                 KeyFile.read(machine.folder().accountKey()),
                 machine.settings().name());
-        SharedIndexInformer<Node> nodes =
-                parts.keep(client.nodes().withLabel(Labels.NODE_KEY).inform());
+        SharedIndexInformer<Node> nodes = parts.keep(client.nodes()
+                        .withLabel(Labels.NODE_KEY)
+                        .runnableInformer(0)
+                        .exceptionHandler((_, _) -> true))
+                .run();
         parts.keep(Daemon.start("chain-admissions", Set.of(StateMeshException.class), () -> {
             admissions.apply(nodes.getStore().list().stream()
                     .map(Node::getMetadata)

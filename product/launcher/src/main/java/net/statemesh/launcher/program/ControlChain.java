@@ -11,6 +11,9 @@ import net.statemesh.client.KeyFile;
 import net.statemesh.cluster.service.Service;
 import net.statemesh.launcher.control.ControlComponent;
 import net.statemesh.launcher.control.ControlMachine;
+import net.statemesh.launcher.control.ControlMember;
+import net.statemesh.launcher.control.HealthProbe;
+import net.statemesh.launcher.control.OwnChain;
 import net.statemesh.launcher.control.Port;
 import net.statemesh.launcher.folder.ChainRecord;
 import net.statemesh.launcher.folder.ChainRecord.ValidatorRecord;
@@ -22,14 +25,18 @@ import net.statemesh.validator.ValidatorConfig;
 import net.statemesh.validator.core.Protocol;
 import net.statemesh.validator.genesis.DevNetwork;
 import net.statemesh.validator.genesis.NetworkFile;
+import net.statemesh.validator.gossip.NodeKey;
+import net.statemesh.validator.gossip.PeerAddress;
 
-/** The validator of a zone's own chain, on the control machine that created the zone. Nodes and masters reach its RPC through the mesh. */
+/** The validator of a zone's own chain, or a follower that can replace it. Nodes and masters reach its RPC through the mesh. */
 record ControlChain(ControlMachine machine) implements ControlComponent {
     private static final ValidatorRecord VALIDATOR =
-            new ValidatorRecord("validator-1", ControlMachine.CHAIN_PORT, 5050, 19_632);
+            new ValidatorRecord(OwnChain.NODE, ControlMachine.CHAIN_PORT, 5050, 19_632);
 
     static List<ControlComponent> on(ControlMachine machine) {
-        return machine.record().ownChain() ? List.of(new ControlChain(machine)) : List.of();
+        return machine.record().ownChain() || new OwnChain(machine.folder()).exists()
+                ? List.of(new ControlChain(machine))
+                : List.of();
     }
 
     @Override
@@ -47,7 +54,9 @@ record ControlChain(ControlMachine machine) implements ControlComponent {
     public Service configure() throws IOException {
         ZoneFolder folder = machine.folder();
         Path home = Files.createDirectories(machine.home(name()).resolve(VALIDATOR.name()));
-        Path key = home.resolve("validator.key");
+        OwnChain chain = new OwnChain(folder);
+        Path key = chain.validatorKey();
+        installGossipKey(home);
         if (Files.notExists(folder.network())) {
             PrivateFile.write(
                     folder.network(),
@@ -60,7 +69,7 @@ record ControlChain(ControlMachine machine) implements ControlComponent {
                             .startingAt(Protocol.LATEST)));
         }
         JsonFile.write(folder.chainJson(), ChainRecord.of(List.of(VALIDATOR)).withElections(true));
-        Path config = home.resolve("validator.json");
+        Path config = chain.config();
         ChainRetention retention = ChainRetention.of(config);
         // The chain has a faucet, so anyone who reaches it can afford a stake. It therefore does not listen on the
         // public address.
@@ -70,10 +79,12 @@ record ControlChain(ControlMachine machine) implements ControlComponent {
                 new ValidatorConfig(
                                 home,
                                 folder.network(),
-                                key,
+                                machine.record().ownChain() ? key : null,
                                 machine.meshAddress() + ":" + VALIDATOR.gossipPort(),
                                 machine.meshAddress(),
-                                List.of(),
+                                machine.record().peers().stream()
+                                        .map(this::peerAddress)
+                                        .toList(),
                                 rpc,
                                 ValidatorConfig.DEFAULT_METHODS,
                                 "127.0.0.1:" + VALIDATOR.statusPort(),
@@ -82,14 +93,38 @@ record ControlChain(ControlMachine machine) implements ControlComponent {
                                 retention.snapshotEpochs(),
                                 retention.blocksKept())
                         .toJson());
-        return Host.product(name(), "StateMesh zone: validator", ValidatorProgram.NAME, "--config", config.toString())
+        return Host.product(name(), "StateMesh zone: chain node", ValidatorProgram.NAME, "--config", config.toString())
                 .withEnvironment("ROCKSDB_SHAREDLIB_DIR", home.toString())
                 .reading(config)
                 .confinedTo(home);
     }
 
+    /** The keys of all possible machines are shared, so that each machine knows the IDs of its peers without asking them. */
+    private void installGossipKey(Path home) throws IOException {
+        for (int number = 1; number <= ControlMember.MAX_MACHINES; number++) {
+            NodeKey _ = NodeKey.in(Files.createDirectories(gossipKey(number)));
+        }
+        for (String file : List.of("node.crt", "node.key")) {
+            PrivateFile.write(
+                    home.resolve(file),
+                    Files.readAllBytes(gossipKey(machine.number()).resolve(file)));
+        }
+    }
+
+    private Path gossipKey(int number) {
+        return machine.sharedSecrets().resolve("chain-gossip-" + number);
+    }
+
+    private String peerAddress(ControlMember peer) {
+        return new PeerAddress(NodeKey.in(gossipKey(peer.number())).id(), peer.meshAddress(), VALIDATOR.gossipPort())
+                .toString();
+    }
+
     @Override
     public Optional<String> missing() {
-        return ControlComponent.unlessListening("127.0.0.1", VALIDATOR.rpcPort());
+        return machine.record().ownChain()
+                ? ControlComponent.unlessListening("127.0.0.1", VALIDATOR.rpcPort())
+                : HealthProbe.problem(machine.folder(), "http://127.0.0.1:" + VALIDATOR.statusPort() + "/readyz")
+                        .map(problem -> "it has not caught up with the validator: " + problem);
     }
 }

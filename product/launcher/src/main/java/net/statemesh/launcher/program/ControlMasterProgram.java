@@ -26,6 +26,7 @@ import net.statemesh.launcher.control.Port;
 import net.statemesh.launcher.folder.ZoneFolder;
 import net.statemesh.launcher.host.Host;
 import net.statemesh.launcher.pki.ZoneIdentity;
+import net.statemesh.launcher.registry.ReplicaServer;
 import net.statemesh.launcher.role.Role;
 import net.statemesh.launcher.role.RoleClient;
 import net.statemesh.launcher.role.RoleLife;
@@ -35,11 +36,13 @@ import net.statemesh.zone.Master;
 import net.statemesh.zone.MasterConfig;
 import net.statemesh.zone.install.RegistryRoles;
 
-/** The master of a control machine. On the machine with the registry, it also issues registry tokens and removes unused images. */
+/** The master of a control machine. Its process also runs {@link ControlImages}. */
 final class ControlMasterProgram implements Program {
     private static final String NAME = "zone-master";
     private static final String USER = "statemesh:master";
     private static final int STATUS_PORT = 19_630;
+    private static final ZoneIdentity IDENTITY =
+            new ZoneIdentity(NAME, new Subject(USER, SystemNames.MASTERS_GROUP), Usage.CLIENT, List.of(), List.of());
 
     @Override
     public String name() {
@@ -66,16 +69,7 @@ final class ControlMasterProgram implements Program {
                 Parts parts = new Parts()) {
             KubernetesClient client = parts.keep(RoleClient.of(ControlMachine.LOCAL_API, folder.pki(), NAME));
             Master master = parts.keep(Master.start(client, config));
-            if (machine.hasRegistry()) {
-                String registry = machine.settings().registry();
-                parts.keep(new RegistryTokens(
-                        folder,
-                        ControlRegistry.NAME,
-                        new InetSocketAddress(RegistryTokens.PORT),
-                        ControlMachine.LOCAL_API,
-                        registry));
-                parts.keep(RegistryClearing.start(client, registry, folder.registryImages()));
-            }
+            ControlImages.start(parts, machine, IDENTITY, client);
             if (machine.record().ownChain()) {
                 ChainAdmissions.start(machine, client, parts);
             }
@@ -100,11 +94,7 @@ final class ControlMasterProgram implements Program {
         @Override
         public List<ZoneIdentity> identities() {
             return List.of(
-                    new ZoneIdentity(
-                            NAME, new Subject(USER, SystemNames.MASTERS_GROUP), Usage.CLIENT, List.of(), List.of()),
-                    RegistryTokens.REVIEWER,
-                    ControlMetrics.IDENTITY,
-                    ControlRegistry.identity(machine));
+                    IDENTITY, RegistryTokens.REVIEWER, ControlMetrics.IDENTITY, ControlRegistry.identity(machine));
         }
 
         @Override
@@ -112,6 +102,7 @@ final class ControlMasterProgram implements Program {
             return List.of(
                     Port.udp(ControlMachine.API_PORT),
                     Port.tcp(RegistryTokens.PORT),
+                    Port.tcp(ReplicaServer.PORT),
                     Port.tcp(STATUS_PORT),
                     Port.tcp(ControlMetrics.PORT));
         }
@@ -130,6 +121,10 @@ final class ControlMasterProgram implements Program {
                             NAME,
                             "--data",
                             machine.folder().root().toString())
+                    // A machine that takes over the chain restarts its master, which then admits nodes there.
+                    .withEnvironment(
+                            "STATEMESH_VALIDATES",
+                            Boolean.toString(machine.record().ownChain()))
                     .confinedTo(machine.home(ControlRegistry.NAME));
         }
 

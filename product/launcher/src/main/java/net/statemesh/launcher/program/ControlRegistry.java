@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.launcher.program;
 
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -16,7 +17,7 @@ import net.statemesh.launcher.folder.PrivateFile;
 import net.statemesh.launcher.pki.ZoneIdentity;
 import net.statemesh.launcher.preflight.RequiredPackage;
 
-/** The registry of a zone with control machines. Its token service runs in the master of the same machine. */
+/** The registry of a control machine. Its token service runs in the master of the same machine. */
 record ControlRegistry(ControlMachine machine) implements ControlComponent {
     static final String NAME = "registry";
 
@@ -24,7 +25,11 @@ record ControlRegistry(ControlMachine machine) implements ControlComponent {
 
     static ZoneIdentity identity(ControlMachine machine) {
         return new ZoneIdentity(
-                NAME, new Subject("statemesh:registry"), Usage.SERVER, List.of(), List.of(machine.address()));
+                NAME,
+                new Subject("statemesh:registry"),
+                Usage.SERVER,
+                List.of(),
+                List.of(machine.address(), machine.meshAddress()));
     }
 
     @Override
@@ -40,6 +45,11 @@ record ControlRegistry(ControlMachine machine) implements ControlComponent {
     @Override
     public List<Port> ports() {
         return List.of(Port.tcp(ControlMachine.REGISTRY_PORT));
+    }
+
+    @Override
+    public List<HasMetadata> manifests() {
+        return ControlImages.manifests();
     }
 
     /** The sandbox image is built from catatonit. */
@@ -71,6 +81,6 @@ record ControlRegistry(ControlMachine machine) implements ControlComponent {
 
     @Override
     public void whenReady() {
-        new ZoneImages(machine.folder(), machine.settings().registry()).ensure();
+        new ZoneImages(machine.folder(), machine.registry()).ensure();
     }
 }

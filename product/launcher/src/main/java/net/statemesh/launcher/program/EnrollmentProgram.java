@@ -29,7 +29,9 @@ import net.statemesh.join.server.Enrollment;
 import net.statemesh.join.server.EnrollmentServer;
 import net.statemesh.launcher.control.ControlComponent;
 import net.statemesh.launcher.control.ControlMachine;
+import net.statemesh.launcher.control.ControlMember;
 import net.statemesh.launcher.control.ControlMembers;
+import net.statemesh.launcher.control.OwnChain;
 import net.statemesh.launcher.control.Port;
 import net.statemesh.launcher.folder.ZoneFolder;
 import net.statemesh.launcher.host.Host;
@@ -94,7 +96,8 @@ final class EnrollmentProgram implements Program {
                 .inNamespace(SystemNames.NAMESPACE)
                 .withName(SystemNames.ZONE_CONFIG_MAP)
                 .require());
-        List<ZoneProfile.Control> controls = ControlMembers.read(client).stream()
+        List<ControlMember> members = ControlMembers.read(client);
+        List<ZoneProfile.Control> controls = members.stream()
                 .map(member -> new ZoneProfile.Control(member.address(), member.meshAddress()))
                 .toList();
         return new ZoneProfile(
@@ -103,7 +106,7 @@ final class EnrollmentProgram implements Program {
                 meshKey.base64(),
                 controls,
                 zone.registry(),
-                zone.chain().isEmpty() ? List.of() : zone.chainUrls());
+                OwnChain.urls(zone, members));
     }
 
     private record OnControlMachine(ControlMachine machine) implements ControlComponent {

@@ -20,6 +20,7 @@ import net.statemesh.join.client.NodeFolder;
 import net.statemesh.join.protocol.Messages;
 import net.statemesh.join.protocol.NodeAssignment;
 import net.statemesh.join.protocol.ZoneProfile;
+import net.statemesh.launcher.join.RegistryMirrors;
 import net.statemesh.launcher.role.Role;
 import net.statemesh.launcher.role.RoleLife;
 import net.statemesh.launcher.role.RoleOptions;
@@ -33,6 +34,7 @@ final class NodeProgram implements Program {
     private static final Duration RENEWAL_INTERVAL = Duration.ofMinutes(5);
 
     private static final Duration RELOAD_INTERVAL = Duration.ofSeconds(5);
+    private static final Duration PROBE_INTERVAL = Duration.ofSeconds(10);
     /** The kubelet's port number, over UDP. */
     private static final int HEALTH_PORT = 10_250;
 
@@ -63,6 +65,10 @@ final class NodeProgram implements Program {
                         "renewal",
                         Set.of(StateMeshException.class, IOException.class),
                         () -> renew(folder, nodeKey, balancer));
+                Daemon _ = Daemon.start("registry-mirrors", Set.of(IOException.class), () -> {
+                    new RegistryMirrors(folder).preferReachable(state(folder).zone(), RegistryTokens.PORT);
+                    return PROBE_INTERVAL;
+                });
                 Daemon _ = Daemon.start(
                         "health-member",
                         Set.of(IOException.class),

@@ -45,7 +45,7 @@ public final class RegistryProgram implements Program {
 
     @Override
     public List<ControlComponent> onControlMachine(ControlMachine machine) {
-        return machine.hasRegistry() ? List.of(new ControlRegistry(machine)) : List.of();
+        return List.of(new ControlRegistry(machine));
     }
 
     /** Both addresses are host:port. */

@@ -14,6 +14,7 @@ import net.statemesh.launcher.control.ControlMachine;
 import net.statemesh.launcher.control.ControlPki;
 import net.statemesh.launcher.control.ControlRecord;
 import net.statemesh.launcher.control.MachineSetup;
+import net.statemesh.launcher.control.OwnChain;
 import net.statemesh.launcher.control.TestMachines;
 import net.statemesh.launcher.control.UnpackedBackup;
 import net.statemesh.launcher.folder.JsonFile;
@@ -38,8 +39,17 @@ class ControlBackupTest {
     void backUp() throws IOException {
         source = TestMachines.established(root.resolve("source"), NOW);
         PrivateFile.write(source.sharedSecrets().resolve("mesh.key"), "mesh");
-        PrivateFile.write(source.folder().chain().resolve("validator-1/validator.key"), "validator");
+        OwnChain chain = new OwnChain(source.folder());
+        for (Path each : List.of(
+                chain.validatorKey(),
+                source.folder().accountKey(),
+                source.folder().network(),
+                chain.home().resolve("store/MANIFEST-1"))) {
+            PrivateFile.write(each, "earlier");
+        }
+        PrivateFile.write(chain.home().resolve("store/CURRENT"), "MANIFEST-1");
         Path work = root.resolve("work");
+        chain.copyTo(OwnChain.inBackup(work));
         JsonFile.write(work.resolve(ControlRecord.FILE), source.record());
         PrivateFile.write(work.resolve(UnpackedBackup.SNAPSHOT), "snapshot");
         PrivateFile.write(work.resolve(UnpackedBackup.VERSIONS), "{}");
@@ -49,11 +59,12 @@ class ControlBackupTest {
     }
 
     @Test
-    void sharedKeysReturnAndTheValidatorKeyStaysInactive() throws IOException {
+    void sharedKeysAndTheChainReturn() throws IOException {
         ControlMachine target = new ControlMachine(new ZoneFolder(root.resolve("target")), source.record());
         backups.unpack(file, target.folder(), backup -> {
             assertThat(backup.snapshot()).hasContent("snapshot");
             backup.moveInto(target, _ -> true);
+            backup.chain().copyTo(new OwnChain(target.folder()));
             return target;
         });
 
@@ -63,8 +74,23 @@ class ControlBackupTest {
         }
         assertThat(Files.getPosixFilePermissions(target.sharedSecrets().resolve("mesh.key")))
                 .isEqualTo(AtomicFile.OWNER_ONLY);
-        assertThat(target.folder().chain().toFile().list()).containsExactly("recovered");
-        assertThat(target.folder().root().toFile().list()).containsExactlyInAnyOrder("pki", "chain");
+        assertThat(new OwnChain(target.folder()).home().resolve("store/MANIFEST-1"))
+                .hasContent("earlier");
+        assertThat(target.folder().root().toFile().list()).containsExactlyInAnyOrder("pki", "chain", "account.key");
+    }
+
+    @Test
+    void existingChainIsNeverRolledBack() throws IOException {
+        OwnChain chain = new OwnChain(source.folder());
+        Path manifest = Files.writeString(chain.home().resolve("store/MANIFEST-1"), "later");
+
+        backups.unpack(file, source.folder(), backup -> {
+            backup.moveInto(source, _ -> true);
+            backup.chain().copyTo(chain);
+            return source;
+        });
+
+        assertThat(manifest).hasContent("later");
     }
 
     @Test

@@ -15,6 +15,7 @@ import io.netty.handler.codec.LengthFieldPrepender;
 import io.netty.handler.timeout.ReadTimeoutHandler;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -44,6 +45,7 @@ public final class NameServer {
     private final Function<String, List<String>> proofs;
     private final ClientRates rates;
     private volatile Supplier<RegionalHosts> region = () -> RegionalHosts.NONE;
+    private final RouterProbes probes = new RouterProbes();
     private final AtomicInteger turn = new AtomicInteger();
 
     /** {@code routers} are those that are well, for a zone whose settings name no addresses. */
@@ -67,6 +69,11 @@ public final class NameServer {
         int next = turn.incrementAndGet() & Short.MAX_VALUE;
         return RegionalNames.answer(region.get(), settings.edge().caa(), query, next)
                 .orElseGet(() -> names(settings).answer(query, next));
+    }
+
+    /** Checks the routers of these control machines, and returns the time until the next check. */
+    public Duration probeRouters(List<String> controlMachines) {
+        return probes.probe(zone.get(), controlMachines);
     }
 
     /** Empty for what is no question, and while the zone has no public names: an answer to an answer could go on for ever. */
@@ -94,7 +101,7 @@ public final class NameServer {
                         ? routers.get().stream()
                                 .map(InetAddress::getHostAddress)
                                 .toList()
-                        : edge.addresses(),
+                        : probes.reachable(edge.addresses()),
                 edge.caa(),
                 proofs.apply(domain));
     }

@@ -29,6 +29,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import net.statemesh.api.ConsistentIndex;
+import net.statemesh.api.ControlAddresses;
 import net.statemesh.api.Labels;
 import net.statemesh.api.SystemNames;
 import net.statemesh.api.ZoneSettings;
@@ -105,6 +106,13 @@ public final class KubernetesRoutes implements AutoCloseable {
 
     public RegionalHosts regionalHosts() {
         return region.hosts();
+    }
+
+    /** Returns the public addresses of the zone's control machines, if it has any. */
+    public List<String> controlMachines() {
+        return settings.getStore().list().stream()
+                .flatMap(map -> ControlAddresses.parse(map.getData().getOrDefault(ControlAddresses.KEY, "")).stream())
+                .toList();
     }
 
     static <T extends HasMetadata> SharedIndexInformer<T> informer(Informable<T> objects, RoutedParts<T> kept) {

@@ -1,0 +1,115 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.launcher.registry;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import javax.net.ssl.HttpsURLConnection;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSocketFactory;
+import net.statemesh.images.Digest;
+import net.statemesh.images.RegistryReplica;
+import net.statemesh.images.RegistryStorage;
+import net.statemesh.launcher.folder.JsonFile;
+
+/** Copies images from the registries of other control machines. Deletions are not copied, because each machine collects its own garbage. */
+public final class ImageReplication {
+    private static final int CONNECT_MILLIS = 2_000;
+    private static final int READ_MILLIS = 15_000;
+
+    /** A peer with a few damaged blobs still supplies the others, and one that has died does not hold up the next. */
+    private static final int MAX_FAILURES = 4;
+
+    /** The content of {@code projects.json}: the UID of the namespace that each project's images belong to. */
+    record Projects(Map<String, String> uids) {}
+
+    private final Path root;
+    private final RegistryReplica replica;
+    private final SSLSocketFactory sockets;
+
+    /** A link is copied once. Otherwise machines would keep returning to each other what one of them has just collected. */
+    private final Map<String, Set<RegistryReplica.Link>> copied = new HashMap<>();
+
+    private volatile Map<String, String> projects;
+
+    /** @param root the registry's root directory */
+    public ImageReplication(Path root, SSLContext tls) throws IOException {
+        this.root = Files.createDirectories(root);
+        replica = new RegistryReplica(root);
+        sockets = tls.getSocketFactory();
+        projects = JsonFile.read(projectsFile(), Projects.class)
+                .map(Projects::uids)
+                .orElse(Map.of());
+    }
+
+    /** Takes the UID of each namespace, and removes the images of projects that were deleted, even while this machine was down. */
+    public void follow(Map<String, String> namespaces) throws IOException {
+        if (namespaces.equals(projects)) {
+            return;
+        }
+        for (Map.Entry<String, String> known : projects.entrySet()) {
+            if (!known.getValue().equals(namespaces.get(known.getKey()))) {
+                new RegistryStorage(root).removeProject(known.getKey());
+            }
+        }
+        JsonFile.write(projectsFile(), new Projects(namespaces));
+        projects = Map.copyOf(namespaces);
+    }
+
+    /** Copies what is new at the {@link ReplicaServer} with this host and port. One thread calls this and {@link #follow}. */
+    public void pull(String peer) throws IOException {
+        ReplicaServer.Index index;
+        try (InputStream body = get(peer, ReplicaServer.INDEX)) {
+            index = ReplicaServer.JSON.readValue(body, ReplicaServer.Index.class);
+        }
+        Set<RegistryReplica.Link> done = copied.computeIfAbsent(peer, _ -> new HashSet<>());
+        done.retainAll(new HashSet<>(index.links()));
+        List<IOException> failures = new ArrayList<>();
+        for (RegistryReplica.Link link : index.links()) {
+            boolean sameProject = Objects.equals(
+                    projects.get(link.project()), index.projects().get(link.project()));
+            if (sameProject && !done.contains(link) && failures.size() < MAX_FAILURES) {
+                try {
+                    replica.add(link, digest -> get(peer, ReplicaServer.BLOBS + digest));
+                    done.add(link);
+                } catch (IOException e) {
+                    failures.add(e);
+                }
+            }
+        }
+        if (!failures.isEmpty()) {
+            throw failures.getFirst();
+        }
+    }
+
+    ReplicaServer.Index index() throws IOException {
+        return new ReplicaServer.Index(projects, replica.links());
+    }
+
+    Path blob(Digest digest) {
+        return replica.blob(digest);
+    }
+
+    private Path projectsFile() {
+        return root.resolve("projects.json");
+    }
+
+    /** Unlike the JDK's newer client, this one times out when a body stalls. */
+    private InputStream get(String peer, String path) throws IOException {
+        HttpsURLConnection connection = (HttpsURLConnection)
+                URI.create("https://" + peer + path).toURL().openConnection();
+        connection.setSSLSocketFactory(sockets);
+        connection.setConnectTimeout(CONNECT_MILLIS);
+        connection.setReadTimeout(READ_MILLIS);
+        return connection.getInputStream();
+    }
+}
