@@ -9,7 +9,7 @@ base=$cache/$system
 make_base() {
   local wanted ubuntu_archive source=(bookworm "$base")
   wanted=$(sed -nE 's/^(Depends|Recommends): //p' "$here/../../../product/packages/debian/control" | paste -sd ,)
-  wanted+=", curl, procps, busybox-static, apache2-bin, docker-registry, libnss-myhostname" # for the package's life, and for `up` in it
+  wanted+=", curl, procps, busybox-static, apache2-bin, docker-registry, libnss-myhostname${more_packages:+, $more_packages}" # for the package's life, and for `up` in it
   ! grep -qsxF "$wanted" "$base.made" || return 0
   say "making a fresh $system below $cache: some minutes, once"
   if [ "$system" = ubuntu ]; then
@@ -36,19 +36,24 @@ machine_groups() {
   done </proc/self/cgroup
 }
 
+# Creates the control groups that standard input lists, and moves this shell into them.
+join_groups() {
+  local group each
+  while read -r group; do
+    mkdir "$group"
+    for each in cpuset.cpus cpuset.mems; do [ ! -f "$group/../$each" ] || cat "$group/../$each" >"$group/$each"; done
+    echo "$BASHPID" >"$group/cgroup.procs"
+  done
+}
+
 # usage: start_machine HOSTNAME COMMAND...   the command runs it in its network
 start_machine() {
-  local group each
   cp -a --reflink=auto "$base" "$disk"
   echo "$1" >"$disk/etc/hostname"
   printf '127.0.0.1 localhost\n127.0.1.1 %s\n' "$1" >"$disk/etc/hosts"
   machine_groups "operator-$$" >"$work/groups"
   (
-    while read -r group; do
-      mkdir "$group"
-      for each in cpuset.cpus cpuset.mems; do [ ! -f "$group/../$each" ] || cat "$group/../$each" >"$group/$each"; done
-      echo "$BASHPID" >"$group/cgroup.procs"
-    done <"$work/groups"
+    join_groups <"$work/groups"
     exec setsid "${@:2}" unshare --mount --uts --ipc --cgroup --pid --kill-child "$here/boot" "$disk"
   ) </dev/null >"$work/boot.log" 2>&1 &
   echo $! >"$work/machine"

@@ -5,121 +5,130 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.stream.Stream;
 
-/** Machines without systemd on an isolated LAN. Each has its own network, processes, {@code /run} and {@code /var/lib}, and a number from 1 to 9. */
+/**
+ * New Debian machines with systemd and the StateMesh package, on an isolated LAN. Machine N has the address 192.0.2.N, and all share
+ * {@code /srv}. The system property {@code statemesh.binaries} names a folder with the upstream executables, and {@code statemesh.image} a
+ * result of {@code machines/machine WORK image}; both are made if they are not given.
+ */
 final class BareMachines implements AutoCloseable {
-    /** A machine ends with its standard input, so none outlives the test's JVM. */
-    private static final String BOOT = """
-            set -e
-            mount -t tmpfs tmpfs /run
-            mount --bind "$0" /var/lib
-            hostname "control-$1"
-            echo
-            exec catatonit -- cat
-            """;
+    static final String BINARIES = " --binaries /srv/upstream";
 
-    private static final Path PRODUCT =
-            Path.of(Shell.statemesh()).toAbsolutePath().resolveSibling("launcher/target/statemesh/bin");
+    private static final String SCRIPT = Path.of(Shell.statemesh())
+            .resolveSibling("tests/acceptance/machines/machine")
+            .toString();
 
-    private final Path root;
-    private final Shell shell;
+    private final Path work;
+    private final Shell shell = new Shell();
     private final Process lan;
     private final Map<Integer, Process> running = new HashMap<>();
 
-    BareMachines(Path root, Path binaries) throws IOException {
-        this.root = root;
-        shell = new Shell()
-                .with("PATH", PRODUCT + ":" + binaries + ":" + System.getenv("PATH"))
-                .with("HOME", "/var/lib/home")
-                .with("FILES", root.toString())
-                .with("BINARIES", binaries.toString())
-                .with("KUBECONFIG", "/var/lib/statemesh/zone/kubeconfig")
-                .with("STATEMESH_ZONE_PASSPHRASE", "twelve-characters");
-        lan = start("unshare", "--net", "sh", "-c", "ip link add lan up type bridge && echo && exec cat");
-    }
-
-    /** Boots machine N with the address 192.0.2.N. A disk that has not been used before is empty. */
-    void powerOn(int number, String disk) throws IOException {
-        Files.createDirectories(root.resolve(disk).resolve("home"));
-        running.put(
-                number,
-                start(
-                        "unshare",
-                        "--net",
-                        "--mount",
-                        "--uts",
-                        "--pid",
-                        "--mount-proc",
-                        "--kill-child",
-                        "sh",
-                        "-c",
-                        BOOT,
-                        root.resolve(disk).toString(),
-                        Integer.toString(number)));
+    BareMachines(Path work) throws IOException {
+        this.work = work;
+        String upstream = Files.createDirectories(work.resolve("files"))
+                .resolve("upstream")
+                .toString();
+        String binaries = System.getProperty("statemesh.binaries");
         shell.run(
-                        "nsenter",
-                        "--net",
-                        "--target=" + lan.pid(),
-                        "sh",
-                        "-c",
-                        "ip link add up master lan type veth peer name eth0 netns "
-                                + init(number).pid())
+                        binaries == null
+                                ? List.of(Shell.statemesh(), "host", "download", upstream)
+                                : List.of("cp", "-RL", binaries, upstream))
                 .succeeded();
-        run(
-                        number,
-                        "ip link set lo up; ip link set eth0 address 02:00:00:00:00:0%d up; ip address add 192.0.2.%d/24 dev eth0"
-                                .formatted(number, number))
+        String image = System.getProperty("statemesh.image");
+        shell.run(
+                        image == null
+                                ? command("image")
+                                : List.of(
+                                        "ln", "-s", image, work.resolve("image").toString()))
                 .succeeded();
+        lan = start("lan");
     }
 
-    /** Kills all processes of the machine at once. */
-    void powerOff(int number) {
-        init(number).destroyForcibly();
-        running.remove(number).onExit().join();
+    /** Boots a machine in namespaces. A disk that has not been used before has only the package. */
+    void powerOn(int number, String hostName, String disk) throws IOException {
+        running.put(number, start("container", number, hostName, disk));
     }
 
-    Shell.Result run(int number, String script) {
-        return shell.run(
-                "nsenter",
-                "--net",
-                "--mount",
-                "--uts",
-                "--pid",
-                "--target=" + init(number).pid(),
-                "sh",
+    /** Boots a machine with its own kernel, runs a script on it, and returns the output. The machine keeps running. */
+    String runInGuest(int number, String hostName, String script) throws IOException {
+        Files.writeString(work.resolve("files/script"), script);
+        running.put(number, start("guest", number, hostName));
+        return await().atMost(Duration.ofMinutes(40))
+                .pollInterval(Duration.ofSeconds(3))
+                .until(
+                        () -> new String(Files.readAllBytes(work.resolve("guest.log")), StandardCharsets.UTF_8),
+                        output -> output.matches("(?s).*exit code \\d+\\s+"));
+    }
+
+    /** Cuts the machine's link and kills all its processes at once. */
+    void powerOff(int number) throws IOException {
+        stop(running.remove(number));
+    }
+
+    Shell.Result attempt(int number, String script) {
+        return shell.run(command(
+                "exec",
+                number,
+                "env",
+                "PATH=/usr/sbin:/usr/bin:/srv/upstream",
+                "KUBECONFIG=/var/lib/statemesh/zone/kubeconfig",
+                "STATEMESH_ZONE_PASSPHRASE=twelve-characters",
+                "bash",
                 "-ec",
-                script);
+                script));
+    }
+
+    String run(int number, String script) {
+        return attempt(number, script).succeeded().strip();
+    }
+
+    void refuses(int number, String script, String message) {
+        Shell.Result result = attempt(number, script);
+        assertThat(result.exitCode()).as(result.all()).isNotZero();
+        assertThat(result.err().replaceAll("\\s+", " ")).contains(message);
     }
 
     void eventually(int number, String script) {
-        await().atMost(Duration.ofMinutes(8))
-                .pollInterval(Duration.ofSeconds(3))
-                .untilAsserted(() -> run(number, script).succeeded());
+        await(script)
+                .atMost(Duration.ofMinutes(8))
+                .pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofSeconds(4))
+                .untilAsserted(() -> run(number, script));
     }
 
-    private ProcessHandle init(int number) {
-        return Objects.requireNonNull(running.get(number))
-                .children()
-                .findFirst()
-                .orElseThrow();
+    private List<String> command(Object... arguments) {
+        return Stream.concat(Stream.of(SCRIPT, work), Stream.of(arguments))
+                .map(String::valueOf)
+                .toList();
     }
 
-    private static Process start(String... command) throws IOException {
-        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+    /** The process ends with its standard input, so none outlives the test's JVM. */
+    private Process start(Object... arguments) throws IOException {
+        Process process = new ProcessBuilder(command(arguments))
+                .redirectError(ProcessBuilder.Redirect.INHERIT)
+                .start();
         assertThat(process.inputReader().readLine()).isEmpty();
         return process;
     }
 
+    private static void stop(Process process) throws IOException {
+        process.getOutputStream().close();
+        process.onExit().join();
+    }
+
     @Override
-    public void close() {
-        List.copyOf(running.keySet()).forEach(this::powerOff);
-        lan.destroy();
+    public void close() throws IOException {
+        for (int number : List.copyOf(running.keySet())) {
+            powerOff(number);
+        }
+        stop(lan);
     }
 }

@@ -5,137 +5,250 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
-/** Follows an administrator through the life of a zone's control machines, on upstream etcd and Kubernetes. */
+/** Follows a zone through the loss of one control machine, of its control plane, and of all control machines. */
 @Tag("kubernetes")
 @Tag("machines")
+@Isolated("three control machines and two nodes need both CPUs of a small machine")
 class ControlMachinesTest {
-    private static final String INSTALL = " --no-install --binaries \"$BINARIES\"";
     private static final String CREATE =
-            "statemesh zone create --name z --domain example.test --address 192.0.2.1 --no-chain" + INSTALL;
-    private static final String JOIN = "statemesh zone join \"$FILES/zone.age\"" + INSTALL + " --address 192.0.2.";
-    private static final String RESTORE = "statemesh zone restore \"$FILES/zone.age\"" + INSTALL;
+            "statemesh zone create --name z --domain example.test --address 192.0.2.1 --dns-port 53"
+                    + BareMachines.BINARIES;
+    private static final String JOIN =
+            "statemesh zone join /srv/join.age" + BareMachines.BINARIES + " --address 192.0.2.";
+    private static final String RESTORE = "statemesh zone restore /srv/zone.age" + BareMachines.BINARIES;
     private static final String REVISION = "kubectl create configmap marker -o jsonpath={.metadata.resourceVersion}";
+    private static final String CONTROL_PLANE =
+            " statemesh-{etcd,kube-apiserver,kube-controller-manager,zone-master,zone-storage,enrollment,registry,chain}";
+    private static final String SECRET = "kubectl create secret generic kept --from-literal=key=plaintext-marker";
+    private static final String NODE_JOIN =
+            "statemesh node join /srv/$HOSTNAME.invitation --operator-key /srv/$HOSTNAME.key" + BareMachines.BINARIES;
+    private static final String PAYEE = "0x" + "12".repeat(20);
+    private static final List<Integer> NODES = List.of(5, 6);
 
     private BareMachines machines;
 
     @BeforeEach
-    void connect(@TempDir Path root) throws IOException {
-        Path binaries = Path.of(System.getProperty(
-                "statemesh.binaries", root.resolve("upstream").toString()));
-        if (binaries.startsWith(root)) {
-            new Shell()
-                    .run(Shell.statemesh(), "host", "download", binaries.toString())
-                    .succeeded();
-        }
-        machines = new BareMachines(root, binaries);
+    void connect(@TempDir Path work) throws IOException {
+        machines = new BareMachines(work);
     }
 
     @AfterEach
-    void powerOff() {
+    void powerOff() throws IOException {
         machines.close();
     }
 
     @Test
     @Timeout(3600)
-    void zoneSurvivesMistakesAndTheLossOfItsMachines() throws IOException {
-        machines.powerOn(1, "first");
+    void mistakesAreNamedAndInterruptedCommandsResume() throws IOException {
+        machines.powerOn(1, "control-1", "first");
         mistakesAreNamedAndChangeNothing();
         createResumesAfterAPowerCut();
-        machines.run(
-                        1,
-                        "kubectl create secret generic kept --from-literal=key=plaintext-marker; statemesh zone backup \"$FILES/zone.age\"")
-                .succeeded();
-        assertThat(machines.run(1, "grep -rq plaintext-marker /var/lib/statemesh/zone")
-                        .exitCode())
-                .isOne();
-        long revision = Long.parseLong(machines.run(1, REVISION).succeeded());
-        blockedJoinKeepsTheQuorumAndResumes();
-        controllersContinueWithoutTheFirstMachine();
-        restoreNeedsOnlyTheBackupAndTheAddress(revision);
+        nodeJoinNamesAWrongClockAndResumesAfterAPowerCut();
         expiredCertificatesAreRenewedAtBoot();
+        blockedJoinKeepsTheQuorumAndResumes();
+    }
+
+    @Test
+    @Timeout(3600)
+    void zoneSurvivesTheLossOfItsMachines() throws IOException {
+        createThreeControlMachinesAndTwoNodes();
+        deploy(1, "statemesh", "notes", " --volume data:/data:512Mi");
+        deploysContinueWithoutTheFirstMachine();
+        anotherMachineTakesOverTheChain();
+        machines.run(2, "statemesh zone backup /srv/zone.age");
+        long revision = Long.parseLong(machines.run(2, REVISION));
+        workloadsServeWithoutTheControlPlane();
+        restoreBringsBackTheChainNodesAndVolumes(revision);
     }
 
     private void mistakesAreNamedAndChangeNothing() {
-        machines.run(1, "ip route add 10.42.0.0/16 dev eth0").succeeded();
-        refused(1, CREATE, "overlaps the route to 10.42.0.0/16");
-        machines.run(1, "ip route delete 10.42.0.0/16; busybox httpd -p 8080 -h /run")
-                .succeeded();
-        refused(1, CREATE + " --http-port 8080", "ingress needs TCP port 8080");
-        machines.run(1, "test ! -e /var/lib/statemesh/zone").succeeded();
+        machines.run(1, "ip route add 10.42.0.0/16 dev eth0");
+        machines.refuses(1, CREATE, "overlaps the route to 10.42.0.0/16");
+        machines.run(1, "ip route delete 10.42.0.0/16; busybox httpd -p 8080 -h /run");
+        machines.refuses(1, CREATE + " --http-port 8080", "ingress needs TCP port 8080");
+        machines.run(1, "test ! -e /var/lib/statemesh/zone");
     }
 
     private void createResumesAfterAPowerCut() throws IOException {
-        machines.run(1, CREATE + " >/run/create.log 2>&1 &").succeeded();
+        machines.run(1, CREATE + " >/run/create.log 2>&1 &");
         machines.eventually(1, "cat /run/create.log; grep -q 'etcd  *ready' /run/create.log");
         machines.powerOff(1);
-        machines.powerOn(1, "first");
-        machines.run(1, CREATE).succeeded();
-        refused(1, "statemesh down --purge --yes", "belongs to a control machine");
+        machines.powerOn(1, "control-1", "first");
+        machines.run(1, CREATE);
+        machines.refuses(1, "statemesh down --purge --yes", "belongs to a control machine");
+        machines.run(1, SECRET);
+        assertThat(machines.attempt(1, "grep -rq plaintext-marker /var/lib/statemesh/zone/etcd")
+                        .exitCode())
+                .isOne();
     }
 
     private void blockedJoinKeepsTheQuorumAndResumes() throws IOException {
-        machines.powerOn(2, "second");
+        machines.run(1, "statemesh zone backup /srv/join.age --no-images");
+        machines.powerOn(2, "control-2", "second");
         machines.run(
-                        2,
-                        "nft 'add table ip test; add chain ip test input { type filter hook input priority 0; }; add rule ip test input tcp dport 2380 drop'")
-                .succeeded();
-        refused(2, JOIN + "2 --timeout 15s", "TCP port 2380 of 192.0.2.2");
-        machines.run(1, "kubectl create configmap still-writable").succeeded();
-        machines.run(2, "nft delete table ip test; " + JOIN + 2).succeeded();
-        machines.powerOn(3, "third");
-        machines.run(3, JOIN + 3).succeeded();
+                2, "nft 'table ip test { chain in { type filter hook input priority 0; tcp dport 2380 drop; }; }'");
+        machines.refuses(2, JOIN + "2 --timeout 15s", "TCP port 2380 of 192.0.2.2");
+        machines.run(1, "kubectl create configmap still-writable");
+        machines.run(2, "nft delete table ip test; " + JOIN + 2);
     }
 
-    private void controllersContinueWithoutTheFirstMachine() {
+    private void nodeJoinNamesAWrongClockAndResumesAfterAPowerCut() throws IOException {
+        invite(5);
+        machines.refuses(
+                5,
+                "FAKETIME_FORCE_MONOTONIC_FIX=0 faketime --exclude-monotonic -f +1h " + NODE_JOIN,
+                "ahead of the zone's");
+        machines.run(5, NODE_JOIN + " >/run/join.log 2>&1 &");
+        machines.eventually(5, "cat /run/join.log; grep -q enrolled /run/join.log");
+        machines.powerOff(5);
+        machines.powerOn(5, "node-5", "node-5");
+        machines.run(5, NODE_JOIN);
+        machines.powerOff(5);
+    }
+
+    private void createThreeControlMachinesAndTwoNodes() throws IOException {
+        machines.powerOn(1, "control-1", "first");
+        machines.run(1, CREATE);
+        machines.run(1, SECRET + "; statemesh zone backup /srv/join.age --no-images");
+        for (int control : List.of(2, 3)) {
+            machines.powerOn(control, "control-" + control, "control-" + control);
+            machines.run(control, JOIN + control);
+        }
+        for (int node : NODES) {
+            invite(node);
+        }
+        NODES.parallelStream().forEach(node -> machines.run(node, NODE_JOIN));
+    }
+
+    private void invite(int node) throws IOException {
+        machines.powerOn(node, "node-" + node, "node-" + node);
+        machines.run(1, "statemesh zone invite /srv/node-%1$d.invitation --name node-%1$d".formatted(node));
+        machines.run(
+                1,
+                "statemesh chain send $(statemesh chain keys new /srv/node-%d.key --unencrypted) 100".formatted(node));
+    }
+
+    private void deploysContinueWithoutTheFirstMachine() throws IOException {
+        pay(1);
+        machines.run(
+                1,
+                "statemesh users add alice --server https://api.z.example.test:6443 >/srv/alice; statemesh projects create shop --owner alice");
+        machines.eventually(
+                2,
+                "test -e /var/lib/statemesh/zone/registry/images/docker/registry/v2/repositories/default/notes/_manifests/tags/latest");
         machines.powerOff(1);
-        machines.eventually(2, "statemesh apps deploy web --image registry.example.test/web:1 --port 8080 --no-wait");
-        machines.eventually(3, "kubectl get pods | grep web");
-        refused(2, "statemesh zone control remove control-3 --yes", "would lose its quorum");
-        assertThat(machines.run(2, "statemesh zone control remove control-1 --yes; statemesh zone control list -o json")
+
+        machines.eventually(
+                3, "dig +short @192.0.2.2 api.z.example.test | sort | xargs | grep -x '192.0.2.2 192.0.2.3'");
+        // Alice's resolver still lists the dead machine first.
+        machines.run(3, "printf '192.0.2.%s api.z.example.test\\n' 1 2 >>/etc/hosts");
+        machines.eventually(
+                3,
+                "statemesh login --data /root/alice </srv/alice; kubectl --kubeconfig /root/alice/kubeconfig get pods");
+        deploy(3, "statemesh --data /root/alice", "web", " --project shop");
+    }
+
+    private void anotherMachineTakesOverTheChain() {
+        machines.refuses(2, "statemesh zone control remove control-3 --yes", "would lose its quorum");
+        machines.run(2, "statemesh zone control remove control-1 --yes");
+        assertThat(machines.attempt(2, "statemesh zone control list -o json")
                         .json()
                         .findValuesAsText("name"))
                 .containsExactly("control-2", "control-3");
+        pay(3);
+        assertThat(balance(2)).isEqualTo("2");
     }
 
-    private void restoreNeedsOnlyTheBackupAndTheAddress(long revisionAfterBackup) throws IOException {
+    private void workloadsServeWithoutTheControlPlane() {
+        machines.eventually(2, request(2, "notes"));
+        int node = Integer.parseInt(machines.run(2, "kubectl get pods -o jsonpath={.items[0].spec.nodeName}")
+                .replace("node-", ""));
+        String container = machines.run(
+                2, "basename $(kubectl get pods -o jsonpath={.items[0].status.containerStatuses[0].containerID})");
+        List.of(2, 3).forEach(control -> machines.run(control, "systemctl stop" + CONTROL_PLANE));
+
+        for (int control : List.of(2, 3)) {
+            machines.run(control, request(control, "notes") + "; " + request(control, "web"));
+            assertThat(machines.run(5, "dig +short @192.0.2." + control + " web.z.example.test"))
+                    .contains("192.0.2." + control);
+        }
+        machines.run(
+                node,
+                "ctr -a /run/statemesh/containerd/containerd.sock -n k8s.io tasks exec --exec-id test " + container
+                        + " busybox sh -ec 'busybox wget -O /data/page http://notes:8080; busybox sync /data/page'");
+    }
+
+    private void restoreBringsBackTheChainNodesAndVolumes(long revisionAfterBackup) throws IOException {
         machines.powerOff(2);
         machines.powerOff(3);
-        machines.powerOn(4, "replacement");
-        refused(4, RESTORE, "has the address 192.0.2.1");
-        machines.run(4, "ip address add 192.0.2.1/24 dev eth0; " + RESTORE).succeeded();
+        machines.powerOn(4, "control-2", "replacement");
+        machines.refuses(4, RESTORE, "has the address 192.0.2.2");
+        machines.powerOff(4);
+        machines.powerOn(2, "control-2", "replacement");
+        machines.run(2, RESTORE);
 
-        assertThat(machines.run(4, "kubectl get secret kept -o jsonpath={.data.key} | base64 -d")
-                        .succeeded())
+        assertThat(machines.run(2, "kubectl get secret kept -o jsonpath={.data.key} | base64 -d"))
                 .isEqualTo("plaintext-marker");
-        assertThat(Long.parseLong(machines.run(4, REVISION).succeeded())).isGreaterThan(revisionAfterBackup + 100_000);
+        assertThat(Long.parseLong(machines.run(2, REVISION))).isGreaterThan(revisionAfterBackup + 100_000);
+        pay(2);
+        assertThat(balance(2)).isEqualTo("3");
+        machines.eventually(2, "journalctl -u statemesh-zone-storage | grep event=volume-recovered");
+        // A new pod must mount the volume through the new catalog, and find what was written after the backup.
+        machines.run(2, "kubectl delete pods --all");
+        machines.eventually(2, "kubectl exec $(kubectl get pods -o name) -- busybox grep -x notes /data/page");
+        machines.eventually(2, "statemesh volumes info notes-data | grep Healthy; " + request(2, "web"));
+        NODES.forEach(node -> machines.eventually(node, "curl -fsS http://127.0.0.1:9650/readyz"));
     }
 
     private void expiredCertificatesAreRenewedAtBoot() throws IOException {
-        machines.powerOff(4);
-        machines.powerOn(1, "replacement");
         machines.run(1, """
                 cd /var/lib/statemesh/zone/pki
                 expire() { openssl req -new -key $1.key -subj /CN=$1 | openssl x509 -req -CA $2.crt -CAkey $2.key -days -1 -out $1.crt; }
                 expire etcd-server etcd-ca
                 expire kube-apiserver zone-ca
                 expire admin zone-ca
-                statemesh host start
-                """).succeeded();
+                """);
+        machines.powerOff(1);
+        machines.powerOn(1, "control-1", "first");
         machines.eventually(
                 1,
-                "grep certificates-renewed /var/lib/statemesh/services/logs/zone-maintenance.log; statemesh host status; kubectl get secret kept");
+                "journalctl -u statemesh-zone-maintenance | grep certificates-renewed; statemesh host status; kubectl get secret kept");
     }
 
-    private void refused(int machine, String command, String message) {
-        Shell.Result result = machines.run(machine, command);
-        assertThat(result.exitCode()).as(result.all()).isNotZero();
-        assertThat(result.err().replaceAll("\\s+", " ")).contains(message);
+    /** Deploys a page that shows the application's name, and waits until the machine's router serves it. */
+    private void deploy(int control, String cli, String name, String options) {
+        machines.run(
+                control,
+                "mkdir -p /srv/%1$s; echo %1$s >/srv/%1$s/index.html; %2$s deploy %1$s --path /srv/%1$s --no-wait%3$s"
+                        .formatted(name, cli, options));
+        machines.eventually(
+                control,
+                "kubectl get applications -A --field-selector metadata.name=%1$s -o jsonpath={.items[0].status.urls[0]} >/srv/%1$s.url; %2$s"
+                        .formatted(name, request(control, name)));
+    }
+
+    private static String request(int router, String name) {
+        return "curl -fsS -m 20 --cacert /var/lib/statemesh/zone/ca.crt --connect-to ::192.0.2.%1$d: $(</srv/%2$s.url) | grep -x %2$s"
+                .formatted(router, name);
+    }
+
+    private void pay(int control) {
+        machines.run(control, "statemesh chain send " + PAYEE + " 1wei");
+    }
+
+    private String balance(int control) {
+        return machines.attempt(control, "statemesh chain account " + PAYEE + " -o json")
+                .json()
+                .path("balanceWei")
+                .asText();
     }
 }
