@@ -3,9 +3,11 @@ package net.statemesh.cli.apps;
 
 import java.nio.file.Path;
 import java.util.List;
+import net.statemesh.api.ControlAddresses;
 import net.statemesh.api.ZoneSettings;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.client.ApiClient;
+import net.statemesh.cli.client.ApiPaths;
 import net.statemesh.cli.client.ClientTls;
 import net.statemesh.cli.output.Console;
 import net.statemesh.images.BuildOptions;
@@ -18,6 +20,7 @@ import net.statemesh.images.Registry;
 import net.statemesh.images.SentImage;
 import net.statemesh.images.SiteOptions;
 import net.statemesh.images.StaticSite;
+import net.statemesh.machine.TcpProbe;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,13 +36,14 @@ public record SourceImage(String repository, ApiClient api, Console console) {
     }
 
     DockerfileBuild.Built build(Path folder, BuildOptions options) {
-        String registry = registry();
+        String registry = pushAddress();
         console.progress("  building " + folder.resolve(options.dockerfile()) + " with buildah");
-        return said(DockerfileBuild.build(folder, options, registry, repository, credentials()));
+        return said(DockerfileBuild.build(folder, options, registry, repository, credentials(registry)));
     }
 
     DockerfileBuild.Built build(RecipeBuild recipe) {
-        return said(recipe.push(registry(), credentials()));
+        String registry = pushAddress();
+        return said(recipe.push(registry, credentials(registry)));
     }
 
     /** Gives the name under which nodes pull the web pages. */
@@ -51,9 +55,9 @@ public record SourceImage(String repository, ApiClient api, Console console) {
     public String send(ImageBuilder image, String tag) {
         ImageReference reference = new ImageReference(repository, tag);
         try (Registry registry = Registry.secure(
-                registry(), ClientTls.context(api.who()), api.who().token())) {
+                pushAddress(), ClientTls.context(api.who()), api.who().token())) {
             SentImage sent = registry.send(image, reference.toString(), new SentParts(console));
-            String name = registry.pullName(reference, sent.digest());
+            String name = pullName(registry.pullName(reference, sent.digest()));
             console.done("image    " + name + "  " + (sent.sizeBytes() >> 10) + " KiB");
             return name;
         }
@@ -66,21 +70,39 @@ public record SourceImage(String repository, ApiClient api, Console console) {
 
     private DockerfileBuild.Built said(DockerfileBuild.Built built) {
         built.warnings().forEach(warning -> console.progress("  warning: " + warning));
-        console.done("image    " + built.name());
-        return built;
+        String name = pullName(built.name());
+        console.done("image    " + name);
+        return new DockerfileBuild.Built(name, built.exposedPorts(), built.warnings(), built.volumes());
     }
 
-    private DockerfileBuild.Credentials credentials() {
+    /** Control machines replicate their images, so any of them can take a push. */
+    private String pushAddress() {
+        String named = registry();
+        List<String> machines = ControlAddresses.parse(api.get(ApiPaths.zoneSettings())
+                .path("data")
+                .path(ControlAddresses.KEY)
+                .asText());
+        return machines.isEmpty()
+                ? named
+                : TcpProbe.choose(machines, ControlAddresses.REGISTRY_PORT) + ":" + ControlAddresses.REGISTRY_PORT;
+    }
+
+    /** An image has the same name wherever it was pushed. */
+    private String pullName(String pushed) {
+        return registry() + pushed.substring(pushed.indexOf('/'));
+    }
+
+    private DockerfileBuild.Credentials credentials(String address) {
         return new DockerfileBuild.Credentials(
-                api.who().authorityPem(), api.who().certificatePem(), api.who().keyPem(), registryToken());
+                api.who().authorityPem(), api.who().certificatePem(), api.who().keyPem(), registryToken(address));
     }
 
     /** buildah would send the token to any token service that a registry names, so it gets the token only for the zone's own registry. */
-    private @Nullable String registryToken() {
+    private @Nullable String registryToken(String address) {
         if (api.who().token() == null) {
             return null;
         }
-        try (Registry registry = Registry.secure(registry(), ClientTls.context(api.who()))) {
+        try (Registry registry = Registry.secure(address, ClientTls.context(api.who()))) {
             return registry.acceptsApiTokens() ? api.who().token() : null;
         }
     }
