@@ -76,7 +76,7 @@ final class TraceMethods {
     }
 
     private JsonNode traceTransaction(ChainView chain, Arguments arguments) throws RpcException {
-        JsonNode config = arguments.optional(1).orElseGet(JSON::objectNode);
+        JsonNode config = TraceOptions.of(arguments, 1);
         BlockStore.Position position = BlockStore.find(chain.reading(), arguments.hash(0));
         if (position == null) {
             throw new RpcException(RpcException.REFUSED, "transaction not found");
@@ -96,7 +96,7 @@ final class TraceMethods {
         if (header.number() == 0) {
             throw new RpcException(RpcException.REFUSED, "genesis is not traceable");
         }
-        return replay(chain, header, arguments.optional(1).orElseGet(JSON::objectNode), null);
+        return replay(chain, header, TraceOptions.of(arguments, 1), null);
     }
 
     private ArrayNode replay(ChainView chain, Header header, JsonNode config, @Nullable Integer only)
@@ -122,7 +122,7 @@ final class TraceMethods {
     }
 
     private JsonNode traceCall(ChainView chain, Arguments arguments) throws RpcException {
-        JsonNode config = arguments.optional(2).orElseGet(JSON::objectNode);
+        JsonNode config = TraceOptions.of(arguments, 2, "stateOverrides", "blockOverrides");
         Header header = chain.existing(arguments, 1);
         CallRequest request = CallRequest.of(arguments, 0, backend.engine().chainId());
         Simulation simulation = new Simulation(backend.engine(), chain, header)

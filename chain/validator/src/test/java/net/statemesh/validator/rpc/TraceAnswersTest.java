@@ -132,4 +132,22 @@ class TraceAnswersTest {
         assertThat(changed.at("/post/" + contract + "/storage").size()).isEqualTo(5);
         assertThat(changed.at("/pre/" + contract).has("storage")).isFalse();
     }
+
+    @Test
+    void unknownOptionIsRefusedByName() throws Exception {
+        chain.block();
+
+        assertThat(chain.ask("debug_traceBlockByNumber", "latest", Map.of("tracr", "callTracer"))
+                        .toString())
+                .contains("'tracr' is not supported");
+        assertThat(chain.ask(
+                                "debug_traceBlockByNumber",
+                                "latest",
+                                Map.of("tracer", "callTracer", "tracerConfig", Map.of("withLogs", true)))
+                        .toString())
+                .contains("'withLogs' is not supported; accepted: onlyTopCall, withLog");
+        assertThat(chain.result("debug_traceBlockByNumber", "latest", Map.of("timeout", "5s"))
+                        .isArray())
+                .isTrue();
+    }
 }
