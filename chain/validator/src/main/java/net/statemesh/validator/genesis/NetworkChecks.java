@@ -4,6 +4,8 @@ package net.statemesh.validator.genesis;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import net.statemesh.evm.type.Address;
+import net.statemesh.evm.type.Bytes;
 import net.statemesh.evm.type.Word;
 import net.statemesh.validator.core.ChainRules;
 
@@ -19,6 +21,10 @@ final class NetworkChecks {
     private static final int MAX_NAME_CHARS = 64;
     private static final int MAX_RATE_BITS = 96;
     private static final int MAX_AMOUNT_BITS = 128;
+    private static final int MAX_CODE_BYTES = 24_576;
+
+    /** Precompiles and system contracts have short addresses. */
+    private static final int RESERVED_ADDRESS_BITS = 96;
 
     private final List<String> problems = new ArrayList<>();
 
@@ -41,10 +47,19 @@ final class NetworkChecks {
                 1,
                 Math.max(1, network.staking().maxValidators()));
         network.balances().forEach((address, wei) -> checks.amount("/balances/" + address, wei, MAX_AMOUNT_BITS));
+        network.code().forEach(checks::code);
         if (network.towers() != null) {
             checks.amount("/towers/rewardPerSlot", network.towers().rewardPerSlot(), MAX_RATE_BITS);
         }
         return checks.problems;
+    }
+
+    private void code(Address address, Bytes runtime) {
+        range("the size of /code/" + address, runtime.size(), 1, MAX_CODE_BYTES);
+        if (address.toWord().toBigInteger().bitLength() <= RESERVED_ADDRESS_BITS
+                || address.equals(NetworkDescription.DEPLOYER)) {
+            problems.add("/code/" + address + " is reserved for the chain's own contracts; use another address");
+        }
     }
 
     private void rules(ChainRules rules) {

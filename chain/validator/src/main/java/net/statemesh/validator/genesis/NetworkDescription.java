@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import net.statemesh.contracts.FaucetCalls;
+import net.statemesh.contracts.Multicall;
 import net.statemesh.contracts.StakingCalls;
 import net.statemesh.contracts.StakingCalls.Founder;
 import net.statemesh.contracts.SystemContracts;
@@ -36,6 +37,7 @@ import org.jspecify.annotations.Nullable;
  * @param towers null for networks without Time Towers
  * @param protocolVersion that of the first epoch; the genesis block itself always has the contracts of version 1
  * @param recoveries the only part that may be added to later, because the genesis does not depend on it
+ * @param code the runtime code of further contracts in the genesis
  */
 public record NetworkDescription(
         String name,
@@ -48,9 +50,10 @@ public record NetworkDescription(
         @Nullable Faucet faucet,
         @Nullable Towers towers,
         int protocolVersion,
-        List<Recovery> recoveries) {
+        List<Recovery> recoveries,
+        Map<Address, Bytes> code) {
     /** A deployer that gives contracts the same address on every chain; tools expect it there. */
-    private static final Address DEPLOYER = Address.ofHex("4e59b44847b379578588920ca78fbf26c0b4956c");
+    static final Address DEPLOYER = Address.ofHex("4e59b44847b379578588920ca78fbf26c0b4956c");
 
     private static final Bytes DEPLOYER_CODE =
             Bytes.ofHex("7fffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffe0"
@@ -60,6 +63,7 @@ public record NetworkDescription(
         founders = List.copyOf(founders);
         balances = Map.copyOf(balances);
         recoveries = List.copyOf(recoveries);
+        code = Map.copyOf(code);
     }
 
     /** A network that begins at protocol version 1. */
@@ -73,7 +77,19 @@ public record NetworkDescription(
             Map<Address, Word> balances,
             @Nullable Faucet faucet,
             @Nullable Towers towers) {
-        this(name, chainId, startSeconds, rules, staking, founders, balances, faucet, towers, Protocol.V1, List.of());
+        this(
+                name,
+                chainId,
+                startSeconds,
+                rules,
+                staking,
+                founders,
+                balances,
+                faucet,
+                towers,
+                Protocol.V1,
+                List.of(),
+                Map.of());
     }
 
     /** One without Time Towers. */
@@ -119,13 +135,42 @@ public record NetworkDescription(
                 faucet,
                 otherTowers,
                 protocolVersion,
-                recoveries);
+                recoveries,
+                code);
     }
 
     /** Another network, which begins at this protocol version. */
     public NetworkDescription startingAt(int version) {
         return new NetworkDescription(
-                name, chainId, startSeconds, rules, staking, founders, balances, faucet, towers, version, recoveries);
+                name,
+                chainId,
+                startSeconds,
+                rules,
+                staking,
+                founders,
+                balances,
+                faucet,
+                towers,
+                version,
+                recoveries,
+                code);
+    }
+
+    /** Another network, whose only further contract is {@link Multicall}. */
+    public NetworkDescription withMulticall() {
+        return new NetworkDescription(
+                name,
+                chainId,
+                startSeconds,
+                rules,
+                staking,
+                founders,
+                balances,
+                faucet,
+                towers,
+                protocolVersion,
+                recoveries,
+                Map.of(Multicall.ADDRESS, Multicall.runtimeCode()));
     }
 
     /** The same network with one more recovery. */
@@ -141,7 +186,8 @@ public record NetworkDescription(
                 faucet,
                 towers,
                 protocolVersion,
-                Stream.concat(recoveries.stream(), Stream.of(recovery)).toList());
+                Stream.concat(recoveries.stream(), Stream.of(recovery)).toList(),
+                code);
     }
 
     /**
@@ -155,6 +201,8 @@ public record NetworkDescription(
     public Network network() {
         Map<Address, Genesis.Allocation> accounts = new HashMap<>();
         balances.forEach((address, wei) -> accounts.put(address, Genesis.Allocation.balance(wei)));
+        code.forEach((address, runtime) ->
+                accounts.put(address, Genesis.Allocation.contract(balances.getOrDefault(address, Word.ZERO), runtime)));
         accounts.put(DEPLOYER, Genesis.Allocation.contract(Word.ZERO, DEPLOYER_CODE));
         accounts.put(
                 SystemContracts.STAKING.address(),

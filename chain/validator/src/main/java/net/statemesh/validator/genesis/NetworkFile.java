@@ -31,6 +31,7 @@ import net.statemesh.api.error.StateMeshException;
 import net.statemesh.contracts.SystemContract;
 import net.statemesh.contracts.SystemContracts;
 import net.statemesh.evm.type.Address;
+import net.statemesh.evm.type.Bytes;
 import net.statemesh.evm.type.Word;
 import net.statemesh.ledger.RefusedGenesisException;
 import net.statemesh.validator.ValidatorErrors;
@@ -47,6 +48,8 @@ public final class NetworkFile {
                     .addDeserializer(Address.class, new AddressText())
                     .addKeySerializer(Address.class, new AddressName())
                     .addKeyDeserializer(Address.class, new AddressKey())
+                    .addSerializer(Bytes.class, ToStringSerializer.instance)
+                    .addDeserializer(Bytes.class, new CodeText())
                     .addSerializer(Word.class, new WeiText())
                     .addDeserializer(Word.class, new Wei()))
             .build();
@@ -110,6 +113,7 @@ public final class NetworkFile {
             fields.putIfAbsent("towers", fields.nullNode()); // version 1 had none
             fields.putIfAbsent("protocolVersion", fields.numberNode(Protocol.V1));
             fields.putIfAbsent("recoveries", fields.arrayNode());
+            fields.putIfAbsent("code", fields.objectNode());
             int version = fields.path("protocolVersion").asInt();
             if (version < Protocol.V1 || version > Protocol.LATEST) {
                 throw wrong(
@@ -180,6 +184,9 @@ public final class NetworkFile {
             // Releases that know only protocol version 1 reject these fields.
             if (network.protocolVersion() == Protocol.V1) {
                 fields.remove("protocolVersion");
+            }
+            if (network.code().isEmpty()) {
+                fields.remove("code");
             }
             if (network.recoveries().isEmpty()) {
                 fields.remove("recoveries");
@@ -254,6 +261,21 @@ public final class NetworkFile {
                 return (Word) context.handleWeirdStringValue(
                         Word.class, text, "an amount is a whole number of wei, from 0 to 2^256 - 1");
             }
+        }
+    }
+
+    private static final class CodeText extends StdDeserializer<Bytes> {
+        CodeText() {
+            super(Bytes.class);
+        }
+
+        @Override
+        public Bytes deserialize(JsonParser in, DeserializationContext context) throws IOException {
+            String text = in.getText();
+            return text.length() % 2 == 0 && text.matches("0x\\p{XDigit}+")
+                    ? Bytes.ofHex(text)
+                    : (Bytes) context.handleWeirdStringValue(
+                            Bytes.class, text, "code is 0x followed by pairs of hexadecimal digits");
         }
     }
 }

@@ -2,6 +2,7 @@
 package net.statemesh.validator.genesis;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -9,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import net.statemesh.api.error.StateMeshException;
 import net.statemesh.evm.crypto.SigningKey;
 import net.statemesh.evm.type.Address;
 import net.statemesh.evm.type.Word;
@@ -64,6 +66,22 @@ class NetworkDescriptionTest {
         assertThat(firstBlock(Files.readString(
                         Path.of(NetworkDescriptionTest.class.getResource(file).toURI()))))
                 .hasToString(hash);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "0xca11bde05977b3631167028862be2a173976ca11, 0x600, pairs of hexadecimal digits",
+        "0x000000000000000000000000005374616b696e67, 0x6000, is reserved"
+    })
+    void unusableCodeIsRefused(String address, String code, String problem) throws Exception {
+        ObjectNode fields = (ObjectNode)
+                JSON.readTree(NetworkFile.toJson(DevNetwork.of("test", 1, List.of(SOMEBODY), List.of(SOMEBODY))));
+        fields.putObject("code").put(address, code);
+        Path file = Files.writeString(folder.resolve("network.json"), fields.toString());
+
+        assertThatExceptionOfType(StateMeshException.class)
+                .isThrownBy(() -> NetworkFile.readChecked(file))
+                .satisfies(refusal -> assertThat(refusal.evidence().getFirst()).contains("/code/" + address, problem));
     }
 
     private Word firstBlock(String description) throws Exception {

@@ -13,6 +13,7 @@ import net.statemesh.validator.NetworkFiles;
 import net.statemesh.validator.ValidatorErrors;
 import net.statemesh.validator.genesis.NetworkDescription;
 import net.statemesh.validator.genesis.NetworkFile;
+import net.statemesh.validator.genesis.ProductionNetwork;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -50,6 +51,7 @@ public final class ChainGenesisCommand implements Callable<Integer> {
         }
         NetworkDescription network =
                 given == null ? NetworkFile.readChecked(file) : NetworkFile.checked(file, given.network());
+        session.console().progress("Computing the genesis. The search for the Time Towers' prime can take a minute.");
         Word genesis = NetworkFiles.genesisHash(file, network);
         if (given != null) {
             NetworkFiles.write(file, network);
@@ -59,12 +61,14 @@ public final class ChainGenesisCommand implements Callable<Integer> {
         Network      %s · chain id %d · protocol version %d
         Genesis      %s
         Start        %s
+        Issuance     up to %.1f%% of the initial supply per year
         Validators   %d · %s""".formatted(
                         network.name(),
                         network.chainId(),
                         network.protocolVersion(),
                         genesis,
                         Instant.ofEpochSecond(network.startSeconds()),
+                        ProductionNetwork.yearlyIssuancePercent(network),
                         network.founders().size(),
                         failures == 0
                                 ? "a single failure can halt the chain"

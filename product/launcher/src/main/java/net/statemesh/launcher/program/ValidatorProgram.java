@@ -195,6 +195,7 @@ public final class ValidatorProgram implements Program {
                                             .map(node -> TowerProgram.operator(site, node)
                                                     .address())
                                             .toList())
+                            .withMulticall()
                             .startingAt(Protocol.LATEST)));
         }
 

@@ -32,6 +32,7 @@ final class DevNode implements AutoCloseable {
                                 Stream.of(Account.values())
                                         .map(Account::address)
                                         .toList())
+                        .withMulticall()
                         .startingAt(Protocol.LATEST)));
         process = ValidatorProcess.start(new ValidatorConfig(
                 folder.resolve("node"),

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Duration;
 import net.statemesh.ledger.block.SystemCall;
+import net.statemesh.validator.genesis.DevNetwork;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -60,5 +61,13 @@ class JavaScriptLibrariesTest {
                 .allSatisfy(sender -> assertThat(sender.asText()).isEqualToIgnoringCase(caller));
         assertThat(workbench.cast(chains.ours, "tx", seen.get("hash").asText(), "from"))
                 .isEqualToIgnoringCase(caller);
+    }
+
+    @Test
+    void viemBatchesReadsThroughMulticall(Chains chains, Workbench workbench) throws Exception {
+        JsonNode seen = workbench.script("multicall", chains.ours, Account.GUEST);
+
+        assertThat(seen.get("chainId").asLong()).isEqualTo(DevNetwork.CHAIN_ID);
+        assertThat(seen.get("unknown").asText()).isEqualTo("failure");
     }
 }

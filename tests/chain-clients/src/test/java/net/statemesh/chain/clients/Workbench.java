@@ -26,6 +26,7 @@ final class Workbench {
             "viem.mjs",
             "osaka.mjs",
             "system.mjs",
+            "multicall.mjs",
             "ethers.mjs",
             "crowd.mjs");
 
