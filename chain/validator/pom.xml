@@ -12,10 +12,6 @@
   <name>validator</name>
   <description>the chain's node: consensus, gossip, mempool, JSON-RPC</description>
 
-  <properties>
-    <test.jvm/>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>net.statemesh</groupId>

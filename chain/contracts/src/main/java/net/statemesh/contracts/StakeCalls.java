@@ -43,4 +43,9 @@ public final class StakeCalls {
     public static Bytes reactivate(long validator) {
         return ABI.call("reactivate", validator);
     }
+
+    /** The proof is that of {@link #possessionProof}. */
+    public static Bytes changeSigner(long validator, Address signer, Bytes possessionProof) {
+        return ABI.call("changeSigner", validator, signer, possessionProof);
+    }
 }

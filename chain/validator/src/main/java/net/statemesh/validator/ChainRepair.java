@@ -37,7 +37,7 @@ public final class ChainRepair {
                     && epoch.validators()
                             .getFirst()
                             .signer()
-                            .equals(KeyFile.readOrMake(key).address());
+                            .equals(KeyFile.read(key).address());
         } catch (IOException e) {
             throw unchangeable(config, e);
         }

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param folder for its keys and its store
  * @param network description of the network, the same file for all nodes
- * @param validatorKey file with the key that signs a validator's events, made when it is missing; absent for a node that is no validator
+ * @param validatorKey file with the key that signs a validator's events, created on first use; absent for a node that is no validator
  * @param gossipListen {@code address:port} for other nodes; absent: all addresses, port 5050
  * @param advertisedHost by which other nodes reach it; absent for a node that only dials
  * @param peers {@code ID@HOST:PORT} of nodes to begin with; the others are learned from them
@@ -35,6 +35,7 @@ import org.jspecify.annotations.Nullable;
  * @param epochsKept so many epochs back others can follow from this node; absent: all
  * @param snapshotEpochs after how many epochs a copy of the store is made, for new nodes to begin with; absent: never
  * @param blocksKept how many recent blocks are kept, with their transactions and receipts; absent: all
+ * @param nextValidatorKey file with the key that takes over when the validator changes its signer
  */
 @JsonInclude(JsonInclude.Include.NON_DEFAULT)
 public record ValidatorConfig(
@@ -50,7 +51,8 @@ public record ValidatorConfig(
         long statesKept,
         int epochsKept,
         int snapshotEpochs,
-        long blocksKept) {
+        long blocksKept,
+        @Nullable Path nextValidatorKey) {
     /** Tracing runs blocks again, as often as somebody asks. */
     public static final String DEFAULT_METHODS = "eth,net,web3,rpc,txpool,statemesh";
 
@@ -62,6 +64,9 @@ public record ValidatorConfig(
     public ValidatorConfig {
         if (folder == null || network == null) {
             throw wrong((folder == null ? "folder" : "network") + " is missing; it must be a path");
+        }
+        if (nextValidatorKey != null && (validatorKey == null || validatorKey.equals(nextValidatorKey))) {
+            throw wrong("nextValidatorKey is '" + nextValidatorKey + "'; it requires another file in validatorKey");
         }
         peers = peers == null ? List.of() : List.copyOf(peers);
         for (String peer : peers) {
@@ -77,6 +82,38 @@ public record ValidatorConfig(
         address("gossipListen", gossipListen, "127.0.0.1:0");
         rpc(rpcListen);
         address("statusListen", statusListen, "127.0.0.1:0");
+    }
+
+    /** A node with at most one key. */
+    public ValidatorConfig(
+            Path folder,
+            Path network,
+            @Nullable Path validatorKey,
+            @Nullable String gossipListen,
+            @Nullable String advertisedHost,
+            List<String> peers,
+            @Nullable String rpcListen,
+            @Nullable String rpcMethods,
+            @Nullable String statusListen,
+            long statesKept,
+            int epochsKept,
+            int snapshotEpochs,
+            long blocksKept) {
+        this(
+                folder,
+                network,
+                validatorKey,
+                gossipListen,
+                advertisedHost,
+                peers,
+                rpcListen,
+                rpcMethods,
+                statusListen,
+                statesKept,
+                epochsKept,
+                snapshotEpochs,
+                blocksKept,
+                null);
     }
 
     /** A node that keeps all blocks. */
@@ -111,10 +148,17 @@ public record ValidatorConfig(
 
     /** The slashing-protection record is beside the key. For a key in a read-only directory, such as a mounted secret, it is in the node's folder. */
     Path recordBeside() {
-        return validatorKey != null
-                        && Files.isWritable(validatorKey.toAbsolutePath().resolveSibling("."))
-                ? validatorKey
-                : folder.resolve("validator.key");
+        return recordBeside(validatorKey, "validator.key");
+    }
+
+    Path nextRecordBeside() {
+        return recordBeside(nextValidatorKey, "next-validator.key");
+    }
+
+    private Path recordBeside(@Nullable Path key, String nameInFolder) {
+        return key != null && Files.isWritable(key.toAbsolutePath().resolveSibling("."))
+                ? key
+                : folder.resolve(nameInFolder);
     }
 
     InetSocketAddress gossip() {

@@ -47,7 +47,7 @@ public final class ValidatorProcess implements AutoCloseable {
             node = parts.keep(ValidatorNode.start(new NodeSettings(
                     config.folder(),
                     network,
-                    config.validatorKey() == null ? null : KeyFile.readOrMake(config.validatorKey()),
+                    ValidatorKeys.current(config, System.getenv(KeyFile.PASSWORD_FILE_VARIABLE) != null),
                     config.gossip(),
                     config.advertisedHost(),
                     config.peers().stream().map(PeerAddress::of).toList(),
@@ -56,7 +56,8 @@ public final class ValidatorProcess implements AutoCloseable {
                     config.epochsKept() == 0 ? Integer.MAX_VALUE : config.epochsKept(),
                     config.snapshotEpochs(),
                     config.blocksKept() == 0 ? Long.MAX_VALUE : config.blocksKept(),
-                    config.recordBeside())));
+                    config.recordBeside(),
+                    ValidatorKeys.next(config))));
             NodeBackend backend = new NodeBackend(node);
             String methods = config.rpcMethods();
             Dispatcher dispatcher = new Dispatcher(

@@ -3,6 +3,7 @@ package net.statemesh.validator.core;
 
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -11,7 +12,6 @@ import net.statemesh.evm.crypto.SigningKey;
 import net.statemesh.evm.type.Word;
 import net.statemesh.ledger.store.KeyValueStore.Durability;
 import net.statemesh.validator.event.Signer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Collects the signatures of {@link Certificate}s: always for the last block of an epoch, and for other blocks on request. It runs beside the
@@ -47,12 +47,12 @@ final class Certification {
     }
 
     private final ChainCore.Surroundings around;
-    private final @Nullable Signer signer;
+    private final List<Signer> signers;
     private final Map<Long, Collecting> open = new LinkedHashMap<>();
 
-    Certification(ChainCore.Surroundings around, @Nullable Signer signer) {
+    Certification(ChainCore.Surroundings around, List<Signer> signers) {
         this.around = around;
-        this.signer = signer;
+        this.signers = signers;
     }
 
     /** Starts to collect if necessary, and returns the signatures that this node has. */
@@ -111,7 +111,7 @@ final class Certification {
                 open.values().stream().limit(MAX_COLLECTIONS_PER_ROUND).toList()) {
             long block = collecting.statement.block().number();
             open.remove(block);
-            sign(collecting);
+            signers.forEach(signer -> sign(collecting, signer));
             if (!finish(collecting) && collecting.rounds++ < MAX_ROUNDS) {
                 open.put(block, collecting);
                 peers.forEach((peer, standing) -> {
@@ -124,10 +124,9 @@ final class Certification {
         }
     }
 
-    private void sign(Collecting collecting) {
-        ElectedValidator self =
-                signer == null ? null : collecting.statement.epoch().signedBy(signer.address());
-        if (signer != null && self != null && !collecting.signatures.containsKey(self.id())) {
+    private void sign(Collecting collecting, Signer signer) {
+        ElectedValidator self = collecting.statement.epoch().signedBy(signer.address());
+        if (self != null && !collecting.signatures.containsKey(self.id())) {
             collecting.signatures.put(self.id(), signer.sign(collecting.digest));
         }
     }

@@ -54,7 +54,7 @@ public final class ChainCore {
     private final ChainRules rules;
     private final Ledger ledger;
     private final Consensus consensus;
-    private final @Nullable Emission emission;
+    private final List<Emission> emissions;
     private final Exchange exchange = new Exchange();
     private final CatchingUp catchingUp = new CatchingUp();
     private final Belief belief;
@@ -67,6 +67,7 @@ public final class ChainCore {
     private final Map<Long, Message.Standing> peers = new HashMap<>();
 
     private final Set<EventId> fresh = new HashSet<>();
+    private @Nullable Emission emission;
     private long toldMillis;
     private @Nullable String disagreement;
     private long refusedEvents;
@@ -115,9 +116,20 @@ public final class ChainCore {
         clock = new ChainClock(nowMillis);
         diagnosis = new Diagnosis(store, network, consensus, clock);
         pruning = new EpochPruning(store);
-        Signer signer = participation.signer();
-        certification = new Certification(around, signer);
-        emission = signer == null ? null : new Emission(signer, participation, around, consensus, rules, clock);
+        certification = new Certification(
+                around,
+                participation.keys().stream().map(Participation.Key::signer).toList());
+        emissions = participation.keys().stream()
+                .map(key -> new Emission(key, participation, around, consensus, rules, clock))
+                .toList();
+        emission = electedEmission();
+    }
+
+    private @Nullable Emission electedEmission() {
+        return emissions.stream()
+                .filter(each -> each.self() != null)
+                .findFirst()
+                .orElse(emission);
     }
 
     private void taken(SignedEvent event, long nowMillis) {
@@ -167,6 +179,10 @@ public final class ChainCore {
             }
             case Message.SignaturesWanted wanted -> certification.answer(peer, wanted);
             case Message.Signatures signatures -> certification.receive(peer, signatures);
+            case Message.AttestationWanted wanted ->
+                emissions.forEach(each -> each.attestations().answer(peer, wanted, clock.uptimeMillis()));
+            case Message.Attestation attestation ->
+                emissions.forEach(each -> each.attestations().receive(peer, attestation));
             case Message.StreamRequest request -> outbox.send(peer, archive.part(request, consensus));
             case Message.StreamPart part -> {
                 accept(peer, part.events(), nowMillis);
@@ -241,6 +257,7 @@ public final class ChainCore {
     }
 
     private void nextEpoch() {
+        emission = electedEmission();
         exchange.clear();
         fresh.clear();
         pool.releaseAll();

@@ -47,6 +47,7 @@ final class Emission {
     private final ChainClock clock;
     private final SlashingProtection protection;
     private final InitialSync sync;
+    private final Attestations attestations;
 
     private final Set<EventId> own = new HashSet<>();
     private int ownEpoch;
@@ -56,24 +57,29 @@ final class Emission {
     private @Nullable String restraint;
 
     Emission(
-            Signer signer,
+            Participation.Key key,
             Participation participation,
             ChainCore.Surroundings around,
             Consensus consensus,
             ChainRules rules,
             ChainClock clock) {
-        this.signer = signer;
+        signer = key.signer();
         this.consensus = consensus;
         this.rules = rules;
         this.clock = clock;
         pool = around.pool();
         pace = participation.pace();
-        protection = new SlashingProtection(participation.log(), signer.address(), consensus, around.codec());
-        sync = new InitialSync(consensus, participation, signer.address(), around.outbox());
+        protection = new SlashingProtection(key.log(), signer.address(), consensus, around.codec());
+        attestations = new Attestations(consensus, signer, around, clock.machineMillis());
+        sync = new InitialSync(consensus, participation, signer.address(), around.outbox(), attestations);
     }
 
     SlashingProtection protection() {
         return protection;
+    }
+
+    Attestations attestations() {
+        return attestations;
     }
 
     InitialSync sync() {
@@ -116,7 +122,7 @@ final class Emission {
         if (self == null || restraint != null || consensus.halt() != null || consensus.isOutdated()) {
             return Optional.empty();
         }
-        if (!protection.missing().isEmpty() || !sync.advance(peers, clock.uptimeMillis())) {
+        if (!protection.missing().isEmpty() || !sync.advance(self, peers, clock.uptimeMillis())) {
             return Optional.empty();
         }
         if (ownEpoch != consensus.epoch().number()) {

@@ -10,8 +10,8 @@ import net.statemesh.evm.type.Address;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps a validator from signing after a start until enough peers have sent it all their events. This protects a machine that was restored
- * together with its slashing-protection record, or that has lost the record.
+ * Keeps a validator from signing after a start until enough peers have sent it all their events, and a quorum of the stake has attested that
+ * it lacks none of its own. This protects a machine that was restored together with its slashing-protection record, or that has lost the record.
  */
 final class InitialSync {
     /** After this time one peer is enough, because a validator behind a sentry node never has more. */
@@ -23,6 +23,7 @@ final class InitialSync {
     private final Participation participation;
     private final Address signer;
     private final Outbox outbox;
+    private final Attestations attestations;
 
     /** The epoch in which each peer has had no further events to send. */
     private final Map<Long, Integer> syncedEpochs = new HashMap<>();
@@ -30,11 +31,17 @@ final class InitialSync {
     private long nextAskMillis;
     private boolean isDone;
 
-    InitialSync(Consensus consensus, Participation participation, Address signer, Outbox outbox) {
+    InitialSync(
+            Consensus consensus,
+            Participation participation,
+            Address signer,
+            Outbox outbox,
+            Attestations attestations) {
         this.consensus = consensus;
         this.participation = participation;
         this.signer = signer;
         this.outbox = outbox;
+        this.attestations = attestations;
     }
 
     /** Notes a part whose events have been processed. */
@@ -45,7 +52,7 @@ final class InitialSync {
     }
 
     /** Asks the peers that have not answered yet, and returns whether the validator may sign. */
-    boolean advance(Map<Long, Message.Standing> peers, long uptimeMillis) {
+    boolean advance(ElectedValidator self, Map<Long, Message.Standing> peers, long uptimeMillis) {
         EpochRecord epoch = consensus.epoch();
         if (isDone
                 || (epoch.validators().size() > 1
@@ -53,10 +60,18 @@ final class InitialSync {
             return isDone;
         }
         syncedEpochs.keySet().retainAll(peers.keySet());
-        isDone = Collections.frequency(syncedEpochs.values(), epoch.number()) >= peersNeeded(uptimeMillis);
+        // Nodes of version 1 do not know attestations.
+        boolean lacksStake = epoch.protocolVersion() >= Protocol.V2
+                && uptimeMillis < PATIENCE_MILLIS
+                && !attestations.haveQuorum(self);
+        isDone = !lacksStake
+                && Collections.frequency(syncedEpochs.values(), epoch.number()) >= peersNeeded(uptimeMillis);
         if (!isDone && uptimeMillis >= nextAskMillis) {
             nextAskMillis = uptimeMillis + ASK_AGAIN_MILLIS;
             peers.forEach((peer, standing) -> {
+                if (lacksStake && standing.epoch() == epoch.number()) {
+                    attestations.ask(peer, self);
+                }
                 if (standing.epoch() == epoch.number()
                         && !CatchingUp.isAhead(standing, epoch, consensus.highestLamport())
                         && syncedEpochs.computeIfAbsent(peer, _ -> 0) != epoch.number()) {

@@ -45,4 +45,14 @@ public sealed interface Message {
 
     /** The signatures of a block that the sender has, by validator id. */
     record Signatures(long block, Map<Long, SigningKey.Signature> signatures) implements Message {}
+
+    /**
+     * Asks a peer how many events of a validator it has. Only peers in the same epoch of version 2 or later are asked.
+     *
+     * @param nonce differs at each start of the sender, so that an earlier attestation cannot be replayed
+     */
+    record AttestationWanted(long validator, long nonce) implements Message {}
+
+    /** That number, with the signature of the sender by its validator id. */
+    record Attestation(int events, Map<Long, SigningKey.Signature> signatures) implements Message {}
 }

@@ -37,6 +37,8 @@ final class MessageCodec {
     private static final byte TRANSACTIONS = 7;
     private static final byte SIGNATURES_WANTED = 8;
     private static final byte SIGNATURES = 9;
+    private static final byte ATTESTATION_WANTED = 10;
+    private static final byte ATTESTATION = 11;
 
     private final RecentEvents events;
     private final TransactionReading transactions;
@@ -84,6 +86,18 @@ final class MessageCodec {
                 byte[] encoded = SignatureCodec.encode(all.signatures());
                 yield start(SIGNATURES, Long.BYTES + encoded.length)
                         .putLong(all.block())
+                        .put(encoded)
+                        .array();
+            }
+            case Message.AttestationWanted wanted ->
+                start(ATTESTATION_WANTED, 2 * Long.BYTES)
+                        .putLong(wanted.validator())
+                        .putLong(wanted.nonce())
+                        .array();
+            case Message.Attestation attestation -> {
+                byte[] encoded = SignatureCodec.encode(attestation.signatures());
+                yield start(ATTESTATION, Integer.BYTES + encoded.length)
+                        .putInt(attestation.events())
                         .put(encoded)
                         .array();
             }
@@ -162,6 +176,8 @@ final class MessageCodec {
                 }
                 case SIGNATURES_WANTED -> new Message.SignaturesWanted(in.getLong(), in.get());
                 case SIGNATURES -> new Message.Signatures(in.getLong(), SignatureCodec.decode(in));
+                case ATTESTATION_WANTED -> new Message.AttestationWanted(in.getLong(), in.getLong());
+                case ATTESTATION -> new Message.Attestation(in.getInt(), SignatureCodec.decode(in));
                 default -> throw new MalformedEventException("no message has type " + type);
             };
         } catch (BufferUnderflowException e) {

@@ -117,6 +117,8 @@ public final class NodeBackend implements Backend {
         out.put("waitingTransactions", node.pool().size());
         var key = node.settings().signingKey();
         out.put("validator", key == null ? null : key.address().toString());
+        var next = node.settings().nextKey();
+        out.put("nextValidator", next == null ? null : next.key().address().toString());
         out.put("validators", validators(status.epoch().validators()));
         return out;
     }

@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param snapshotEpochs after how many epochs a copy of the store is made; 0 for never
  * @param blocksKept how many recent blocks are kept, with their transactions and receipts
  * @param recordBeside the path beside which a validator keeps its slashing-protection record
+ * @param nextKey the key that takes over once it is elected; null unless the validator changes its signer
  */
 public record NodeSettings(
         Path folder,
@@ -35,7 +36,11 @@ public record NodeSettings(
         int epochsKept,
         int snapshotEpochs,
         long blocksKept,
-        Path recordBeside) {
+        Path recordBeside,
+        @Nullable NextKey nextKey) {
+    /** A second key, which has a slashing-protection record of its own. */
+    public record NextKey(SigningKey key, Path recordBeside) {}
+
     public NodeSettings {
         peers = List.copyOf(peers);
     }
@@ -64,6 +69,7 @@ public record NodeSettings(
                 epochsKept,
                 snapshotEpochs,
                 Long.MAX_VALUE,
-                folder.resolve("validator.key"));
+                folder.resolve("validator.key"),
+                null);
     }
 }

@@ -2,6 +2,8 @@
 package net.statemesh.validator.node;
 
 import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -32,7 +34,6 @@ import net.statemesh.validator.core.Network;
 import net.statemesh.validator.core.Outbox;
 import net.statemesh.validator.core.Participation;
 import net.statemesh.validator.core.Protocol;
-import net.statemesh.validator.core.SigningLog;
 import net.statemesh.validator.event.EventCodec;
 import net.statemesh.validator.event.Signer;
 import net.statemesh.validator.event.TransactionReading;
@@ -76,16 +77,19 @@ public final class ValidatorNode implements AutoCloseable {
         NodeKey key = NodeKey.in(settings.folder());
         TransactionReading reading = this::read;
         EventCodec codec = new EventCodec(reading, recovery);
-        SigningKey signingKey = settings.signingKey();
 
         Translator translator = parts.keep(new Translator());
         translator.train();
         Engine engine = engine(settings.network(), translator.codes(CODE_CACHE_BYTES));
         Ledger.open(store, engine, settings.network().genesis());
         Word genesis = Ledger.hash(store, 0);
-        SigningLog log = signingKey == null
-                ? SigningLog.NONE
-                : parts.keep(SigningLogFile.open(SigningLogFile.beside(settings.recordBeside(), genesis)));
+        List<Participation.Key> keys = new ArrayList<>();
+        if (settings.signingKey() != null) {
+            keys.add(withRecord(settings.signingKey(), settings.recordBeside(), genesis));
+        }
+        if (settings.nextKey() != null) {
+            keys.add(withRecord(settings.nextKey().key(), settings.nextKey().recordBeside(), genesis));
+        }
         boolean hasPeers = settings.peers().stream().anyMatch(peer -> !peer.id().equals(key.id()));
         ChainCore state = new ChainCore(
                 new ChainCore.Surroundings(
@@ -97,12 +101,7 @@ public final class ValidatorNode implements AutoCloseable {
                         new Announcement(),
                         new Housekeeping(settings.statesKept(), settings.epochsKept(), settings.blocksKept())),
                 settings.network(),
-                new Participation(
-                        signingKey == null ? null : Signer.of(signingKey),
-                        log,
-                        settings.pace(),
-                        hasPeers,
-                        Protocol.LATEST),
+                new Participation(keys, settings.pace(), hasPeers, Protocol.LATEST),
                 System.currentTimeMillis());
         status = NodeStatus.of(state);
         Snapshots snapshots = new Snapshots(
@@ -132,6 +131,11 @@ public final class ValidatorNode implements AutoCloseable {
                 "event=chain-node-started head={} epoch={}",
                 state.ledger().head().number(),
                 state.epoch().number());
+    }
+
+    private Participation.Key withRecord(SigningKey key, Path recordBeside, Word genesis) throws IOException {
+        return new Participation.Key(
+                Signer.of(key), parts.keep(SigningLogFile.open(SigningLogFile.beside(recordBeside, genesis))));
     }
 
     /** Opens the chain in the folder, or begins it there, and takes part from now on. */

@@ -31,6 +31,23 @@ class SlashingProtectionTest {
     }
 
     @Test
+    void outdatedPeerWithoutStakeDoesNotEndTheInitialSync() {
+        cluster.run(3_500);
+        assertThat(node.signed).isNotEmpty();
+        cluster.nodes.getFirst().isIsolated = true;
+        node.store = new InMemoryStore();
+        node.signed.clear();
+        node.start();
+        cluster.follower();
+
+        cluster.run(InitialSync.PATIENCE_MILLIS / 2);
+
+        assertThat(node.signed).isEmpty();
+        cluster.nodes.getFirst().isIsolated = false;
+        cluster.assertContinue(cluster.nodes);
+    }
+
+    @Test
     void eventsThatNoPeerReceivedComeBackFromTheRecord() {
         cluster.assertContinue(cluster.nodes);
         node.isIsolated = true;

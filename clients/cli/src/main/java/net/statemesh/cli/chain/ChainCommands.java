@@ -29,6 +29,7 @@ public final class ChainCommands {
                         StakeCommands.Withdraw::new),
                 leaf("claim", "Pay out your staking rewards.", StakeCommands.Claim::new),
                 leaf("reactivate", "Make a deactivated validator electable again.", StakeCommands.Reactivate::new),
+                leaf("change-signer", "Replace the signer key of a validator.", ChangeSigner::new),
                 regions(),
                 zones(),
                 tower());

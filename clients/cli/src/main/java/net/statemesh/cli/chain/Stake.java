@@ -67,11 +67,8 @@ final class Stake extends ContractCommand {
                     "Staked " + Amounts.text(wei) + " on validator " + id + ". It earns from the next epoch on.");
         }
         if (signer != null && proof != null) {
-            if (!proof.matches("0x\\p{XDigit}{130}")) {
-                throw ChainErrors.badValue(
-                        "--proof", proof, "the 0x and 130 hexadecimal digits that 'chain keys prove' prints");
-            }
-            return create(ShowAccount.parse(signer), Bytes.ofHex(proof), wei, sender());
+
+            return create(ShowAccount.parse(signer), proof(proof), wei, sender());
         }
         Sender owner = sender();
         SigningKey signing = key.password.unlock(session, Objects.requireNonNull(signerKey));
@@ -80,6 +77,14 @@ final class Stake extends ContractCommand {
                 StakeCalls.possessionProof(owner.state().chainId(), owner.address(), signing),
                 wei,
                 owner);
+    }
+
+    static Bytes proof(String text) {
+        if (!text.matches("0x\\p{XDigit}{130}")) {
+            throw ChainErrors.badValue(
+                    "--proof", text, "the 0x and 130 hexadecimal digits that 'chain keys prove' prints");
+        }
+        return Bytes.ofHex(text);
     }
 
     private int create(Address signing, Bytes possession, BigInteger wei, Sender owner) {

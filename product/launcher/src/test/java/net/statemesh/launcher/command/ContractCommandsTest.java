@@ -70,6 +70,7 @@ class ContractCommandsTest {
                         new TowerRules(3_600, 2, 6, 5_000, 5_000, 1, 100, 64, 1, DevNetwork.coins(1), Word.ONE)));
         Path network = Files.writeString(
                 folder.resolve("network.json"), NetworkFile.toJson(quick.startingAt(Protocol.LATEST)));
+        ok("chain keys new @next.key --unencrypted");
         chain = ValidatorProcess.start(new ValidatorConfig(
                 folder.resolve("chain"),
                 network,
@@ -82,7 +83,9 @@ class ContractCommandsTest {
                 null,
                 0,
                 0,
-                0));
+                0,
+                0,
+                folder.resolve("next.key")));
         ok("chain regions create europe");
     }
 
@@ -176,6 +179,23 @@ class ContractCommandsTest {
                 .until(() -> ok("chain withdraw --key @staker").contains("withdrawn"));
         assertThat(ok("chain account " + staker)).contains("99.99");
         assertThat(ok("chain claim 1")).contains("Claimed");
+    }
+
+    @Test
+    void soleValidatorChangesItsSignerOnlyToAKeyThatItsNodeHas() {
+        ok("chain keys new @elsewhere.key --unencrypted");
+        assertThat(run(1, changeSigner("@elsewhere.key"))).contains("nextValidatorKey");
+
+        ok(changeSigner("@next.key"));
+
+        long epoch = state().epoch();
+        Awaitility.await().atMost(Duration.ofMinutes(3)).until(() -> state().epoch() > epoch + 1);
+        assertThat(ok("chain validators -o json")).contains(ok("chain keys show @next.key"));
+    }
+
+    private String changeSigner(String key) {
+        return "chain change-signer 1 --signer " + ok("chain keys show " + key) + " --proof "
+                + ok("chain keys prove " + key + " --owner " + ok("chain keys show @account.key"));
     }
 
     @Test
