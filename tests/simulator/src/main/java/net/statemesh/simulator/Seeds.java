@@ -8,6 +8,7 @@ public final class Seeds {
     /** Progress is told about so often. */
     private static final int PROGRESS_LINES = 10;
 
+    private static final int MAX_SEEDS_PER_LINE = 100;
     private static final int QUICK_DIVISOR = 10;
 
     private Seeds() {}
@@ -27,7 +28,7 @@ public final class Seeds {
      * @return how many failed
      */
     public static int run(Simulation simulation, long firstSeed, int count, Consumer<String> lines) {
-        int every = Math.max(1, count / PROGRESS_LINES);
+        int every = Math.clamp(count / PROGRESS_LINES, 1, MAX_SEEDS_PER_LINE);
         int failed = 0;
         for (int i = 1; i <= count; i++) {
             long seed = firstSeed + i - 1;

@@ -40,6 +40,7 @@ final class Machine {
     private static final Housekeeping TIDY = new Housekeeping(8, 2);
 
     private static final int CODE_BYTES = 1 << 22;
+    private static final ThreadLocal<CodeCache> CODES = ThreadLocal.withInitial(() -> new CodeCache(CODE_BYTES));
     private static final EventCodec CODEC = new EventCodec(Payments::read, ToySigner.recovery());
 
     final int host;
@@ -51,6 +52,9 @@ final class Machine {
     int release = Protocol.LATEST;
 
     long clockErrorMillis;
+
+    /** Whether the slashing-protection record is lost at every start. */
+    boolean losesRecord;
 
     private final SigningLog log;
     private final Network network;
@@ -97,8 +101,11 @@ final class Machine {
     }
 
     void start(long nowMillis) {
+        if (losesRecord) {
+            log.dropOldest(log.events().size());
+        }
         pool = pool();
-        Engine engine = new Engine(DevNetwork.CHAIN_ID, Payments.CHECKS, PRECOMPILES, new CodeCache(CODE_BYTES));
+        Engine engine = new Engine(DevNetwork.CHAIN_ID, Payments.CHECKS, PRECOMPILES, CODES.get());
         BlockListener listener = new BlockListener() {
             @Override
             public void appended(ExecutedBlock block) {

@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -26,7 +27,16 @@ import net.statemesh.validator.genesis.DevNetwork;
 final class Payments {
     static final int CLIENTS = 4;
     static final int EACH = 100;
-    static final SenderChecks CHECKS = new SenderChecks(DevNetwork.CHAIN_ID, false, SignatureRecovery.fastest());
+
+    /** Every node reads the upgrade signal in each epoch, and all worlds have the same few hundred signatures. */
+    private static final Map<List<Word>, Optional<Address>> SENDERS = new ConcurrentHashMap<>();
+
+    private static final SignatureRecovery RECOVERY = SignatureRecovery.fastest();
+    static final SenderChecks CHECKS = new SenderChecks(
+            DevNetwork.CHAIN_ID,
+            false,
+            (hash, parity, r, s) -> SENDERS.computeIfAbsent(
+                    List.of(hash, Word.of(parity), r, s), _ -> RECOVERY.recover(hash, parity, r, s)));
 
     private static final Word MAX_FEE = Word.of(50_000_000_000L);
     private static final long GAS = 21_000;

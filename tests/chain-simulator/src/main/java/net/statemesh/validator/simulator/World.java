@@ -49,6 +49,13 @@ public final class World {
     /** What a chain begins with, by its shape: the same in every world. */
     private static final Map<Shape, Beginning> BEGINNINGS = new ConcurrentHashMap<>();
 
+    /** A deliberate defect, which shows that the checks can fail. */
+    enum Defect {
+        NONE,
+        LOST_RECORDS,
+        OTHER_REWARD
+    }
+
     private record Shape(int validators, int protocolVersion) {}
 
     private record Beginning(Network network, InMemoryStore store) {}
@@ -75,7 +82,7 @@ public final class World {
     private int cuts;
     private boolean isCalm;
 
-    private World(long seed) {
+    private World(long seed, Defect defect) {
         Randomness randomness = new Randomness(seed);
         SplittableRandom shape = randomness.of("shape");
         faults = randomness.of("faults");
@@ -93,14 +100,36 @@ public final class World {
                     host,
                     new ToySigner(address(signer)),
                     signer < twins,
-                    beginning.network,
+                    defect == Defect.OTHER_REWARD && i == validators - 1
+                            ? withoutReward(beginning.network)
+                            : beginning.network,
                     new ForgetfulStore(beginning.store.copy()),
                     (peer, message) -> wires.send(
                             host, (int) peer, () -> machines.get((int) peer).receive(host, message, now())),
                     checker));
+            machines.getLast().losesRecord = defect == Defect.LOST_RECORDS;
         }
         operators = new Operators(
                 randomness.of("operators"), machines, checker, beginning.store, machine -> end(machine, false));
+    }
+
+    private static Network withoutReward(Network network) {
+        ChainRules rules = new ChainRules(
+                RULES.epochMillis(),
+                RULES.epochGas(),
+                RULES.blockGasLimit(),
+                RULES.emptyBlockMillis(),
+                RULES.targetGasPerSecond(),
+                RULES.minBaseFee(),
+                Word.ZERO);
+        return new Network(
+                network.name(),
+                network.genesis(),
+                rules,
+                null,
+                network.protocolVersion(),
+                network.migration(),
+                List.of());
     }
 
     private static Weather turbulent(SplittableRandom random) {
@@ -152,7 +181,11 @@ public final class World {
 
     /** Runs the world of this seed. */
     public static Ending run(long seed) {
-        return new World(seed).run();
+        return run(seed, Defect.NONE);
+    }
+
+    static Ending run(long seed, Defect defect) {
+        return new World(seed, defect).run();
     }
 
     private Ending run() {
