@@ -1,15 +1,12 @@
 # SPDX-License-Identifier: Apache-2.0
 # shellcheck shell=bash disable=SC2154
-# Compares the product's public Java API with that of a release. The caller has run `set_up` and sourced maven.sh.
+# Compares the product's public Java API and its chain with those of a release. The caller has run `set_up` and sourced maven.sh.
 japicmp=com.github.siom79.japicmp:japicmp:0.23.1:jar:jar-with-dependencies
 
 # usage: compatibility [COMMIT]   fails if a program that was compiled against that release would no longer link
 compatibility() {
-  local release=${1:-7f33df8} commit old new tool
-  commit=$(git -C "$root" rev-parse --quiet --verify "$release^{commit}") \
-    || fail "This clone has no commit $release. If it is a shallow clone, run: git fetch --unshallow" 1
-  old=$root/.build/releases/$commit
-  [ -d "$old" ] || build_release "$commit" "$old"
+  local release=${1:-7f33df8} old new tool
+  find_release "$release"
   new=$root/product/launcher/target/packaging/lib
   rm -rf "$new"
   build_without_lint launcher
@@ -20,6 +17,24 @@ compatibility() {
     --only-incompatible --error-on-binary-incompatibility | sed '/^Comparing/d; /^WARNING: You are using the option/d' \
     || fail "The public API is not compatible with $release. Restore the members that are marked above." 1
   say "The public API is binary compatible with $release."
+}
+
+# usage: beside_release CLASS   runs a chain check of tests/bench against the last release with protocol version 1
+beside_release() {
+  local old output=$root/tests/bench/target/packaging
+  find_release 7f33df8
+  build_without_lint bench -Dmaven.test.skip=false -DskipTests
+  "$JAVA_HOME/bin/java" --enable-native-access=ALL-UNNAMED -XX:+UseSerialGC -Dstatemesh.root="$root" -cp "$output/classes:$output/lib/*" \
+    "net.statemesh.bench.chain.$1" "$old"
+}
+
+# usage: find_release COMMIT   sets `old` to the folder with the release's jars, and builds them if they are missing
+find_release() {
+  local commit
+  commit=$(git -C "$root" rev-parse --quiet --verify "$1^{commit}") \
+    || fail "This clone has no commit $1. If it is a shallow clone, run: git fetch --unshallow" 1
+  old=$root/.build/releases/$commit
+  [ -d "$old" ] || build_release "$commit" "$old"
 }
 
 own_jars() { printf '%s\n' "$1"/*-SNAPSHOT.jar | paste -sd ';'; }

@@ -11,7 +11,7 @@ public final class Figures {
 
     private final PrintStream out;
 
-    Figures(PrintStream out) {
+    public Figures(PrintStream out) {
         this.out = out;
     }
 

@@ -21,6 +21,7 @@ import net.statemesh.evm.transaction.InvalidTransactionException;
 import net.statemesh.evm.transaction.SenderChecks;
 import net.statemesh.evm.type.Bytes;
 import net.statemesh.ledger.block.SignedTransaction;
+import net.statemesh.validator.core.Protocol;
 import net.statemesh.validator.genesis.DevNetwork;
 
 /**
@@ -29,13 +30,13 @@ import net.statemesh.validator.genesis.DevNetwork;
  */
 public final class ChainBenchmark implements Benchmark {
     private static final int VALIDATORS = Integer.getInteger("statemesh.bench.chain.validators", 4);
-    private static final int HOLDERS = 400;
-    private static final int RATE = Integer.getInteger("statemesh.bench.chain.rate", 3_200);
-    private static final int SECONDS = Integer.getInteger("statemesh.bench.chain.seconds", 60);
-    private static final int WARM_UP_SECONDS = Integer.getInteger("statemesh.bench.chain.warmup", 150);
+    static final int HOLDERS = 400;
+    static final int RATE = Integer.getInteger("statemesh.bench.chain.rate", 3_200);
+    static final int SECONDS = Integer.getInteger("statemesh.bench.chain.seconds", 60);
+    static final int WARM_UP_SECONDS = Integer.getInteger("statemesh.bench.chain.warmup", 150);
     private static final int SENDS_PER_SECOND = 50;
     private static final int SIGNATURES = 50_000;
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration PATIENCE = Duration.ofMinutes(2);
 
     @Override
     public String name() {
@@ -45,18 +46,8 @@ public final class ChainBenchmark implements Benchmark {
     @Override
     public void run(Figures out) throws Exception {
         TokenLoad load = new TokenLoad(HOLDERS);
-        try (ChainNodes network = new ChainNodes(
-                VALIDATORS,
-                NodeJvm.plain(),
-                0,
-                validators -> DevNetwork.of("bench", System.currentTimeMillis() / 1000, validators, load.accounts()))) {
-            List<RpcClient> nodes = new ArrayList<>();
-            for (ChainNode node : network.validators()) {
-                nodes.add(new RpcClient(node.start()));
-            }
-            List<Bytes> setUp = load.setUp();
-            nodes.getFirst().send(setUp);
-            awaitReceipt(nodes.getFirst(), setUp.getLast());
+        try (ChainNodes network = network(NodeJvm.plain(), Protocol.LATEST, load)) {
+            List<RpcClient> nodes = start(network, load);
             measure(out, "warmup", network, nodes, load, RATE / 2, WARM_UP_SECONDS);
             measure(out, "full", network, nodes, load, RATE, SECONDS);
             measure(out, "half", network, nodes, load, RATE / 2, SECONDS / 2);
@@ -67,6 +58,27 @@ public final class ChainBenchmark implements Benchmark {
                 "chain-signatures-allow",
                 Runtime.getRuntime().availableProcessors() * 1e6 / (VALIDATORS * micros),
                 "payments/s");
+    }
+
+    static ChainNodes network(NodeJvm jvm, int protocolVersion, TokenLoad load) throws IOException {
+        return new ChainNodes(
+                VALIDATORS,
+                jvm,
+                0,
+                validators -> DevNetwork.of("bench", System.currentTimeMillis() / 1000, validators, load.accounts())
+                        .startingAt(protocolVersion));
+    }
+
+    /** Starts the validators and deploys the token. */
+    static List<RpcClient> start(ChainNodes network, TokenLoad load) throws IOException, InterruptedException {
+        List<RpcClient> nodes = new ArrayList<>();
+        for (ChainNode node : network.validators()) {
+            nodes.add(new RpcClient(node.start()));
+        }
+        List<Bytes> setUp = load.setUp();
+        nodes.getFirst().send(setUp);
+        awaitReceipt(nodes.getFirst(), setUp.getLast());
+        return nodes;
     }
 
     /** What finding one sender costs on this machine while all its processors do so. Each validator has to, for each payment. */
@@ -101,7 +113,7 @@ public final class ChainBenchmark implements Benchmark {
         }
     }
 
-    private static void measure(
+    static void measure(
             Figures out, String phase, ChainNodes network, List<RpcClient> nodes, TokenLoad load, int rate, int seconds)
             throws Exception {
         List<List<Send>> sends = signed(nodes.size(), load, rate, seconds);

@@ -141,7 +141,7 @@ public final class ChainKills implements Benchmark {
     }
 
     /** A node has all blocks and receipts that anybody was shown. */
-    private static void verify(ChainNode node, ChainWitness witness) throws IOException, InterruptedException {
+    static void verify(ChainNode node, ChainWitness witness) throws IOException, InterruptedException {
         long newest = witness.newest();
         if (!witness.awaitHead(node, newest, PATIENCE)) {
             witness.violated(node.name + " has not come to block " + newest);
@@ -176,12 +176,12 @@ public final class ChainKills implements Benchmark {
     }
 
     /** What is done with a node. */
-    private interface Work {
+    interface Work {
         void with(ChainNode node) throws Exception;
     }
 
     /** Does it with all of them at once. */
-    private static void all(ExecutorService threads, List<ChainNode> nodes, Work work) throws Exception {
+    static void all(ExecutorService threads, List<ChainNode> nodes, Work work) throws Exception {
         List<Callable<Void>> works = new ArrayList<>();
         for (ChainNode node : nodes) {
             works.add(() -> {

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 final class ChainNode implements AutoCloseable {
     final String name;
     private final Path config;
-    private final NodeJvm jvm;
+    private NodeJvm jvm;
     private @Nullable Process process;
     private volatile @Nullable RpcClient rpc;
 
@@ -24,6 +24,11 @@ final class ChainNode implements AutoCloseable {
         this.name = name;
         this.config = config;
         this.jvm = jvm;
+    }
+
+    /** Selects the release for the next start. */
+    void install(NodeJvm release) {
+        jvm = release;
     }
 
     Path folder() {

@@ -4,6 +4,7 @@ package net.statemesh.bench.chain;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -30,6 +31,16 @@ record NodeJvm(String cache, String classPath) {
     /** One without a cache. */
     static NodeJvm plain() {
         return new NodeJvm("-Xshare:auto", System.getProperty("java.class.path"));
+    }
+
+    /** One that runs the jars of another release in this folder. */
+    static NodeJvm ofRelease(Path jars) {
+        URI benchmarks = URI.create(NodeMain.class
+                .getProtectionDomain()
+                .getCodeSource()
+                .getLocation()
+                .toString());
+        return new NodeJvm("-Xshare:auto", Path.of(benchmarks) + File.pathSeparator + jars.resolve("*"));
     }
 
     /** One that writes the cache when it ends; {@code main} begins its processes. The JVM keeps classes of jars only. */

@@ -106,7 +106,7 @@ public final class TowerKills implements Benchmark {
         }
     }
 
-    private static Process start(NodeJvm jvm, Path config) throws IOException {
+    static Process start(NodeJvm jvm, Path config) throws IOException {
         return new ProcessBuilder(jvm.command(TowerMain.class, config.toString()))
                 .redirectErrorStream(true)
                 .redirectOutput(config.resolveSibling("log").toFile())
