@@ -12,6 +12,10 @@
   <name>chain-simulator</name>
   <description>nodes of the chain in virtual time, with a faulty network and faulty disks</description>
 
+  <properties>
+    <test.jvm/>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>net.statemesh</groupId>
