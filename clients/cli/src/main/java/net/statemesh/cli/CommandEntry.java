@@ -2,6 +2,7 @@
 package net.statemesh.cli;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
 
@@ -27,10 +28,20 @@ public sealed interface CommandEntry {
         }
     }
 
-    /** A noun with its verbs, or with nouns below it. */
-    record Group(String name, String summary, List<CommandEntry> verbs) implements CommandEntry {
+    /**
+     * A noun with its verbs, or with nouns below it.
+     *
+     * @param alone the command that the noun runs without a verb
+     */
+    record Group(
+            String name, String summary, List<CommandEntry> verbs, Optional<Function<Session, Callable<Integer>>> alone)
+            implements CommandEntry {
         public Group {
             verbs = List.copyOf(verbs);
+        }
+
+        public Group(String name, String summary, List<CommandEntry> verbs) {
+            this(name, summary, verbs, Optional.empty());
         }
     }
 

@@ -100,6 +100,7 @@ public final class Commands {
         line.setExecutionExceptionHandler(failures);
         line.setExecutionStrategy(parsed -> {
             refuseUnknownWords(parsed);
+            refuseOptionsBeforeVerb(parsed);
             return session.options().showConfig()
                     ? ShowConfig.print(session, parsed)
                     : new CommandLine.RunLast().execute(parsed);
@@ -123,6 +124,21 @@ public final class Commands {
         }
     }
 
+    /** A verb does not see the options of its noun, so {@code bill -p shop limit 5} would change another project. */
+    private static void refuseOptionsBeforeVerb(ParseResult parsed) {
+        ParseResult noun = parsed.subcommand();
+        if (noun != null && noun.hasSubcommand()) {
+            for (CommandLine.Model.OptionSpec option : noun.matchedOptions()) {
+                if (!option.inherited() && !option.usageHelp() && !option.versionHelp()) {
+                    throw new CommandLine.ParameterException(
+                            noun.commandSpec().commandLine(),
+                            "Put " + option.longestName() + " after '"
+                                    + noun.subcommand().commandSpec().name() + "'");
+                }
+            }
+        }
+    }
+
     private static CommandLine of(CommandEntry entry, Session session, List<String> words) {
         if (!words.contains(entry.name())) {
             CommandSpec spec = CommandSpec.create();
@@ -133,7 +149,8 @@ public final class Commands {
         CommandLine line = switch (entry) {
             case CommandEntry.Leaf leaf -> new CommandLine(leaf.make().apply(session));
             case CommandEntry.Group group -> {
-                CommandLine noun = new CommandLine(new Noun());
+                CommandLine noun = new CommandLine(
+                        group.alone().<Object>map(make -> make.apply(session)).orElseGet(Noun::new));
                 group.verbs().forEach(verb -> noun.addSubcommand(verb.name(), of(verb, session, words)));
                 yield noun;
             }

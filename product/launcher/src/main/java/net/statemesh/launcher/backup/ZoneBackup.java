@@ -14,6 +14,8 @@ import java.util.Objects;
 import java.util.function.Consumer;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.kube.embedded.store.StoreFile;
+import net.statemesh.launcher.billing.LedgerDatabase;
+import net.statemesh.launcher.component.Site;
 import net.statemesh.launcher.down.Folders;
 import net.statemesh.launcher.folder.RealPath;
 import net.statemesh.launcher.folder.ZoneFolder;
@@ -87,6 +89,7 @@ public final class ZoneBackup {
     }
 
     private BackupManifest pack(ZoneFolder folder, Path work, Path file, boolean withImages) throws IOException {
+        LedgerDatabase.of(Site.in(folder)).dump(progress);
         progress.accept("copying the API store");
         Instant now = clock.instant().truncatedTo(ChronoUnit.SECONDS);
         Path store = StoreFile.copy(folder.master(), work);

@@ -111,6 +111,9 @@ public final class UpCommand implements Callable<Integer> {
     @Mixin
     private final EdgeOptions edge = new EdgeOptions();
 
+    @Mixin
+    private final BillingOptions billing = new BillingOptions();
+
     @Option(names = "--detach", description = "Return once the zone is ready and leave it running in the background.")
     private boolean detach;
 
@@ -131,11 +134,12 @@ public final class UpCommand implements Callable<Integer> {
     public Integer call() throws Exception {
         ZoneFolder folder = ZoneChoice.toStart(session, zone);
         Progress progress = new Progress(session.console(), System::nanoTime);
-        Up up = new Up(folder, options(), progress, Clock.systemUTC(), session.environment());
+        Up up = new Up(
+                folder, options(), billing.given(Optional.empty()), progress, Clock.systemUTC(), session.environment());
         up.check();
         boolean onKubernetes = (engine == null ? Engine.of(folder) : engine) == Engine.KUBERNETES;
         if (onKubernetes) {
-            InapplicableOptions.reject(command, "--engine kubernetes", "--validators", "--allow-unisolated", "--zones");
+            InapplicableOptions.reject(command, "--engine kubernetes", "--validators", "--allow-unisolated", "--zones", "--billing-database");
             CommandSpec.forAnnotatedObject(new EdgeOptions())
                     .options()
                     .forEach(

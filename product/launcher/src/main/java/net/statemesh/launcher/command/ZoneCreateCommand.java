@@ -84,6 +84,12 @@ public final class ZoneCreateCommand implements Callable<Integer> {
     private final RegionOptions region = new RegionOptions();
 
     @Mixin
+    private final BillingOptions billing = new BillingOptions();
+
+    @Mixin
+    private final BillingOptions.SharedChain escrow = new BillingOptions.SharedChain();
+
+    @Mixin
     private final ControlOptions control = new ControlOptions();
 
     @Mixin
@@ -109,7 +115,7 @@ public final class ZoneCreateCommand implements Callable<Integer> {
             ControlOptions.conclude(
                     session,
                     output,
-                    creation.run(folder, control.setup(session)),
+                    creation.run(folder, control.setup(session), billing.given(escrow.given())),
                     List.of(
                             "Point the DNS name *." + name + "." + domain + " at the routers.",
                             "Add a node with 'statemesh zone invite', and take a backup with 'statemesh zone backup FILE'."));

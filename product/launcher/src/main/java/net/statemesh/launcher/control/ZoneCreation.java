@@ -9,6 +9,7 @@ import net.statemesh.api.EdgeSettings;
 import net.statemesh.api.ZoneSettings;
 import net.statemesh.api.node.ZoneAddresses;
 import net.statemesh.cluster.checks.AddressCheck;
+import net.statemesh.launcher.billing.BillingChoice;
 import net.statemesh.launcher.folder.ZoneFolder;
 
 /**
@@ -30,7 +31,7 @@ public record ZoneCreation(
     private static final int HTTP_PORT = 80;
     private static final String UDP_PORTS = "20000-20099";
 
-    public ControlMachine run(ZoneFolder folder, MachineSetup setup) throws IOException {
+    public ControlMachine run(ZoneFolder folder, MachineSetup setup, BillingChoice billing) throws IOException {
         ControlMachine machine;
         if (ControlMachine.isIn(folder)) {
             machine = ControlMachine.read(folder);
@@ -40,9 +41,11 @@ public record ZoneCreation(
                     new ControlMachine(
                             folder, machine.record().withSettings(SettingChanges.apply(machine.settings(), changes))),
                     setup.plane().components(machine));
+            new ControlBilling(billing, setup).apply(machine, changes);
         } else {
             ControlMachine planned = new ControlMachine(folder, plan());
             setup.check(planned);
+            new ControlBilling(billing, setup).apply(planned, changes);
             machine = planned.save(setup.install(planned, Optional.empty()));
         }
         setup.plane().startApi(machine);

@@ -73,7 +73,8 @@ public final class Packages {
         }
         List<String> names = missing.stream().map(RequiredPackage::name).toList();
         Command.Result result;
-        try (RegistryService _ = RegistryService.keptOff(names)) {
+        try (RegistryService _ = RegistryService.keptOff(names);
+                PostgresCluster _ = PostgresCluster.prevented(names)) {
             result = apt(waiting, "install", names);
             if (!result.succeeded()) {
                 apt(waiting, "update", List.of());

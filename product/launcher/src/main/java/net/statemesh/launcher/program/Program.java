@@ -33,6 +33,11 @@ public interface Program {
         return false;
     }
 
+    /** Whether workloads need it. {@code up} waits for the others last, and only warns if they fail. */
+    default boolean isEssential() {
+        return true;
+    }
+
     /** Its processes in a zone on this machine, in the order in which they start; none when only pods or people run it. */
     default List<Component> components(Site site) {
         return List.of();

@@ -47,7 +47,9 @@ public final class Programs {
             new IngressProgram(),
             new RegionProgram(),
             new ValidatorProgram(),
-            new TowerProgram());
+            new TowerProgram(),
+            new PostgresProgram(),
+            new BillingProgram());
 
     /** What only pods, units or people start. */
     private static final List<Program> ELSEWHERE = List.of(

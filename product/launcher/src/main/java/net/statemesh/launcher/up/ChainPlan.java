@@ -63,7 +63,7 @@ final class ChainPlan {
         return ChainRecord.of(validators);
     }
 
-    private static int count(Optional<ChainRecord> existing, OptionalInt wanted) {
+    static int count(Optional<ChainRecord> existing, OptionalInt wanted) {
         int known = existing.map(chain -> chain.validators().size()).orElse(0);
         return known > 0 ? known : wanted.orElse(existing.isPresent() ? 0 : DEFAULT_VALIDATORS);
     }

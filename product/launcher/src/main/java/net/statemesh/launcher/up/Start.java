@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
+import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.client.Kubeconfig;
 import net.statemesh.launcher.component.Component;
@@ -52,20 +53,40 @@ final class Start {
     /** @param isolationChanged whether this start changes the setting {@code allowUnisolated} */
     UpResult run(boolean bare, boolean isolationChanged) throws IOException {
         new SupervisorProcess(folder).ensure(processes, launch.supervisor(), clock);
-        try (ApiClient api = new ApiClient(Kubeconfig.read(folder.kubeconfig()), ANSWER_TIMEOUT)) {
-            for (Program program : Programs.SUPERVISED) {
-                for (Component component : program.components(site)) {
-                    if (!folder.isAsleep(component.name())) {
-                        readiness.await(component.name(), () -> component.missing(api));
-                        component.whenReady();
-                    }
-                }
-                program.progress(site, path -> HomePath.shorten(Path.of(path), home))
-                        .ifPresent(line -> progress.done(line.title(), line.detail()));
+        for (Program program : Programs.SUPERVISED) {
+            if (program.isEssential()) {
+                await(program);
             }
         }
         List<String> warnings = isolationWarnings(isolationChanged);
-        return result(bare ? null : Example.serve(folder, site.edge(), readiness, progress), warnings);
+        UpResult result = result(bare ? null : Example.serve(folder, site.edge(), readiness, progress), warnings);
+        for (Program program : Programs.SUPERVISED) {
+            if (!program.isEssential()) {
+                awaitOrWarn(program);
+            }
+        }
+        return result;
+    }
+
+    private void await(Program program) throws IOException {
+        try (ApiClient api = new ApiClient(Kubeconfig.read(folder.kubeconfig()), ANSWER_TIMEOUT)) {
+            for (Component component : program.components(site)) {
+                if (!folder.isAsleep(component.name())) {
+                    readiness.await(component.name(), () -> component.missing(api));
+                    component.whenReady();
+                }
+            }
+        }
+        program.progress(site, path -> HomePath.shorten(Path.of(path), home))
+                .ifPresent(line -> progress.done(line.title(), line.detail()));
+    }
+
+    private void awaitOrWarn(Program program) throws IOException {
+        try {
+            await(program);
+        } catch (StateMeshException e) {
+            progress.title("  ! " + e.sentence() + " Workloads run without it. See: statemesh logs " + program.name());
+        }
     }
 
     private List<String> isolationWarnings(boolean awaitSetting) throws IOException {

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import net.statemesh.cluster.service.Service;
+import net.statemesh.launcher.billing.BillingChoice;
 import net.statemesh.launcher.pki.ZonePki;
 import net.statemesh.launcher.program.Programs;
 import org.junit.jupiter.api.BeforeEach;
@@ -111,7 +112,7 @@ class ControlPlaneTest {
                 new ZoneCreation("z", "other.test", "192.0.2.1", false, Optional.empty(), Optional.empty(), Map.of());
         MachineSetup setup = new MachineSetup(TestMachines.plane(root, CREATED), Optional.of(root), false);
 
-        assertThatThrownBy(() -> creation.run(machine.folder(), setup))
+        assertThatThrownBy(() -> creation.run(machine.folder(), setup, BillingChoice.UNCHANGED))
                 .hasMessageContainingAll("--domain", "other.test", "example.test");
     }
 

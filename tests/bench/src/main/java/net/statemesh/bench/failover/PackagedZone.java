@@ -20,6 +20,7 @@ final class PackagedZone implements LossyZone {
         started = product.statemesh(
                 "up",
                 "--no-elections", // a node that loses its power again and again would be jailed
+                "--no-billing",
                 "--detach",
                 "--https-port",
                 Integer.toString(FreePorts.one()),

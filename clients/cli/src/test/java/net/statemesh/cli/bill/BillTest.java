@@ -1,0 +1,134 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.cli.bill;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import net.statemesh.api.error.StateMeshException;
+import net.statemesh.api.price.Meter;
+import net.statemesh.api.price.Prices;
+import net.statemesh.api.price.Reservation;
+import net.statemesh.client.KeyFile;
+import net.statemesh.evm.crypto.SigningKey;
+import net.statemesh.evm.type.Address;
+import net.statemesh.evm.type.Word;
+import net.statemesh.metering.evidence.Allocation;
+import net.statemesh.metering.evidence.Claim;
+import net.statemesh.metering.evidence.Evidence;
+import net.statemesh.metering.evidence.Observation;
+import net.statemesh.payments.contract.PostedRoot;
+import net.statemesh.payments.contract.Pot;
+import net.statemesh.payments.tree.Leaves;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import picocli.CommandLine;
+
+class BillTest {
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final SigningKey NODE = KeyFile.generate();
+    private static final Address WALLET = Address.of(Word.ONE);
+
+    private final BillAudit audit = new BillAudit("shop");
+
+    private static StatementLine line(String workload, long micros) {
+        return new StatementLine(
+                workload, Meter.CPU, "node-1", NODE.address().toString(), 3_500_000, false, 360_000, micros, 0, micros);
+    }
+
+    /** One vCPU for six minutes, which costs 350 micro-dollars. */
+    private static JsonNode period(long billed, long paid) {
+        Allocation pod = new Allocation(
+                "id",
+                "shop",
+                "web",
+                "web-0",
+                "node-1",
+                NODE.address().toString(),
+                new Reservation(1000, 0, 0, 0),
+                Prices.DEFAULT);
+        String end = Instant.ofEpochSecond(360).toString();
+        return JSON.valueToTree(Map.of(
+                "from",
+                Instant.EPOCH.toString(),
+                "to",
+                end,
+                "lines",
+                List.of(line("web", billed)),
+                "payments",
+                List.of(Map.of("wallet", WALLET.toString(), "micros", paid, "booked", end)),
+                "evidence",
+                List.of(
+                        Evidence.signed(NODE, 1, List.of(new Claim("id", 0, 360, 0, 0, 0))),
+                        Evidence.of(Evidence.MASTER, 1, List.of(new Observation(pod, 0, 360))))));
+    }
+
+    private static Leaves spent(long micros) {
+        return new Leaves(
+                new Pot(1, WALLET, WALLET, Word.ONE), List.of(new Leaves.Leaf(WALLET, Leaves.Kind.SPENT, micros)));
+    }
+
+    private List<BillAudit.Settled> checkRoot(long onChain, long published) {
+        return audit.checkRoot(
+                new PostedRoot(0, spent(onChain).root(), 360, 0, 0, Address.ZERO),
+                spent(published),
+                JSON.valueToTree(List.of(Map.of("wallet", WALLET.toString(), "micros", 350))));
+    }
+
+    @Test
+    void auditFindsOneMicroDollarTooMuchAtEveryStep() {
+        audit.checkPeriod(period(350, 350));
+
+        assertThat(checkRoot(350, 350)).containsExactly(new BillAudit.Settled(WALLET.toString(), 350, 350));
+        assertThatThrownBy(() -> audit.checkPeriod(period(351, 351)))
+                .hasMessageContaining("does not match its usage records");
+        assertThatThrownBy(() -> audit.checkPeriod(period(350, 351))).hasMessageContaining("took $0.000351");
+        assertThatThrownBy(() -> checkRoot(351, 351)).hasMessageContaining("$0.000351 on the chain");
+        assertThatThrownBy(() -> checkRoot(351, 350)).hasMessageContaining("do not belong to the root");
+    }
+
+    @Test
+    void auditRefusesAnAlteredRecord() {
+        JsonNode period = period(350, 350);
+        period.withObject("/evidence/0").put("sequence", 2);
+
+        assertThatThrownBy(() -> audit.checkPeriod(period)).isInstanceOf(StateMeshException.class);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"=1+1", "+1", "-1", "@sum(1)", "\t=1", "007", "1e5", "1-2", "mar-1", "sept2", "true"})
+    void nameStaysTextInASpreadsheet(String name) {
+        assertThat(StatementCsv.rows(name, List.of(line(name, 1))).getLast())
+                .startsWith("\"'" + name + "\",\"'" + name + "\",");
+    }
+
+    @Test
+    void ordinaryNamesAndNegativeAmountsAreUnchanged() {
+        assertThat(StatementCsv.rows("market-1", List.of(line("a,\"b", -350))).getLast())
+                .isEqualTo(
+                        "\"market-1\",\"a,\"\"b\",\"node-1\",cpu,usage,0.100000,vCPU-hour,0.0035,-0.000350,0.000000,-0.000350");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "--month 2026-13",
+                "--month 2026-01 --to 2026-01-02",
+                "--from 2026-02-30",
+                "--from 01/02/2026",
+                "--to 2026-01-02T10:00",
+                "--from 2026-01-02 --to 2026-01-02"
+            })
+    void ambiguousTimeIsRefusedByName(String options) {
+        String[] words = options.split(" ", -1);
+
+        assertThatThrownBy(() ->
+                        CommandLine.populateCommand(new TimeRange(), words).resolve(Instant.EPOCH))
+                .hasMessageContainingAll(words[0], words[1]);
+    }
+}

@@ -1,0 +1,84 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.billing.api;
+
+import io.fabric8.kubernetes.api.model.authentication.TokenReviewBuilder;
+import io.fabric8.kubernetes.api.model.authentication.TokenReviewStatus;
+import io.fabric8.kubernetes.api.model.authorization.v1.SubjectAccessReviewBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.util.List;
+import java.util.Optional;
+import net.statemesh.api.ApiGroup;
+import net.statemesh.api.access.UserNames;
+import net.statemesh.api.billing.BillingErrors;
+import net.statemesh.api.error.StateMeshException;
+
+/** An authenticated user. The API server decides each time, so a revocation applies at once. */
+record Caller(KubernetesClient client, String name, List<String> groups) {
+    static Caller of(Request request, KubernetesClient client) {
+        Optional<Caller> caller = request.token().isPresent()
+                ? ofToken(request.token().get(), client)
+                : request.certificate()
+                        .map(subject -> new Caller(client, subject.commonName(), subject.organizations()));
+        return caller.orElseThrow(() -> new StateMeshException(
+                BillingErrors.NOT_AUTHENTICATED,
+                "The credentials are missing, expired or revoked.",
+                List.of(),
+                List.of("statemesh login")));
+    }
+
+    private static Optional<Caller> ofToken(String token, KubernetesClient client) {
+        TokenReviewStatus status = client.tokenReviews()
+                .create(new TokenReviewBuilder()
+                        .withNewSpec()
+                        .withToken(token)
+                        .endSpec()
+                        .build())
+                .getStatus();
+        return Boolean.TRUE.equals(status.getAuthenticated())
+                ? Optional.of(new Caller(
+                        client, status.getUser().getUsername(), status.getUser().getGroups()))
+                : Optional.empty();
+    }
+
+    /** Only the owner and administrators have both permissions: deploy tokens and a project's service accounts cannot read the Project. */
+    void requireOwnerOf(String project) {
+        require(
+                may("get", "projects", "", project) && may("create", "applications", project, ""),
+                "access the billing of the project '" + project + "'");
+    }
+
+    void requireMayGrantCredits() {
+        require(may("create", "credits", "", ""), "grant credits");
+    }
+
+    private void require(boolean allowed, String action) {
+        if (!allowed) {
+            throw new StateMeshException(
+                    BillingErrors.FORBIDDEN,
+                    "'" + UserNames.display(name) + "' may not " + action + ".",
+                    List.of(),
+                    List.of("ask the zone administrator"));
+        }
+    }
+
+    private boolean may(String verb, String resource, String namespace, String object) {
+        return Boolean.TRUE.equals(client.authorization()
+                .v1()
+                .subjectAccessReview()
+                .create(new SubjectAccessReviewBuilder()
+                        .withNewSpec()
+                        .withUser(name)
+                        .withGroups(groups)
+                        .withNewResourceAttributes()
+                        .withGroup(ApiGroup.GROUP)
+                        .withResource(resource)
+                        .withVerb(verb)
+                        .withNamespace(namespace)
+                        .withName(object)
+                        .endResourceAttributes()
+                        .endSpec()
+                        .build())
+                .getStatus()
+                .getAllowed());
+    }
+}

@@ -1,0 +1,124 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.billing.api;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.util.List;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import net.statemesh.api.billing.BillingErrors;
+import net.statemesh.api.error.StateMeshException;
+import net.statemesh.billing.escrow.Accounting;
+import net.statemesh.billing.ledger.BilledProject;
+import net.statemesh.payments.settle.Settlement.Response;
+
+/** Maps paths to their handlers. Anonymous callers have limits of their own, so that they can starve neither owners nor the accounting. */
+public final class Routes {
+    private static final Pattern PROJECT = Pattern.compile("/v1/projects/([a-z0-9][a-z0-9-]{0,62})(/[a-z]+|)");
+    private static final String WALLETS = "/v1/wallets/";
+    private static final String PAYMENTS = "/payments";
+    private static final int MAX_OWNER_REQUESTS = 2;
+    private static final int MAX_ANONYMOUS_REQUESTS = 3;
+    private static final int MAX_AUTHENTICATIONS = 8;
+    private static final int MAX_RELAYS = 8;
+    private static final long MAX_WAIT_SECONDS = 60;
+
+    private final Semaphore owners = new Semaphore(MAX_OWNER_REQUESTS, true);
+    private final Semaphore anonymous = new Semaphore(MAX_ANONYMOUS_REQUESTS, true);
+    private final Semaphore authentications = new Semaphore(MAX_AUTHENTICATIONS, true);
+    private final Semaphore relays = new Semaphore(MAX_RELAYS, true);
+    private final KubernetesClient client;
+    private final Accounting accounting;
+    private final ProjectAccounts accounts;
+    private final Statements statements;
+
+    public Routes(KubernetesClient client, Accounting accounting, ProjectAccounts accounts) {
+        this.client = client;
+        this.accounting = accounting;
+        this.accounts = accounts;
+        this.statements = new Statements(accounts.ledger());
+    }
+
+    Response respond(Request request) {
+        Matcher project = PROJECT.matcher(request.path());
+        if (!project.matches()) {
+            return limited(request.method().equals("GET") ? anonymous : relays, () -> open(request));
+        }
+        Caller caller = limited(authentications, () -> Caller.of(request, client));
+        caller.requireOwnerOf(project.group(1));
+        return limited(
+                owners, () -> ok(ofProject(request, caller, accounts.named(project.group(1)), project.group(2))));
+    }
+
+    private Response open(Request request) {
+        String path = request.path();
+        if (path.startsWith(PAYMENTS + "/")) {
+            return accounting
+                    .settlement()
+                    .orElseThrow(() -> unavailable("The billing service has not reached the chain yet."))
+                    .handle(request.method(), path.substring(PAYMENTS.length()), request.body());
+        }
+        return switch (request.method() + " " + (path.startsWith(WALLETS) ? WALLETS : path)) {
+            case "GET /v1/zone" ->
+                ok(accounts.zoneSummary().put("problem", accounting.problem().orElse("")));
+            case "GET " + WALLETS -> ok(accounts.walletSummary(path.substring(WALLETS.length())));
+            default -> throw notFound(request);
+        };
+    }
+
+    private JsonNode ofProject(Request request, Caller caller, BilledProject project, String part) {
+        return switch (request.method() + " " + part) {
+            case "GET " -> accounts.summary(project);
+            case "GET /statement" ->
+                statements.statement(project, request.time("from", 0), request.time("to", Long.MAX_VALUE));
+            case "GET /periods" ->
+                statements.periods(project, request.time("from", 0), request.time("to", Long.MAX_VALUE));
+            case "GET /evidence" -> statements.evidence(project, request.time("period", 0));
+            case "GET /spent" -> statements.spent(project, request.time("to", Long.MAX_VALUE));
+            case "POST /wallet" ->
+                request.text("wallet").isEmpty()
+                        ? accounts.unlink(project)
+                        : accounts.link(project, request.text("wallet"), request.text("signature"));
+            case "POST /limit" -> accounts.limit(project, request.text("amount"));
+            case "POST /webhook" -> accounts.webhook(project, request.text("url"));
+            case "POST /credits" -> {
+                caller.requireMayGrantCredits();
+                yield accounts.credit(
+                        project, request.text("id"), request.text("amount"), request.text("reason"), caller.name());
+            }
+            default -> throw notFound(request);
+        };
+    }
+
+    private static <T> T limited(Semaphore permits, Supplier<T> work) {
+        try {
+            if (permits.tryAcquire(MAX_WAIT_SECONDS, TimeUnit.SECONDS)) {
+                try {
+                    return work.get();
+                } finally {
+                    permits.release();
+                }
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+        throw unavailable("The billing service is busy.");
+    }
+
+    private static Response ok(JsonNode body) {
+        return new Response(200, body.toString());
+    }
+
+    static StateMeshException unavailable(String sentence) {
+        return new StateMeshException(
+                BillingErrors.UNAVAILABLE, sentence, List.of("workloads keep running"), List.of("try again later"));
+    }
+
+    private static StateMeshException notFound(Request request) {
+        return new StateMeshException(
+                BillingErrors.NOT_FOUND, "The billing API has no " + request + ".", List.of(), List.of());
+    }
+}

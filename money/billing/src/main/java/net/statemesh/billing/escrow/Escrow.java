@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.billing.escrow;
+
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import net.statemesh.client.ChainClient;
+import net.statemesh.client.ChainState;
+import net.statemesh.contracts.SystemContracts;
+import net.statemesh.evm.crypto.SigningKey;
+import net.statemesh.evm.type.Address;
+import net.statemesh.payments.contract.DevPayments;
+import net.statemesh.payments.contract.PaymentsContract;
+import net.statemesh.payments.contract.Pot;
+import net.statemesh.payments.evm.Chain;
+
+/**
+ * Where a zone's deposits are.
+ *
+ * @param configured empty on a development chain, where {@code zoneKey} deploys the contracts and makes the first deposit
+ * @param zoneKey the key of the zone's wallet
+ */
+public record Escrow(String rpcUrl, String zone, Optional<Pot> configured, SigningKey zoneKey, SigningKey settlerKey) {
+    /** At the default prices, this pays for 1,000 vCPUs for 30 years. */
+    private static final long DEVELOPMENT_DEPOSIT_MICROS = 1_000_000L * 1_000_000;
+
+    PaymentsContract open() {
+        return new PaymentsContract(Chain.at(rpcUrl), configured.orElseGet(() -> {
+            Pot pot = DevPayments.install(rpcUrl, zoneKey, zone, settlerKey.address());
+            DevPayments.depositUpTo(rpcUrl, zoneKey, pot, DEVELOPMENT_DEPOSIT_MICROS);
+            return pot;
+        }));
+    }
+
+    /** Returns the owners of the nodes' Time Towers, so that a key that is stolen from a node cannot take its earnings. */
+    Map<String, String> operatorsOf(Set<String> nodeKeys) {
+        if (!Chain.at(rpcUrl).hasCode(SystemContracts.TIME_TOWERS.address())) {
+            return Map.of();
+        }
+        ChainState state = ChainState.at(new ChainClient(rpcUrl));
+        boolean hasOwners = state.hasRegistry();
+        return state
+                .towers()
+                .towersOfNodes(nodeKeys.stream().map(Address::ofHex).toList())
+                .stream()
+                .filter(tower -> !tower.operator().equals(Address.ZERO))
+                .collect(Collectors.toMap(
+                        tower -> tower.nodeKey().toString(),
+                        tower -> (hasOwners
+                                        ? state.towers()
+                                                .holdingOf(tower.operator())
+                                                .owner()
+                                        : tower.operator())
+                                .toString()));
+    }
+}

@@ -1,0 +1,96 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.billing.funds;
+
+import java.time.Duration;
+import java.util.Optional;
+import net.statemesh.api.price.Amounts;
+import net.statemesh.billing.ledger.BilledProject;
+import net.statemesh.billing.ledger.FundingState;
+import net.statemesh.billing.ledger.Holds;
+
+/**
+ * Compares what a project needs with what it has. Pure.
+ *
+ * @param hourlyMicros the cost of its pods and volumes
+ * @param fundsMicros its credit and hold, plus the available balance of its wallet
+ * @param walletHourlyMicros the cost of all projects that share this wallet
+ */
+record Funding(BilledProject project, long hourlyMicros, long fundsMicros, long walletHourlyMicros, int periodSeconds) {
+    private static final int GRACES_PER_PERIOD = 4;
+    private static final long DAY_HOURS = 24;
+    private static final long WEEK_HOURS = 7 * DAY_HOURS;
+
+    /** The time from the last warning to the pause. The hold pays for it. */
+    Duration grace() {
+        return Duration.ofSeconds(periodSeconds).dividedBy(GRACES_PER_PERIOD);
+    }
+
+    /** A paused project has no pods, so it must afford those that it had. Otherwise it would be resumed and paused in turns. */
+    long requiredMicros() {
+        return isPaused() ? project.requiredMicros() : Math.max(1, Holds.requiredMicros(hourlyMicros, periodSeconds));
+    }
+
+    /** @param graceIsOver whether the last warning is at least {@link #grace} old */
+    FundingState next(boolean graceIsOver) {
+        if (Math.min(fundsMicros, limitLeft()) < requiredMicros()) {
+            if (isPaused() || hourlyMicros == 0 || graceIsOver) {
+                return limitLeft() < requiredMicros() ? FundingState.SPEND_LIMIT : FundingState.OUT_OF_FUNDS;
+            }
+            return FundingState.PAUSE_PENDING;
+        }
+        if (isPaused() || hourlyMicros == 0) {
+            return FundingState.FUNDED;
+        }
+        long hours = Math.min(hoursOfFunds(), hoursOfLimit());
+        if (hours < DAY_HOURS) {
+            return hours < 1 ? FundingState.HOUR_LEFT : FundingState.DAY_LEFT;
+        }
+        return hours < WEEK_HOURS ? FundingState.WEEK_LEFT : FundingState.FUNDED;
+    }
+
+    /** Returns what to tell the owner about a new state. A warning that has become less urgent is not repeated. */
+    Optional<String> announcement(FundingState next) {
+        if (next == project.state()
+                || (next.compareTo(project.state()) < 0 && project.state().compareTo(FundingState.PAUSE_PENDING) < 0)) {
+            return Optional.empty();
+        }
+        return Optional.of("The project " + project.name() + " "
+                + switch (next) {
+                    case FUNDED -> "has enough funds again.";
+                    case WEEK_LEFT -> forecast("7 days");
+                    case DAY_LEFT -> forecast("24 hours");
+                    case HOUR_LEFT -> forecast("an hour");
+                    case PAUSE_PENDING -> "will be paused in " + grace().toSeconds() + " seconds: " + shortfall();
+                    case OUT_OF_FUNDS, SPEND_LIMIT -> "is paused: " + shortfall() + " Its volumes and names are kept.";
+                });
+    }
+
+    private String forecast(String time) {
+        return (hoursOfLimit() < hoursOfFunds() ? "reaches its spend limit" : "runs out of funds") + " within " + time
+                + ", at " + Amounts.format(hourlyMicros) + " per hour.";
+    }
+
+    private String shortfall() {
+        return "it needs " + Amounts.format(requiredMicros())
+                + (limitLeft() < requiredMicros()
+                        ? ", but its spend limit leaves " + Amounts.format(limitLeft())
+                        : ", but has " + Amounts.format(fundsMicros))
+                + ".";
+    }
+
+    private long hoursOfFunds() {
+        return (fundsMicros - requiredMicros()) / Math.max(hourlyMicros, walletHourlyMicros);
+    }
+
+    private long hoursOfLimit() {
+        return (limitLeft() - requiredMicros()) / hourlyMicros;
+    }
+
+    private long limitLeft() {
+        return Math.max(0, project.limitMicros().orElse(Long.MAX_VALUE) - project.monthMicros());
+    }
+
+    private boolean isPaused() {
+        return project.state().pause().isPresent();
+    }
+}

@@ -1,0 +1,97 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.billing.funds;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import net.statemesh.api.price.PriceList;
+import net.statemesh.billing.ledger.BilledProject;
+import net.statemesh.billing.ledger.FundingState;
+import net.statemesh.billing.ledger.Holds;
+import net.statemesh.billing.ledger.Ledger;
+import net.statemesh.billing.ledger.Postings;
+import net.statemesh.billing.ledger.Projects;
+import net.statemesh.billing.ledger.ZoneWallet;
+import net.statemesh.postgres.Sql;
+
+/** Keeps the holds of all projects up to date, and pauses or resumes them. One thread calls it. */
+public final class FundsController {
+    private final Ledger ledger;
+    private final ZoneWallet wallet;
+    private final ZoneView zone;
+    private final Pauses pauses;
+    private final Webhooks webhooks;
+
+    /** By project UID. It is not stored, so that the grace period starts again after an outage. */
+    private Map<String, Instant> warnedAt = Map.of();
+
+    private record Decision(BilledProject project, FundingState state, Optional<String> announcement) {}
+
+    public FundsController(Ledger ledger, ZoneWallet wallet, ZoneView zone, Webhooks webhooks) {
+        this.ledger = ledger;
+        this.wallet = wallet;
+        this.zone = zone;
+        this.pauses = new Pauses(zone);
+        this.webhooks = webhooks;
+    }
+
+    /** Without {@code seesDeposits}, as in an outage of the chain, nobody can add funds, so the state of no project gets worse. */
+    public void reconcile(Instant now, boolean seesDeposits) {
+        Map<String, Instant> warned = warnedAt;
+        warnedAt = Map.of();
+        List<Decision> decisions = ledger.change(sql -> decide(sql, now, seesDeposits, warned));
+        warnedAt = decisions.stream()
+                .filter(each -> seesDeposits && each.state() == FundingState.PAUSE_PENDING)
+                .map(each -> each.project().uid())
+                .collect(Collectors.toMap(uid -> uid, uid -> warned.getOrDefault(uid, now)));
+        decisions.forEach(each -> pauses.apply(each.project(), each.state(), each.announcement(), now));
+    }
+
+    private List<Decision> decide(Sql sql, Instant now, boolean seesDeposits, Map<String, Instant> warned) {
+        Projects projects = new Projects(sql);
+        projects.synchronize(zone.projects(), now);
+        List<BilledProject> existing = projects.all(now).stream()
+                .filter(project -> project.deleted() == 0)
+                .toList();
+        Map<String, Long> walletHourly = existing.stream()
+                .filter(project -> !wallet.payerOf(project).isEmpty())
+                .collect(Collectors.toMap(wallet::payerOf, BilledProject::hourlyMicros, Long::sum));
+        PriceList prices = zone.prices();
+        Postings postings = new Postings(sql);
+        Holds holds = new Holds(postings.all(), wallet);
+        List<Decision> decisions = new ArrayList<>();
+        for (BilledProject project : existing) {
+            long hourly = prices.cap().hourlyMicros(zone.reservedBy(project.name()));
+            Funding funding = new Funding(
+                    project,
+                    hourly,
+                    holds.funds(project),
+                    walletHourly.getOrDefault(wallet.payerOf(project), 0L),
+                    prices.periodSeconds());
+            FundingState next = funding.next(!warned.getOrDefault(project.uid(), now)
+                    .plus(funding.grace())
+                    .isAfter(now));
+            FundingState state = !seesDeposits && next.compareTo(project.state()) > 0 ? project.state() : next;
+            boolean resumes =
+                    project.state().pause().isPresent() && state.pause().isEmpty();
+            holds.raise(
+                    project, resumes ? funding.requiredMicros() : Holds.requiredMicros(hourly, prices.periodSeconds()));
+            if (state != project.state()
+                    || hourly != project.hourlyMicros()
+                    || funding.requiredMicros() != project.requiredMicros()) {
+                projects.funding(project.uid(), hourly, state, funding.requiredMicros());
+            }
+            Optional<String> announcement = funding.announcement(state);
+            announcement.ifPresent(message -> webhooks.enqueue(sql, project, state.reason(), message, now));
+            decisions.add(new Decision(project, state, announcement));
+        }
+        if (holds.book().isChanged()) {
+            postings.post("holds/" + UUID.randomUUID(), "holds for new workloads", holds.book());
+        }
+        return decisions;
+    }
+}

@@ -1,0 +1,105 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.billing.ledger;
+
+import java.time.Instant;
+import java.time.YearMonth;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import net.statemesh.postgres.Sql;
+
+/** The table of projects, in one transaction. */
+public record Projects(Sql sql) {
+    private static final long NO_LIMIT = -1;
+
+    /** A project as the zone's API has it. */
+    public record Identity(String uid, String name, String owner, long created) {}
+
+    /** Returns all projects, including deleted ones, oldest first. */
+    public List<BilledProject> all(Instant now) {
+        return select("order by created, uid", month(now));
+    }
+
+    public Optional<BilledProject> find(String uid, Instant now) {
+        return select("where uid = ?", month(now), uid).stream().findFirst();
+    }
+
+    public boolean knows(Identity project) {
+        return sql.number("select count(*) from project where uid = ? and owner = ?", project.uid(), project.owner())
+                > 0;
+    }
+
+    /** Adds projects. One with a new owner loses the wallet and the webhook of the previous owner. */
+    public void register(List<Identity> projects) {
+        sql.update(
+                """
+                insert into project (uid, name, owner, created)
+                select * from unnest(?, ?, ?, ?) seen (uid, name, owner, created)
+                where not exists (select from project where uid = seen.uid and owner = seen.owner)
+                on conflict (uid) do update set owner = excluded.owner, wallet = '', webhook = '', links = project.links + 1
+                """,
+                Sql.texts(projects, Identity::uid),
+                Sql.texts(projects, Identity::name),
+                Sql.texts(projects, Identity::owner),
+                Sql.numbers(projects, Identity::created));
+    }
+
+    /** Registers these projects, and marks all others as deleted. */
+    public void synchronize(List<Identity> existing, Instant now) {
+        register(existing);
+        Object uids = Sql.texts(existing, Identity::uid);
+        sql.update("update project set deleted = 0 where deleted <> 0 and uid in (select unnest(?))", uids);
+        sql.update(
+                "update project set deleted = ? where deleted = 0 and not exists (select from unnest(?) seen where seen = uid)",
+                now.getEpochSecond(),
+                uids);
+    }
+
+    public void link(String uid, String wallet) {
+        sql.update("update project set wallet = ?, links = links + 1 where uid = ?", wallet, uid);
+    }
+
+    public void limit(String uid, OptionalLong micros) {
+        sql.update("update project set monthly_limit = ? where uid = ?", micros.orElse(NO_LIMIT), uid);
+    }
+
+    public void webhook(String uid, String url) {
+        sql.update("update project set webhook = ? where uid = ?", url, uid);
+    }
+
+    public void funding(String uid, long hourlyMicros, FundingState state, long requiredMicros) {
+        sql.update(
+                "update project set hourly = ?, state = ?, required = ? where uid = ?",
+                hourlyMicros,
+                state.name(),
+                requiredMicros,
+                uid);
+    }
+
+    public static String month(Instant time) {
+        return YearMonth.from(time.atOffset(ZoneOffset.UTC)).toString();
+    }
+
+    private List<BilledProject> select(String rest, Object... parameters) {
+        return sql.list(
+                "select * from project left join monthly_spend spend on spend.project = uid and spend.month = ? "
+                        + rest,
+                row -> new BilledProject(
+                        row.getString("uid"),
+                        row.getString("name"),
+                        row.getLong("created"),
+                        row.getLong("deleted"),
+                        row.getString("wallet"),
+                        row.getLong("links"),
+                        row.getLong("monthly_limit") == NO_LIMIT
+                                ? OptionalLong.empty()
+                                : OptionalLong.of(row.getLong("monthly_limit")),
+                        row.getLong("amount"),
+                        !row.getString("webhook").isEmpty(),
+                        row.getLong("hourly"),
+                        FundingState.valueOf(row.getString("state")),
+                        row.getLong("required")),
+                parameters);
+    }
+}

@@ -1,0 +1,18 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.billing.ledger;
+
+/**
+ * The wallet of the zone's administrator, which earns the network fee and funds credits.
+ *
+ * @param sponsorsProjects whether it pays for projects that have no wallet of their own
+ */
+public record ZoneWallet(String address, boolean sponsorsProjects) {
+    /** Returns the wallet that pays for a project, or the empty string, whose accounts never have money. */
+    public String payerOf(BilledProject project) {
+        return sponsors(project) ? address : project.wallet();
+    }
+
+    public boolean sponsors(BilledProject project) {
+        return sponsorsProjects && project.wallet().isEmpty();
+    }
+}

@@ -1,0 +1,87 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.billing.period;
+
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import net.statemesh.billing.ledger.Account;
+import net.statemesh.billing.ledger.Account.Kind;
+import net.statemesh.billing.ledger.BilledProject;
+import net.statemesh.billing.ledger.Book;
+import net.statemesh.billing.ledger.ZoneWallet;
+import net.statemesh.metering.rating.ChargeLine;
+
+/** Collects the charges of one period from projects, and pays exactly that sum to operators and the zone. Pure. */
+final class Allocation {
+    private final Book book;
+    private final ZoneWallet zone;
+    private final UnaryOperator<String> payeeOfNodeKey;
+    private final Map<String, Long> earnings = new TreeMap<>();
+    private final List<Charge> charges = new ArrayList<>();
+    private final List<Payment> payments = new ArrayList<>();
+
+    record Charge(String projectUid, ChargeLine line, long paidMicros) {}
+
+    record Payment(String projectUid, Account source, long micros) {}
+
+    record Result(List<Charge> charges, List<Payment> payments) {}
+
+    Allocation(Book book, ZoneWallet zone, UnaryOperator<String> payeeOfNodeKey) {
+        this.book = book;
+        this.zone = zone;
+        this.payeeOfNodeKey = payeeOfNodeKey;
+    }
+
+    /** What a project cannot pay never becomes a debt: its operators share the shortfall in proportion to their charges. */
+    void charge(BilledProject project, List<ChargeLine> lines) {
+        long due = lines.stream().mapToLong(ChargeLine::chargeMicros).reduce(0, Math::addExact);
+        long money = collect(project, due);
+        long claims = lines.stream()
+                .mapToLong(line -> Math.max(0, line.chargeMicros()))
+                .sum();
+        for (ChargeLine line : lines) {
+            long claim = Math.max(0, line.chargeMicros());
+            long paid = share(claim, money, claims);
+            long fee = share(Math.clamp(line.feeMicros(), 0, claim), paid, claim);
+            money -= paid;
+            claims -= claim;
+            earnings.merge(payeeOfNodeKey.apply(line.nodeKey()), paid - fee, Long::sum);
+            earnings.merge(zone.address(), fee, Long::sum);
+            charges.add(new Charge(project.uid(), line, paid));
+        }
+        // An operator may have claimed its earnings already, so the zone refunds a negative adjustment.
+        book.moveUpTo(Kind.AVAILABLE.of(zone.address()), Kind.CREDIT.of(zone.address(), project.uid()), -due);
+    }
+
+    Result finish() {
+        earnings.forEach((wallet, micros) -> book.move(Account.CLEARING, Kind.EARNED.of(wallet), micros));
+        return new Result(charges, payments);
+    }
+
+    private long collect(BilledProject project, long due) {
+        List<Account> sources = new ArrayList<>(book.accounts(Kind.CREDIT, project.uid()));
+        sources.addAll(book.accounts(Kind.HELD, project.uid()));
+        sources.add(Kind.AVAILABLE.of(zone.payerOf(project)));
+        long collected = 0;
+        for (Account source : sources) {
+            long micros = book.moveUpTo(source, Account.CLEARING, due - collected);
+            if (micros > 0) {
+                payments.add(new Payment(project.uid(), source, micros));
+                collected += micros;
+            }
+        }
+        return collected;
+    }
+
+    private static long share(long amount, long part, long whole) {
+        return part == whole
+                ? amount
+                : BigInteger.valueOf(amount)
+                        .multiply(BigInteger.valueOf(part))
+                        .divide(BigInteger.valueOf(whole))
+                        .longValueExact();
+    }
+}

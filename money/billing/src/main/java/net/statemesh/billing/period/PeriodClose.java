@@ -1,0 +1,139 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.billing.period;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import net.statemesh.api.price.PriceList;
+import net.statemesh.billing.ledger.Account.Kind;
+import net.statemesh.billing.ledger.BilledProject;
+import net.statemesh.billing.ledger.Book;
+import net.statemesh.billing.ledger.Holds;
+import net.statemesh.billing.ledger.Ledger;
+import net.statemesh.billing.ledger.Postings;
+import net.statemesh.billing.ledger.Projects;
+import net.statemesh.billing.ledger.ZoneWallet;
+import net.statemesh.metering.rating.ChargeLine;
+import net.statemesh.postgres.Sql;
+
+/**
+ * Closes a period in one transaction: its charges, the adjustments of earlier periods, the next holds, and the withdrawals. Nothing else changes
+ * the totals that are settled on the chain, so each root corresponds to the end of one period.
+ *
+ * @param operators returns the wallets of those node keys that have a registered operator
+ */
+public record PeriodClose(Ledger ledger, ZoneWallet zone, Function<Set<String>, Map<String, String>> operators) {
+    private static final Duration ADJUSTABLE = Duration.ofHours(24);
+
+    /** Returns false if the next period ends after {@code completeUntil}, the time up to which the evidence has been collected. */
+    public boolean closeNext(long completeUntil, PriceList terms) {
+        return ledger.change(sql -> {
+            Ledger.Position position = Ledger.Position.in(sql);
+            long end = endOfNext(sql, position.closedUntil(), completeUntil, terms.periodSeconds());
+            if (end > completeUntil) {
+                return false;
+            }
+            sql.update(
+                    "insert into period values (?, ?, ?, 0, true)",
+                    position.closedUntil(),
+                    end,
+                    terms.feeBasisPoints());
+            Postings postings = new Postings(sql);
+            Book book = postings.all();
+            for (BillingPeriod period : sql.list(
+                    "with due as (update period set stale = false, arrivals = ? where stale returning *) select * from due order by starts",
+                    BillingPeriod::read,
+                    position.arrivals())) {
+                charge(sql, book, period, end);
+            }
+            Holds holds = new Holds(book, zone);
+            new Projects(sql)
+                    .all(Instant.ofEpochSecond(end))
+                    .forEach(project -> holds.renew(project, end, terms.periodSeconds()));
+            sql.list(
+                            "delete from withdrawal where requested <= ? returning wallet, amount",
+                            row -> Map.entry(row.getString(1), row.getLong(2)),
+                            end)
+                    .forEach(request -> book.moveUpTo(
+                            Kind.AVAILABLE.of(request.getKey()),
+                            Kind.WITHDRAWN.of(request.getKey()),
+                            request.getValue()));
+            postings.post("period/" + position.closedUntil(), "the period until " + Instant.ofEpochSecond(end), book);
+            sql.update(
+                    "update ledger set closed_until = ?, final_until = greatest(final_until, ?)",
+                    end,
+                    end - ADJUSTABLE.toSeconds());
+            sql.update("delete from evidence where ends < ?", end - StoredEvidence.RETENTION.toSeconds());
+            return true;
+        });
+    }
+
+    /** The time in which the zone was stopped has no evidence, and becomes one long period. */
+    private static long endOfNext(Sql sql, long start, long completeUntil, int periodSeconds) {
+        long regular = (start / periodSeconds + 1) * periodSeconds;
+        if (regular > completeUntil) {
+            return regular;
+        }
+        long idleUntil = sql.number("select least(min(starts), ?) from evidence where ends > ?", completeUntil, start);
+        return Math.max(regular, idleUntil / periodSeconds * periodSeconds);
+    }
+
+    private void charge(Sql sql, Book book, BillingPeriod period, long booked) {
+        Charges charges = new Charges(sql, period);
+        List<ChargeLine> lines = charges.outstanding();
+        if (lines.isEmpty()) {
+            return;
+        }
+        Map<String, String> payees = payees(sql, lines);
+        Allocation allocation =
+                new Allocation(book, zone, key -> payees.getOrDefault(key, key.isEmpty() ? zone.address() : key));
+        Map<String, BilledProject> projects = projectsIn(sql, period);
+        lines.stream()
+                .collect(Collectors.groupingBy(ChargeLine::project, TreeMap::new, Collectors.toList()))
+                .forEach((name, own) ->
+                        allocation.charge(projects.computeIfAbsent(name, _ -> unknown(sql, name)), own));
+        charges.store(allocation.finish(), booked);
+    }
+
+    /** A node whose tower has left is paid to its last known operator. */
+    private Map<String, String> payees(Sql sql, List<ChargeLine> lines) {
+        Set<Map.Entry<String, String>> current = operators
+                .apply(lines.stream()
+                        .map(ChargeLine::nodeKey)
+                        .filter(key -> !key.isEmpty())
+                        .collect(Collectors.toSet()))
+                .entrySet();
+        sql.update(
+                "insert into payee select * from unnest(?, ?) on conflict (node_key) do update set wallet = excluded.wallet",
+                Sql.texts(current, Map.Entry::getKey),
+                Sql.texts(current, Map.Entry::getValue));
+        return sql
+                .list("select node_key, wallet from payee", row -> Map.entry(row.getString(1), row.getString(2)))
+                .stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    }
+
+    /** Usage records have only the name of a project. Of several projects with one name, the newest at the period's end pays. */
+    private static Map<String, BilledProject> projectsIn(Sql sql, BillingPeriod period) {
+        return new Projects(sql)
+                .all(Instant.ofEpochSecond(period.from())).stream()
+                        .collect(Collectors.toMap(
+                                BilledProject::name,
+                                project -> project,
+                                (older, newer) -> newer.created() < period.to() ? newer : older,
+                                HashMap::new));
+    }
+
+    /** Stands in for a project that was created and deleted while billing was down. */
+    private static BilledProject unknown(Sql sql, String name) {
+        Projects projects = new Projects(sql);
+        projects.register(List.of(new Projects.Identity("unknown/" + name, name, "", 0)));
+        return projects.find("unknown/" + name, Instant.EPOCH).orElseThrow();
+    }
+}

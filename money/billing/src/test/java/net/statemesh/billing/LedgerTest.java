@@ -1,0 +1,227 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.billing;
+
+import static net.statemesh.billing.TestLedger.HOUR;
+import static net.statemesh.billing.TestLedger.START;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Gatherers;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import net.statemesh.billing.escrow.EscrowLedger;
+import net.statemesh.billing.escrow.LeavesFolder;
+import net.statemesh.billing.ledger.Account;
+import net.statemesh.billing.ledger.Account.Kind;
+import net.statemesh.billing.ledger.Credits;
+import net.statemesh.billing.ledger.FundingState;
+import net.statemesh.billing.ledger.Ledger;
+import net.statemesh.billing.ledger.Postings;
+import net.statemesh.billing.ledger.Projects;
+import net.statemesh.billing.ledger.ZoneWallet;
+import net.statemesh.billing.period.PeriodClose;
+import net.statemesh.billing.period.StoredEvidence;
+import net.statemesh.evm.type.Address;
+import net.statemesh.payments.contract.PaymentEvent;
+import net.statemesh.payments.settle.WalletTotals;
+import net.statemesh.postgres.Database;
+import net.statemesh.postgres.DatabaseUrl;
+import net.statemesh.postgres.Schema;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Needs PostgreSQL. */
+@Tag("acceptance")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class LedgerTest {
+    private static final ZoneWallet ZONE =
+            new ZoneWallet(TestLedger.ZONE_KEY.address().toString(), false);
+    private static final Address CUSTOMER = TestLedger.CUSTOMER.address();
+    private static final Instant NOW = Instant.ofEpochSecond(START + 1);
+
+    private TestLedger store;
+    private Ledger ledger;
+    private EscrowLedger escrow;
+
+    @BeforeAll
+    void start(@TempDir Path folder) throws IOException {
+        store = new TestLedger(folder);
+    }
+
+    @AfterAll
+    void stop() {
+        store.close();
+    }
+
+    @BeforeEach
+    void linkedProjectWithDeposit() {
+        ledger = store.recreate(store.folder.resolve("absent"));
+        escrow = new EscrowLedger(ledger, new LeavesFolder(store.folder), () -> NOW);
+        ledger.write(sql -> {
+            new Projects(sql).register(List.of(new Projects.Identity("uid", "shop", "ada", 0)));
+            new Projects(sql).link("uid", CUSTOMER.toString());
+        });
+        escrow.apply(List.of(new PaymentEvent.Deposited("first", CUSTOMER, 5000)), 1);
+    }
+
+    @Test
+    void repeatedRecordsDepositsAndConcurrentClosesChargeOnce() {
+        PaymentEvent deposit = new PaymentEvent.Deposited("second", CUSTOMER, 7);
+        List<Boolean> closed = IntStream.range(0, 4)
+                .boxed()
+                .gather(Gatherers.mapConcurrent(4, _ -> {
+                    escrow.apply(List.of(deposit, deposit), 2);
+                    use(0);
+                    return close(0);
+                }))
+                .toList();
+
+        assertThat(closed).containsOnlyOnce(true);
+        assertThat(balance(Kind.AVAILABLE.of(CUSTOMER.toString()))).isEqualTo(4007);
+        assertThat(escrow.totals())
+                .containsExactlyInAnyOrder(
+                        new WalletTotals(CUSTOMER, 1000, 0, 0),
+                        new WalletTotals(TestLedger.NODE.address(), 0, 900, 0),
+                        new WalletTotals(TestLedger.ZONE_KEY.address(), 0, 100, 0));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 1000", "25, 0"})
+    void lateRecordIsAnAdjustmentForADay(int hoursLate, long charged) {
+        new StoredEvidence(ledger).add(TestLedger.usage(0, List.of("shop")).getFirst());
+        close(0);
+        close(hoursLate);
+        use(0);
+        close(hoursLate + 1);
+        close(hoursLate + 2);
+
+        assertThat(number("select sum(paid) from charge where adjustment")).isEqualTo(charged);
+        assertThat(escrow.totals()).contains(new WalletTotals(CUSTOMER, charged, 0, 0));
+    }
+
+    @Test
+    void withdrawalLeavesTheOpenPeriodAndTheHold() {
+        ledger.write(sql -> new Projects(sql).funding("uid", 1000, FundingState.FUNDED, 2000));
+        escrow.apply(List.of(new PaymentEvent.WithdrawalRequested("all", CUSTOMER, Long.MAX_VALUE)), 2);
+        use(0);
+        close(0);
+
+        assertThat(escrow.totals()).contains(new WalletTotals(CUSTOMER, 1000, 0, 2000));
+        assertThat(balance(Kind.HELD.of(CUSTOMER.toString(), "uid"))).isEqualTo(2000);
+    }
+
+    @Test
+    void creditIsGrantedOnceSpentFirstAndReturnedWithTheProject() {
+        escrow.apply(List.of(new PaymentEvent.Deposited("zone", TestLedger.ZONE_KEY.address(), 4000)), 2);
+        credit("a", 1500);
+        credit("a", 1500);
+        assertThatThrownBy(() -> credit("a", 1)).hasMessageContaining("id is 'a'");
+        assertThatThrownBy(() -> credit("b", 2501)).hasMessageContaining("amount is");
+        use(0);
+        ledger.write(sql -> new Projects(sql).synchronize(List.of(), NOW));
+        close(0);
+
+        assertThat(balance(Kind.AVAILABLE.of(CUSTOMER.toString()))).isEqualTo(5000);
+        assertThat(balance(Kind.AVAILABLE.of(ZONE.address()))).isEqualTo(3000);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"uid, eve", "recreated, ada"})
+    void neitherANewOwnerNorANamesakeInheritsTheWallet(String uid, String owner) {
+        ledger.write(sql -> new Projects(sql).synchronize(List.of(new Projects.Identity(uid, "shop", owner, 1)), NOW));
+        use(0);
+        close(0);
+
+        assertThat(balance(Kind.AVAILABLE.of(CUSTOMER.toString()))).isEqualTo(5000);
+        assertThat(number("select sum(amount - paid) from charge")).isEqualTo(1000);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '"',
+            value = {
+                "update transfer set amount = 1 | not allowed",
+                "delete from posting | not allowed",
+                "truncate charge | not allowed",
+                "update account set balance = 9 | not allowed",
+                "insert into transfer values ('chain/first', 'AVAILABLE:a:', 'EARNED:b:', 1) | no_overdraft",
+                "insert into transfer values ('chain/first', 'EARNED:b:', 'DEPOSITS:a:', -1) | amount_check"
+            })
+    void databaseRefusesEditsAndOverdrafts(String statement, String refusal) {
+        assertThatThrownBy(() -> ledger.write(sql -> sql.update(statement)))
+                .cause()
+                .hasMessageContaining(refusal);
+    }
+
+    @Test
+    void dumpHoldsEveryTableAndSurvivesAMigration() {
+        use(0);
+        close(0);
+        List<WalletTotals> before = escrow.totals();
+        Path dump = store.folder.resolve("dump.zip");
+        Ledger.SCHEMA.dump(store.database, dump);
+        store.recreate(dump);
+        List<String> tables = ledger.read(sql -> sql.list(
+                "select tablename from pg_tables where schemaname = 'billing' and tablename not in ('account', 'schema_version')",
+                row -> row.getString(1)));
+        new Schema(
+                        Stream.concat(
+                                        Ledger.SCHEMA.migrations().stream(),
+                                        Stream.of("alter table charge add later int default 7"))
+                                .toList(),
+                        tables)
+                .open(store.database, dump);
+
+        assertThat(tables).hasSameElementsAs(Ledger.SCHEMA.tables());
+        assertThat(escrow.totals()).isEqualTo(before);
+        assertThat(number("select later from charge")).isEqualTo(7);
+        assertThatThrownBy(() -> Ledger.open(store.database, TestLedger.ZONE, dump, NOW))
+                .hasMessageContaining("a later version");
+    }
+
+    @Test
+    void refusesAnotherZoneAndAServerThatMayLoseCommits() throws IOException {
+        DatabaseUrl url = store.server.url();
+        try (Database lossy = new Database(
+                new DatabaseUrl(url.jdbc() + "&options=-c%20synchronous_commit=off", url.user(), url.password()))) {
+            assertThatThrownBy(() -> Ledger.open(lossy, TestLedger.ZONE, store.folder, NOW))
+                    .hasMessageContaining("synchronous_commit is off");
+        }
+        assertThatThrownBy(() -> Ledger.open(store.database, "other", store.folder, NOW))
+                .hasMessageContaining("not of other");
+    }
+
+    private void use(int hour) {
+        TestLedger.usage(hour, List.of("shop")).forEach(new StoredEvidence(ledger)::add);
+    }
+
+    private boolean close(int hour) {
+        return new PeriodClose(ledger, ZONE, _ -> Map.of()).closeNext(START + (hour + 1) * HOUR, TestLedger.PRICES);
+    }
+
+    private void credit(String id, long micros) {
+        ledger.write(sql -> new Credits(sql, ZONE)
+                .grant(id, new Projects(sql).find("uid", NOW).orElseThrow(), micros, "trial"));
+    }
+
+    private long balance(Account account) {
+        return ledger.read(sql -> new Postings(sql).all().balance(account));
+    }
+
+    private long number(String query) {
+        return ledger.read(sql -> sql.number(query));
+    }
+}

@@ -1,0 +1,62 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.launcher.folder;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Optional;
+import net.statemesh.machine.AtomicFile;
+
+/**
+ * The billing settings of the machine that runs the zone's billing service. They include a password.
+ *
+ * @param database the URL of the administrator's database; empty if the zone runs PostgreSQL itself
+ * @param pot the escrow as JSON; empty on the zone's own development chain
+ */
+public record BillingRecord(int format, String database, String pot, boolean sponsorsProjects) {
+    public static final int FORMAT = 1;
+
+    public BillingRecord {
+        if (format != FORMAT) {
+            throw new IllegalArgumentException("the format is " + format + ", but this version reads only " + FORMAT);
+        }
+    }
+
+    /** Also works for a user who may not read the settings. */
+    public static boolean isIn(ZoneFolder folder) {
+        return Files.isDirectory(home(folder)) && !Files.notExists(file(folder));
+    }
+
+    public static Optional<BillingRecord> in(ZoneFolder folder) {
+        try {
+            return JsonFile.read(file(folder), BillingRecord.class);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Everything in this folder is part of a backup. */
+    public static Path home(ZoneFolder folder) {
+        return folder.root().resolve("billing");
+    }
+
+    public static Path file(ZoneFolder folder) {
+        return home(folder).resolve("settings.json");
+    }
+
+    public static Path settlerKey(ZoneFolder folder) {
+        return home(folder).resolve("settler.key");
+    }
+
+    public void save(ZoneFolder folder) throws IOException {
+        Files.createDirectories(home(folder), PosixFilePermissions.asFileAttribute(AtomicFile.PROGRAM));
+        JsonFile.write(file(folder), this);
+    }
+
+    @Override
+    public String toString() {
+        return "BillingRecord[sponsorsProjects=" + sponsorsProjects + "]";
+    }
+}
