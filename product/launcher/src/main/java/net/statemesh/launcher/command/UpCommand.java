@@ -148,11 +148,12 @@ public final class UpCommand implements Callable<Integer> {
             InapplicableOptions.reject(command, "the embedded engine", "--binaries");
         }
         Optional<LocalRegion> planned = LocalRegion.plan(session, folder, optional(zones), options(), progress);
+if (planned.isPresent()) { InapplicableOptions.reject(command, "several zones", "--billing-database"); }
         RootOnly.require(session, command);
         LocalRegion.Result region = planned.isEmpty()
                 ? null
                 : planned.get()
-                        .start((each, own) -> new Up(each, own, progress, Clock.systemUTC(), session.environment()));
+                        .start((each, own) -> new Up(each, own, billing.given(Optional.empty()), progress, Clock.systemUTC(), session.environment()));
         UpResult result = region != null
                 ? region.first()
                 : onKubernetes ? up.runOnKubernetes(Optional.ofNullable(binaries)) : up.run();

@@ -1,0 +1,327 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.billing;
+
+import static net.statemesh.billing.TestLedger.CUSTOMER;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.sun.net.httpserver.HttpServer;
+import io.fabric8.kubernetes.api.model.NamespaceBuilder;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.ConfigBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.fabric8.kubernetes.client.internal.SSLUtils;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
+import net.statemesh.api.billing.BillingNames;
+import net.statemesh.api.billing.Pause;
+import net.statemesh.api.crd.Definitions;
+import net.statemesh.api.price.PriceList;
+import net.statemesh.api.price.Prices;
+import net.statemesh.api.project.Project;
+import net.statemesh.api.project.ProjectSpec;
+import net.statemesh.billing.escrow.Escrow;
+import net.statemesh.billing.funds.Webhooks;
+import net.statemesh.billing.ledger.Ledger;
+import net.statemesh.client.SignedText;
+import net.statemesh.identity.AlternativeNames;
+import net.statemesh.identity.CertificateAuthority;
+import net.statemesh.identity.PemFiles;
+import net.statemesh.identity.Subject;
+import net.statemesh.identity.Usage;
+import net.statemesh.kube.embedded.ApiServer;
+import net.statemesh.kube.embedded.ApiServerConfig;
+import net.statemesh.kube.embedded.authz.NodeLabels;
+import net.statemesh.machine.FreePorts;
+import net.statemesh.machine.Parts;
+import net.statemesh.metering.zone.MeteringObjects;
+import net.statemesh.payments.evm.MemoryChain;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The whole service with its own permissions, on the embedded API server, PostgreSQL and the real contracts. */
+@Tag("acceptance")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class BillingServiceTest {
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final Duration DAY = Duration.ofDays(1);
+    private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
+
+    private final Parts parts = new Parts();
+    private final CertificateAuthority ca =
+            CertificateAuthority.create("test", List.of(), DAY, Clock.systemUTC(), new SecureRandom());
+    private final MemoryChain chain = new MemoryChain(7, TestLedger.START);
+    private final AtomicLong seconds = new AtomicLong(TestLedger.START);
+    private final int port = FreePorts.one();
+    private final int apiPort = FreePorts.one();
+    private Path folder;
+    private KubernetesClient api;
+    private HttpClient admin;
+    private HttpClient stranger;
+    private Ledger ledger;
+
+    @BeforeAll
+    void start(@TempDir Path temporary) throws Exception {
+        folder = temporary;
+        TestLedger store = parts.keep(new TestLedger(folder));
+        ledger = store.recreate(folder.resolve("absent"));
+        Path authority = folder.resolve("ca.crt");
+        PemFiles.publishCertificates(authority, List.of(ca.certificate()));
+        Config root = identity("admin", "system:masters");
+        Path certificate = folder.resolve("admin.crt");
+        Path key = folder.resolve("admin.key");
+        parts.keep(ApiServer.start(new ApiServerConfig(
+                folder.resolve("api"),
+                List.of("127.0.0.1:" + apiPort),
+                certificate,
+                key,
+                authority,
+                certificate,
+                key,
+                authority,
+                new NodeLabels(List.of(), List.of()))));
+        api = parts.keep(new KubernetesClientBuilder().withConfig(root).build());
+        Definitions.all().forEach(definition -> api.resource(definition).create());
+        BillingObjects.install(api, "https://127.0.0.1:" + port, Duration.ofHours(1));
+        HttpServer rpc = chain.serve();
+        parts.keep(() -> rpc.stop(0));
+        Config billing = identity("billing", MeteringObjects.BILLING_GROUP);
+        Escrow escrow = new Escrow(
+                "http://127.0.0.1:" + rpc.getAddress().getPort(),
+                TestLedger.ZONE,
+                Optional.empty(),
+                TestLedger.ZONE_KEY,
+                TestLedger.SETTLER);
+        parts.keep(new BillingService(
+                new BillingConfig(
+                        store.server.url(),
+                        folder,
+                        escrow,
+                        true,
+                        true,
+                        new InetSocketAddress(LOOPBACK, port),
+                        SSLUtils.sslContext(billing)),
+                parts.keep(new KubernetesClientBuilder().withConfig(billing).build()),
+                () -> Instant.ofEpochSecond(seconds.get())));
+        admin = parts.keep(
+                HttpClient.newBuilder().sslContext(SSLUtils.sslContext(root)).build());
+        stranger = parts.keep(HttpClient.newBuilder()
+                .sslContext(SSLUtils.sslContext(identity("eve", "customers")))
+                .build());
+        List.of("shop", "blog").forEach(this::createProject);
+        until(() -> account("shop").path("availableMicros").asLong() > 0);
+    }
+
+    @AfterAll
+    void stop() {
+        parts.close();
+    }
+
+    @Test
+    void projectIsWarnedPausedAndResumedButNotWhileTheChainStandsStill() throws Exception {
+        List<String> calls = new CopyOnWriteArrayList<>();
+        HttpServer hook = HttpServer.create(new InetSocketAddress(LOOPBACK, 0), 0, "/", exchange -> {
+            calls.add(JSON.readTree(exchange.getRequestBody()).path("reason").asText());
+            exchange.sendResponseHeaders(calls.size() == 1 ? 500 : 204, -1);
+            exchange.close();
+        });
+        hook.start();
+        parts.keep(() -> hook.stop(0));
+        post(
+                "shop/webhook",
+                Map.of("url", "http://127.0.0.1:" + hook.getAddress().getPort()));
+        createPod("first");
+        until(() -> account("shop").path("heldMicros").asLong() == 7000);
+        post("shop/wallet", consent("shop"));
+        until(() -> calls.contains("PausePending"));
+
+        seconds.addAndGet(TestLedger.HOUR);
+        createPod("second");
+        until(() -> account("shop").path("hourlyMicros").asLong() == 7000);
+        assertThat(account("shop").path("state").asText()).isEqualTo("PausePending");
+
+        api.resource(MeteringObjects.prices(new PriceList(Prices.DEFAULT, 0, 4)))
+                .update();
+        until(() -> tick()
+                && api.pods().inNamespace("shop").list().getItems().stream().allMatch(Pod::isMarkedForDeletion));
+        assertThatThrownBy(() -> createPod("third"))
+                .satisfies(e -> assertThat(Pause.inRefusal(e.toString())).hasValue(Pause.OUT_OF_FUNDS));
+
+        post("shop/credits", Map.of("id", "trial", "amount", "10", "reason", "trial"));
+        until(() -> tick()
+                && calls.contains("Funded")
+                && api.resourceQuotas().inNamespace("shop").list().getItems().isEmpty());
+        assertThat(calls).containsExactly("PausePending", "PausePending", "OutOfFunds", "Funded");
+        assertThat(api.v1().events().inNamespace("shop").list().getItems())
+                .extracting(event -> event.getReason())
+                .containsAll(calls);
+    }
+
+    @Test
+    void consentWorksOnceAndOnlyForItsWalletAndProject() throws Exception {
+        Map<String, String> consent = consent("blog");
+
+        assertThat(post("shop/wallet", consent).statusCode()).isEqualTo(400);
+        assertThat(post(
+                                "blog/wallet",
+                                Map.of(
+                                        "wallet",
+                                        TestLedger.ZONE_KEY.address().toString(),
+                                        "signature",
+                                        consent.getOrDefault("signature", "")))
+                        .statusCode())
+                .isEqualTo(400);
+        assertThat(post("blog/wallet", consent).statusCode()).isEqualTo(200);
+        assertThat(post("blog/wallet", Map.of("wallet", "")).statusCode()).isEqualTo(200);
+        assertThat(post("blog/wallet", consent).statusCode()).isEqualTo(400);
+    }
+
+    @Test
+    void onlyAuthorizedCallersSeeAProject() throws Exception {
+        assertThat(send(stranger, request("blog/statement")).statusCode()).isEqualTo(403);
+        assertThat(send(admin, request("blog").header("Authorization", "Bearer wrong"))
+                        .statusCode())
+                .isEqualTo(401);
+        assertThat(send(admin, request("blog").header("Origin", "https://example.test"))
+                        .statusCode())
+                .isEqualTo(401);
+        assertThat(send(admin, request("absent")).statusCode()).isEqualTo(404);
+        for (String part : List.of("statement", "periods", "spent")) {
+            assertThat(send(admin, request("blog/" + part)).statusCode()).isEqualTo(200);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"1,50", "-1", "0.0000001", "1e3", ""})
+    void malformedAmountMovesNothing(String amount) throws Exception {
+        for (String part : List.of("credits", "limit")) {
+            assertThat(post("blog/" + part, Map.of("id", "x", "amount", amount, "reason", "x"))
+                            .body())
+                    .contains("amount '" + amount + "'");
+        }
+        assertThat(account("blog").path("creditMicros").asLong()).isZero();
+        assertThat(account("blog").hasNonNull("limitMicros")).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"https://127.0.0.1:", "https://localhost:", "http://127.0.0.1:", "not a URL "})
+    void publicZoneRefusesAPrivateWebhook(String url) {
+        assertThatThrownBy(() -> new Webhooks(ledger, TestLedger.ZONE, false).check(url + port))
+                .hasMessageContaining("not accepted");
+    }
+
+    private Config identity(String name, String group) {
+        Path certificate = folder.resolve(name + ".crt");
+        Path key = folder.resolve(name + ".key");
+        ca.issue(
+                        new Subject(name, group),
+                        new AlternativeNames(List.of(), List.of(LOOPBACK)),
+                        Usage.CLIENT_AND_SERVER,
+                        DAY)
+                .store(certificate, key);
+        return new ConfigBuilder(Config.empty())
+                .withMasterUrl("https://127.0.0.1:" + apiPort)
+                .withCaCertFile(folder + "/ca.crt")
+                .withClientCertFile(certificate.toString())
+                .withClientKeyFile(key.toString())
+                .withClientKeyAlgo("EC")
+                .build();
+    }
+
+    private void createProject(String name) {
+        Project project = new Project();
+        project.getMetadata().setName(name);
+        project.setSpec(ProjectSpec.ownedBy("ada"));
+        api.resource(new NamespaceBuilder().withMetadata(project.getMetadata()).build())
+                .create();
+        api.resource(project).create();
+    }
+
+    private void createPod(String name) {
+        api.resource(new PodBuilder()
+                        .withNewMetadata()
+                        .withNamespace("shop")
+                        .withName(name)
+                        .endMetadata()
+                        .withNewSpec()
+                        .withNodeName("node-1")
+                        .addNewContainer()
+                        .withName("web")
+                        .withImage("web")
+                        .withNewResources()
+                        .addToRequests("cpu", new Quantity("1"))
+                        .endResources()
+                        .endContainer()
+                        .endSpec()
+                        .build())
+                .create();
+    }
+
+    private Map<String, String> consent(String project) throws Exception {
+        return Map.of(
+                "wallet",
+                CUSTOMER.address().toString(),
+                "signature",
+                SignedText.sign(
+                        CUSTOMER,
+                        BillingNames.linkMessage(
+                                TestLedger.ZONE,
+                                project,
+                                account(project).path("linkChallenge").asText())));
+    }
+
+    private boolean tick() {
+        chain.advance(1);
+        return seconds.incrementAndGet() > 0;
+    }
+
+    private static void until(Callable<Boolean> condition) {
+        await().atMost(Duration.ofMinutes(2))
+                .pollInterval(Duration.ofSeconds(1))
+                .until(condition);
+    }
+
+    private JsonNode account(String project) throws Exception {
+        return JSON.readTree(send(admin, request(project)).body());
+    }
+
+    private HttpResponse<String> post(String path, Map<String, String> body) throws Exception {
+        return send(admin, request(path).POST(HttpRequest.BodyPublishers.ofString(JSON.writeValueAsString(body))));
+    }
+
+    private HttpRequest.Builder request(String path) {
+        return HttpRequest.newBuilder(URI.create("https://127.0.0.1:" + port + "/v1/projects/" + path));
+    }
+
+    private static HttpResponse<String> send(HttpClient client, HttpRequest.Builder request) throws Exception {
+        return client.send(request.build(), HttpResponse.BodyHandlers.ofString());
+    }
+}
