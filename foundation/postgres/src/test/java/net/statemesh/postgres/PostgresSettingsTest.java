@@ -16,16 +16,28 @@ import org.junit.jupiter.params.provider.ValueSource;
 class PostgresSettingsTest {
     @Test
     void urlIsDecodedAndNeverPrintsItsPassword() {
-        DatabaseUrl url = DatabaseUrl.parse("file", "\uFEFFpostgres://ada:a+b%40c@db.example.test:5/ledger?sslmode=require\r\n");
+        DatabaseUrl url =
+                DatabaseUrl.parse("file", "\uFEFFpostgres://ada:a+b%40c@db.example.test:5/ledger?sslmode=require\r\n");
 
-        assertThat(url).isEqualTo(new DatabaseUrl("jdbc:postgresql://db.example.test:5/ledger?sslmode=require", "ada", "a+b@c"));
+        assertThat(url)
+                .isEqualTo(
+                        new DatabaseUrl("jdbc:postgresql://db.example.test:5/ledger?sslmode=require", "ada", "a+b@c"));
         assertThat(url.toString()).doesNotContain("a+b");
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "mysql://a:secret@h/d", "postgresql://a:secret@h", "postgresql://a:secret%@h/d", "postgresql://a:secret@x@h/d"})
+    @ValueSource(
+            strings = {
+                "",
+                "mysql://a:secret@h/d",
+                "postgresql://a:secret@h",
+                "postgresql://a:secret%@h/d",
+                "postgresql://a:secret@x@h/d"
+            })
     void malformedUrlIsRefusedWithoutItsPassword(String text) {
-        assertThatThrownBy(() -> DatabaseUrl.parse("--option", text)).hasMessageContaining("--option").hasMessageNotContaining("secret");
+        assertThatThrownBy(() -> DatabaseUrl.parse("--option", text))
+                .hasMessageContaining("--option")
+                .hasMessageNotContaining("secret");
     }
 
     @Test
@@ -33,6 +45,8 @@ class PostgresSettingsTest {
         PostgresServer server = new PostgresServer(home, 1, "billing");
         Files.writeString(Files.createDirectories(server.data()).resolve("PG_VERSION"), "99\n");
 
-        assertThatThrownBy(server::command).isInstanceOfSatisfying(StateMeshException.class, e -> assertThat(e.next()).contains("apt-get install postgresql-99"));
+        assertThatThrownBy(server::command)
+                .isInstanceOfSatisfying(
+                        StateMeshException.class, e -> assertThat(e.next()).contains("apt-get install postgresql-99"));
     }
 }

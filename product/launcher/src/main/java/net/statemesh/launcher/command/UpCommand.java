@@ -139,7 +139,13 @@ public final class UpCommand implements Callable<Integer> {
         up.check();
         boolean onKubernetes = (engine == null ? Engine.of(folder) : engine) == Engine.KUBERNETES;
         if (onKubernetes) {
-            InapplicableOptions.reject(command, "--engine kubernetes", "--validators", "--allow-unisolated", "--zones", "--billing-database");
+            InapplicableOptions.reject(
+                    command,
+                    "--engine kubernetes",
+                    "--validators",
+                    "--allow-unisolated",
+                    "--zones",
+                    "--billing-database");
             CommandSpec.forAnnotatedObject(new EdgeOptions())
                     .options()
                     .forEach(
@@ -148,12 +154,20 @@ public final class UpCommand implements Callable<Integer> {
             InapplicableOptions.reject(command, "the embedded engine", "--binaries");
         }
         Optional<LocalRegion> planned = LocalRegion.plan(session, folder, optional(zones), options(), progress);
-if (planned.isPresent()) { InapplicableOptions.reject(command, "several zones", "--billing-database"); }
+        if (planned.isPresent()) {
+            InapplicableOptions.reject(command, "several zones", "--billing-database");
+        }
         RootOnly.require(session, command);
         LocalRegion.Result region = planned.isEmpty()
                 ? null
                 : planned.get()
-                        .start((each, own) -> new Up(each, own, billing.given(Optional.empty()), progress, Clock.systemUTC(), session.environment()));
+                        .start((each, own) -> new Up(
+                                each,
+                                own,
+                                billing.given(Optional.empty()),
+                                progress,
+                                Clock.systemUTC(),
+                                session.environment()));
         UpResult result = region != null
                 ? region.first()
                 : onKubernetes ? up.runOnKubernetes(Optional.ofNullable(binaries)) : up.run();
