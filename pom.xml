@@ -58,6 +58,7 @@
     <module>zone/cluster</module>
     <module>node/join</module>
     <module>node/machines</module>
+    <module>money/billing</module>
     <module>money/metering</module>
     <module>clients/cli</module>
     <module>product/launcher</module>
@@ -180,6 +181,11 @@
       <dependency>
         <groupId>net.statemesh</groupId>
         <artifactId>postgres</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>net.statemesh</groupId>
+        <artifactId>billing</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

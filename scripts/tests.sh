@@ -90,7 +90,7 @@ run_zone_tests() { run_tests -fae -pl acceptance -am -Dtiers.included="$1" -Dtie
 prepare_zone_tests() {
   [ "$(id -u)" = 0 ] || fail "These tests start zones, which needs root. Run the command with sudo." 4
   set_up "${test_packages[@]}" containerd:containerd runc:runc iproute2:ip xfsprogs:mkfs.xfs docker-registry:docker-registry buildah:buildah \
-    skopeo:skopeo umoci:umoci kubernetes-client:kubectl curl:curl openssl:openssl "$@"
+    skopeo:skopeo umoci:umoci kubernetes-client:kubectl curl:curl openssl:openssl postgresql:/usr/bin/pg_ctlcluster "$@"
   "$root/build" train
 }
 

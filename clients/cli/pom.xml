@@ -43,6 +43,14 @@
     </dependency>
     <dependency>
       <groupId>net.statemesh</groupId>
+      <artifactId>metering</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>net.statemesh</groupId>
+      <artifactId>payments</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>net.statemesh</groupId>
       <artifactId>evm</artifactId>
     </dependency>
     <dependency>

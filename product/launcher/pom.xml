@@ -119,6 +119,10 @@
       <artifactId>cli</artifactId>
     </dependency>
     <dependency>
+      <groupId>net.statemesh</groupId>
+      <artifactId>billing</artifactId>
+    </dependency>
+    <dependency>
       <groupId>com.exceptionfactory.jagged</groupId>
       <artifactId>jagged-framework</artifactId>
     </dependency>

@@ -34,6 +34,7 @@ import net.statemesh.cli.apps.Stop;
 import net.statemesh.cli.apps.Terminal;
 import net.statemesh.cli.apps.TrafficCommand;
 import net.statemesh.cli.apps.UsageCommand;
+import net.statemesh.cli.bill.BillCommands;
 import net.statemesh.cli.chain.ChainCommands;
 import net.statemesh.cli.chain.ListTowers;
 import net.statemesh.cli.chain.TowerEarnings;
@@ -141,6 +142,7 @@ final class Menu {
                 VmCommands.group(),
                 VolumeCommands.group(),
                 DomainCommands.group(),
+                BillCommands.group(),
                 PriceCommands.group(),
                 PROJECTS,
                 TOKENS,

@@ -95,7 +95,7 @@ final class EmbeddedZone implements Zone {
         return httpPort;
     }
 
-    /** {@code up --detach -o json} with this zone's ports; fails unless it ends ready. */
+    /** {@code up --detach -o json} with this zone's ports; fails unless it ends ready. Billing is off unless asked for. */
     JsonNode up(String... more) {
         List<String> arguments = new ArrayList<>(List.of(
                 "up",
@@ -107,6 +107,9 @@ final class EmbeddedZone implements Zone {
                 "--http-port",
                 Integer.toString(httpPort)));
         arguments.addAll(List.of(more));
+        if (!arguments.contains("--billing")) {
+            arguments.add("--no-billing");
+        }
         return admin().statemesh(arguments.toArray(String[]::new)).json();
     }
 

@@ -14,6 +14,7 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import net.statemesh.kube.embedded.store.StoreFile;
+import net.statemesh.launcher.folder.BillingRecord;
 import net.statemesh.launcher.folder.ZoneFolder;
 import net.statemesh.launcher.pki.ZonePki;
 import net.statemesh.tower.Operator;
@@ -38,7 +39,7 @@ final class BackupContents {
     static final String REPLACED = "replaced-";
 
     private static final Pattern ALLOWED = Pattern.compile("(zone|edge|chain)\\.json|nodes/[^/]+/tower/node\\.key"
-            + "|(pki|master|registry/images|" + RECOVERED + ")/.+");
+            + "|(pki|master|billing|registry/images|" + RECOVERED + ")/.+");
 
     /** {@code up} writes the configuration files again. */
     private static final Pattern SKIPPED_IN_MASTER = Pattern.compile(
@@ -77,6 +78,7 @@ final class BackupContents {
                 folder.root().resolve("edge.json"),
                 folder.chainJson(),
                 folder.pki(),
+                BillingRecord.home(folder),
                 folder.root().resolve(RECOVERED))) {
             addTree(file);
         }

@@ -11,6 +11,7 @@ import java.util.List;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.api.volume.VolumeNames;
 import net.statemesh.cluster.etcd.EtcdClient;
+import net.statemesh.launcher.billing.LedgerDatabase;
 import net.statemesh.launcher.control.ControlMachine;
 import net.statemesh.launcher.control.ControlPeers;
 import net.statemesh.launcher.control.ControlPlane;
@@ -50,6 +51,8 @@ public final class ControlBackup {
         ZoneBackup.checkDestination(machine.folder(), file);
         Path work = emptyWorkFolder(machine.folder());
         try {
+            // The ledger comes first, because it can catch up with a newer chain but not with an older one.
+            LedgerDatabase.onControlMachine(machine.folder()).dump(this::report);
             report("taking a snapshot of etcd");
             EtcdClient etcd = machine.etcd().localClient();
             BackupManifest manifest = new BackupManifest(

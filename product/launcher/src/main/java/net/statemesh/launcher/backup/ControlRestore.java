@@ -15,6 +15,7 @@ import net.statemesh.cluster.ClusterErrors;
 import net.statemesh.cluster.checks.ClockCheck;
 import net.statemesh.cluster.etcd.EtcdServer;
 import net.statemesh.cluster.kubernetes.KubernetesServers;
+import net.statemesh.launcher.billing.LedgerDatabase;
 import net.statemesh.launcher.control.ControlMachine;
 import net.statemesh.launcher.control.ControlMember;
 import net.statemesh.launcher.control.ControlMembers;
@@ -27,6 +28,7 @@ import net.statemesh.launcher.control.SettingChanges;
 import net.statemesh.launcher.control.UnpackedBackup;
 import net.statemesh.launcher.down.Folders;
 import net.statemesh.launcher.folder.ZoneFolder;
+import net.statemesh.launcher.host.Host;
 import net.statemesh.launcher.supervisor.Listening;
 import net.statemesh.machine.AtomicFile;
 
@@ -45,6 +47,12 @@ public record ControlRestore(MachineSetup setup, boolean replaces) {
         ControlMachine planned = new ControlMachine(
                 folder, stored.withOwnChain(chain.exists() || backup.chain().exists()));
         check(planned, backup);
+        if (LedgerDatabase.onControlMachine(backup.source().folder()).server().isPresent()) {
+            Host.requirePackages(
+                    List.of(LedgerDatabase.PACKAGE),
+                    setup.mayInstall(),
+                    line -> plane.progress().doing("packages", line));
+        }
         ControlRecord record = setup.install(planned, Optional.of(backup.versions()));
 
         // The services are removed, so that not even a reboot starts a controller before the restored objects are

@@ -17,6 +17,7 @@ import java.util.concurrent.Future;
 import java.util.stream.Stream;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.client.KeyFile;
+import net.statemesh.launcher.billing.BillingChoice;
 import net.statemesh.launcher.cgroup.ZoneCgroups;
 import net.statemesh.launcher.control.ControlMachine;
 import net.statemesh.launcher.folder.ChainRecord;
@@ -65,13 +66,13 @@ final class KubernetesStart {
     }
 
     /** @param elections whether a new zone gets a chain; an existing zone keeps what it has */
-    void run(Optional<Boolean> elections) throws IOException {
+    void run(Optional<Boolean> elections, BillingChoice billing) throws IOException {
         ZoneFolder created = new ZoneFolder(control.onHost(ControlMachine.FOLDER));
         boolean hasChain = elections.orElse(!ControlMachine.isIn(created)
                 || ControlMachine.read(created).record().ownChain());
         prepareHost();
         control.boot();
-        create(hasChain);
+        create(hasChain, billing);
         export(created, hasChain);
         for (int port : List.of(zone.httpsPort(), zone.httpPort())) {
             forward(port, "TCP4:" + control.node().address() + ":" + port + ",nodelay");
@@ -99,7 +100,7 @@ final class KubernetesStart {
         }
     }
 
-    private void create(boolean hasChain) throws IOException {
+    private void create(boolean hasChain, BillingChoice billing) throws IOException {
         List<String> command = new ArrayList<>(List.of(
                 "zone",
                 "create",
@@ -112,6 +113,7 @@ final class KubernetesStart {
         if (!hasChain) {
             command.add("--no-chain");
         }
+        command.addAll(billing.switches());
         install(control, command);
     }
 

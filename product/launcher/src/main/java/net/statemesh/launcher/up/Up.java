@@ -11,6 +11,8 @@ import net.statemesh.api.EdgeSettings;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.Environment;
 import net.statemesh.launcher.LauncherErrors;
+import net.statemesh.launcher.billing.BillingChoice;
+import net.statemesh.launcher.billing.LedgerDatabase;
 import net.statemesh.launcher.cgroup.ZoneCgroups;
 import net.statemesh.launcher.component.Launch;
 import net.statemesh.launcher.component.Product;
@@ -18,6 +20,7 @@ import net.statemesh.launcher.component.Site;
 import net.statemesh.launcher.control.ControlMachine;
 import net.statemesh.launcher.down.Down;
 import net.statemesh.launcher.down.Purge;
+import net.statemesh.launcher.folder.BillingRecord;
 import net.statemesh.launcher.folder.ChainRecord;
 import net.statemesh.launcher.folder.EdgeFile;
 import net.statemesh.launcher.folder.Engine;
@@ -49,7 +52,9 @@ public final class Up {
     private final Progress progress;
     private final Clock clock;
     private final Environment environment;
+    private final BillingChoice billing;
     private Preparation preparation = _ -> {};
+    private boolean usesRegionChain;
 
     /** A further step, once the zone has its network and before it gets certificates and configuration files. */
     public interface Preparation {
@@ -57,6 +62,17 @@ public final class Up {
     }
 
     public Up(ZoneFolder folder, UpOptions options, Progress progress, Clock clock, Environment environment) {
+        this(folder, options, BillingChoice.UNCHANGED, progress, clock, environment);
+    }
+
+    public Up(
+            ZoneFolder folder,
+            UpOptions options,
+            BillingChoice billing,
+            Progress progress,
+            Clock clock,
+            Environment environment) {
+        this.billing = billing;
         this.folder = folder;
         this.options = options;
         this.progress = progress;
@@ -79,6 +95,7 @@ public final class Up {
     /** The same with a further step. */
     public UpResult run(Preparation step) throws IOException {
         preparation = step;
+        usesRegionChain = true;
         return run();
     }
 
@@ -104,6 +121,10 @@ public final class Up {
         Preflight.requireKernel();
         Preflight.requireDisk(folder.root());
         packages();
+        if (billing.enabled().orElse(existing.isEmpty() && options.elections().orElse(true))) {
+            Host.requirePackages(
+                    List.of(LedgerDatabase.PACKAGE), options.install(), text -> progress.doing("packages", text));
+        }
         Host.requirePackages(KubernetesStart.PACKAGES, options.install(), text -> progress.doing("packages", text));
         requirePorts(existing, edge);
         ZoneRecord zone = existing.isPresent()
@@ -115,7 +136,7 @@ public final class Up {
                         ControlMachine.REGISTRY_PORT);
         Engine.markKubernetes(folder);
         JsonFile.write(folder.zoneJson(), zone);
-        new KubernetesStart(folder, zone, binaries, progress).run(options.elections());
+        new KubernetesStart(folder, zone, binaries, progress).run(options.elections(), billing);
         Readiness readiness = new Readiness(folder, List.of(), clock, what -> progress.doing("waiting", what));
         return new UpResult(
                 zone.name(),
@@ -157,6 +178,12 @@ public final class Up {
             ZonePlan.refuseChanges(existing.get(), ChainRecord.in(folder), options);
         }
         boolean elections = ChainPlan.hasElections(folder, options);
+        Optional<BillingRecord> billed = billing.plan(
+                folder,
+                existing.isEmpty(),
+                usesRegionChain || ChainPlan.count(ChainRecord.in(folder), options.validators()) > 0
+                        ? BillingChoice.ZoneChain.OWN
+                        : BillingChoice.ZoneChain.NONE);
         boolean running = new SupervisorProcess(folder).running().isPresent();
         EdgeSettings edge = ZonePlan.edge(new EdgeFile(folder), options, running);
         title(existing, running);
@@ -165,6 +192,9 @@ public final class Up {
         packages();
         if (!running) {
             requirePorts(existing, edge);
+        }
+        if (billed.isPresent()) {
+            billing.apply(folder, billed.get(), options.install(), text -> progress.doing("packages", text));
         }
         return start(existing, running, elections, edge);
     }
