@@ -152,17 +152,11 @@ record ProjectVms(ApiClient api, String project) {
         }
     }
 
-    /**
-     * Runs socat in the machine's pod.
-     *
-     * @param streams {@code STDIO} with its options, or {@code STDOUT} to send nothing
-     */
-    RemoteCommand connect(VmView machine, String address, String streams, Environment environment) {
-        boolean hasInput = !streams.equals("STDOUT");
-        List<String> command = List.of(RunnerPod.SOCAT, hasInput ? "-b65536" : "-u", address, streams);
+    /** Runs a command in the machine's pod, outside the guest. */
+    RemoteCommand exec(VmView machine, boolean hasInput, Environment environment, String... command) {
         return RemoteCommand.start(
                 api,
-                new RemoteCommand.Call(project, podOf(machine), RunnerPod.CONTAINER, command, hasInput, false),
+                new RemoteCommand.Call(project, podOf(machine), RunnerPod.CONTAINER, List.of(command), hasInput, false),
                 environment.out(),
                 environment.err());
     }

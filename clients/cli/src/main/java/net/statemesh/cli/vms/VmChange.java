@@ -36,7 +36,9 @@ abstract class VmChange extends VmVerb {
         if (wait.wanted()) {
             Console console = session.console();
             machine = new VmWatch(machines, console).await(changed.name(), wait.timeout());
-            if (machine.status().phase() == VmStatus.Phase.FAILED) {
+            boolean isPaused = machine.status().phase() == VmStatus.Phase.STOPPED
+                    && !machine.spec().stopped();
+            if (isPaused || machine.status().phase() == VmStatus.Phase.FAILED) {
                 throw failure(machines, machine);
             }
             if (machine.status().phase() == VmStatus.Phase.RUNNING) {

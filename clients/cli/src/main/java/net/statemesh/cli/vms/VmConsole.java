@@ -33,15 +33,20 @@ final class VmConsole extends VmVerb {
         Environment environment = session.environment();
         VmView machine = machines.find(name);
         if (logOnly) {
-            try (RemoteCommand remote =
-                    machines.connect(machine, "UNIX:" + RunnerPod.SCROLLBACK, "STDOUT", environment)) {
+            try (RemoteCommand remote = machines.exec(
+                    machine, false, environment, RunnerPod.SOCAT, "-u", "UNIX:" + RunnerPod.SCROLLBACK, "STDOUT")) {
                 return remote.exitCode();
             }
         }
         console.progress("Attaching to the serial console of " + name + ". Press Ctrl-] to detach.");
         try (RawTerminal _ = environment.inIsTerminal() ? RawTerminal.enter() : null;
-                RemoteCommand remote = machines.connect(
-                        machine, "UNIX:" + RunnerPod.CONSOLE, "STDIO,escape=" + DETACH_KEY, environment)) {
+                RemoteCommand remote = machines.exec(
+                        machine,
+                        true,
+                        environment,
+                        RunnerPod.SOCAT,
+                        "UNIX:" + RunnerPod.CONSOLE,
+                        "STDIO,escape=" + DETACH_KEY)) {
             // Not every runtime passes on the end of the input, so it is sent as the detach key.
             InputStream keys =
                     new SequenceInputStream(environment.in(), new ByteArrayInputStream(new byte[] {DETACH_KEY}));

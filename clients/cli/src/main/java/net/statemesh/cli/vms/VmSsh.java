@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import net.statemesh.api.vm.RunnerPod;
 import net.statemesh.api.vm.VmSpec;
 import net.statemesh.cli.CliErrors;
 import net.statemesh.cli.Environment;
@@ -23,6 +24,22 @@ import picocli.CommandLine.Parameters;
 /** {@code vms ssh}. It runs OpenSSH with itself as the ProxyCommand. */
 final class VmSsh extends VmVerb {
     private static final Duration SESSION_LIMIT = Duration.ofDays(365);
+    private static final int MAX_PROBES = 100;
+
+    /** Waits for a booting guest. It probes only until the first success, because sshd penalizes connections that do not authenticate. */
+    private static final String PROXY = """
+            for probe in $(seq %4$d); do
+              if [ -e %3$s ] || %1$s -T20 -u %2$s,readbytes=1 STDOUT 2>/dev/null | grep -q .; then
+                touch %3$s
+                exec %1$s -b65536 %2$s,nodelay STDIO
+              fi
+              [ $probe != 1 ] || echo 'Waiting for the SSH server of the guest. To watch it boot, use: statemesh vms console' >&2
+              sleep 2
+            done
+            echo 'The SSH server of the guest does not respond.' >&2
+            exit 1
+            """.formatted(
+            RunnerPod.SOCAT, "TCP:127.0.0.1:" + VmSpec.SSH_PORT, RunnerPod.SCRATCH + "/ssh-responded", MAX_PROBES);
 
     @Parameters(
             index = "0",
@@ -95,8 +112,7 @@ final class VmSsh extends VmVerb {
 
     private int proxy(ProjectVms machines, VmView machine) {
         Environment environment = session.environment();
-        try (RemoteCommand remote =
-                machines.connect(machine, "TCP:127.0.0.1:" + VmSpec.SSH_PORT + ",nodelay", "STDIO", environment)) {
+        try (RemoteCommand remote = machines.exec(machine, true, environment, RunnerPod.BUSYBOX, "sh", "-c", PROXY)) {
             Thread.ofPlatform().daemon().name("ssh input").start(() -> remote.pump(environment.in()));
             return remote.exitCode();
         }

@@ -122,7 +122,7 @@ public record VmPlanner(
 
     private VmStep whileStopped() {
         Optional<StopCause> cause = StopCause.recordedIn(machine);
-        VmStatus.Phase phase = pods.isEmpty() ? VmStatus.Phase.STOPPED : VmStatus.Phase.STOPPING;
+        VmStatus.Phase phase = stoppingPhase();
         return cause.map(it -> report(it.isFailure() ? VmStatus.Phase.FAILED : phase, it.reason(), it.message()))
                 .orElseGet(() -> report(phase, Reason.STOPPED_BY_USER, null));
     }
@@ -149,15 +149,15 @@ public record VmPlanner(
         if (obstacle.isEmpty()) {
             return report(startingPhase(), null, null);
         }
-        return report(
-                switch (phase) {
-                    case FAILED -> VmStatus.Phase.FAILED;
-                    case STOPPING -> VmStatus.Phase.STOPPING;
-                    case STOPPED -> VmStatus.Phase.STOPPED;
-                    case PENDING, DEPLOYING, DEGRADED, SERVING -> startingPhase();
-                },
-                obstacle.get().reason(),
-                obstacle.get().message());
+        Condition cause = obstacle.get();
+        if (List.of(Reason.OUT_OF_FUNDS, Reason.SPEND_LIMIT_REACHED).contains(cause.reason())) {
+            return report(stoppingPhase(), cause.reason(), cause.message());
+        }
+        return report(phase == Phase.FAILED ? VmStatus.Phase.FAILED : startingPhase(), cause.reason(), cause.message());
+    }
+
+    private VmStatus.Phase stoppingPhase() {
+        return pods.isEmpty() ? VmStatus.Phase.STOPPED : VmStatus.Phase.STOPPING;
     }
 
     private VmStatus.Phase startingPhase() {

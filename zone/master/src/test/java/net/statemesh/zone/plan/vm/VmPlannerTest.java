@@ -11,6 +11,7 @@ import net.statemesh.api.Labels;
 import net.statemesh.api.Reason;
 import net.statemesh.api.application.Application;
 import net.statemesh.api.application.ApplicationSpec;
+import net.statemesh.api.application.ApplicationStatus;
 import net.statemesh.api.application.ContainerSpec;
 import net.statemesh.api.validation.ApplicationValidation;
 import net.statemesh.api.validation.HostOwners;
@@ -121,6 +122,19 @@ class VmPlannerTest {
         assertThat(application.getSpec()).isEqualTo(running);
         settle(TINY.replace(valid, invalid) + ", stopped: true");
         assertThat(application.getSpec().stopped()).isTrue();
+    }
+
+    @Test
+    void pausedProjectStopsTheGuestWithoutChangingItsSpec() {
+        settle(TINY);
+        application.setStatus(YAML.unmarshal("""
+    phase: Pending
+    observedGeneration: 1
+    conditions: [{type: Serving, status: 'False', reason: OutOfFunds}]
+    """, ApplicationStatus.class));
+        assertThat(settle(TINY))
+                .extracting(VmStatus::phase, VmStatus::reason)
+                .containsExactly(VmStatus.Phase.STOPPED, Reason.OUT_OF_FUNDS);
     }
 
     @Test
