@@ -182,8 +182,12 @@ public final class AgentProgram implements Program {
         private Map<String, String> labels() {
             Map<String, String> labels =
                     new HashMap<>(Map.of(Labels.OPERATOR, site.zone().operatorOf(node)));
-            labels.put(
-                    Labels.NODE_KEY, TowerProgram.operator(site, node).nodeKey().toString());
+            // Elections and billing use the key, and both need a chain.
+            if (!site.chain().rpcAt(site.rootAddress()).isEmpty()) {
+                labels.put(
+                        Labels.NODE_KEY,
+                        TowerProgram.operator(site, node).nodeKey().toString());
+            }
             return labels;
         }
 
