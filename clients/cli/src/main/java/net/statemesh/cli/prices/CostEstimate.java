@@ -1,7 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.prices;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import net.statemesh.api.Quantities;
 import net.statemesh.api.application.ApplicationSpec;
 import net.statemesh.api.error.StateMeshException;
@@ -11,6 +15,7 @@ import net.statemesh.api.price.PriceList;
 import net.statemesh.api.price.Prices;
 import net.statemesh.api.price.Reservation;
 import net.statemesh.api.volume.VolumeNames;
+import net.statemesh.cli.billing.BillingApi;
 import net.statemesh.cli.client.ApiClient;
 import org.jspecify.annotations.Nullable;
 
@@ -19,10 +24,30 @@ public final class CostEstimate {
     /** The most that the built-in storage classes keep. */
     private static final int VOLUME_REPLICAS = 3;
 
-    private final Optional<Prices> cap;
+    private static final Duration BALANCE_TIMEOUT = Duration.ofSeconds(3);
 
-    public CostEstimate(ApiClient api) {
+    private final Optional<Prices> cap;
+    private final Optional<JsonNode> account;
+
+    /** Reads the prices and the project's balance. Create it before the deploy changes anything. */
+    public CostEstimate(ApiClient api, String project) {
         cap = capOf(api);
+        account = cap.flatMap(_ -> accountOf(api, project));
+    }
+
+    /** Says how long the balance lasts once {@code after} has replaced {@code before}. */
+    public Optional<String> balanceLine(List<ApplicationSpec> before, List<ApplicationSpec> after) {
+        return account.map(found -> {
+            if (found.path("unlimited").asBoolean()) {
+                return "Balance: this project never runs out of funds.";
+            }
+            long balance = Stream.of("availableMicros", "heldMicros", "creditMicros")
+                    .mapToLong(field -> found.path(field).asLong())
+                    .sum();
+            long hourly = Math.max(0, found.path("hourlyMicros").asLong() - total(before)) + total(after);
+            return "Balance: " + Amounts.format(balance) + ", which lasts " + Amounts.lasts(balance, hourly)
+                    + " at the project's " + Amounts.format(hourly) + " per hour.";
+        });
     }
 
     /** The highest hourly cost without traffic, or null in a zone without billing. */
@@ -46,6 +71,21 @@ public final class CostEstimate {
                                 Quantities.bytes(volume.size()), VolumeNames.MIN_BYTES, VolumeNames.MAX_BYTES))
                         .times(VOLUME_REPLICAS))
                 .reduce(Reservation.perReplica(spec).times(spec.stopped() ? 0 : replicas), Reservation::plus);
+    }
+
+    private long total(List<ApplicationSpec> specs) {
+        return specs.stream()
+                .map(CostEstimate::reservation)
+                .mapToLong(cap.orElse(Prices.NONE)::hourlyMicros)
+                .sum();
+    }
+
+    private static Optional<JsonNode> accountOf(ApiClient api, String project) {
+        try (BillingApi billing = BillingApi.require(api)) {
+            return Optional.of(billing.get("/v1/projects/" + project, BALANCE_TIMEOUT));
+        } catch (StateMeshException e) {
+            return Optional.empty();
+        }
     }
 
     private static Optional<Prices> capOf(ApiClient api) {

@@ -101,11 +101,12 @@ class PipelineTest {
         assertThat(folder.resolve("usage")).doesNotExist();
         collect(collector);
 
-        for (int second = 1; second <= 120; second++) {
-            now.incrementAndGet();
-            router.take();
-            if (second <= 70 || second >= 100) {
-                node.sample();
+        // The node is suspended from second 70 to 100.
+        for (int second : List.of(1, 10, 20, 30, 40, 50, 60, 70, 100, 110, 120)) {
+            now.set(start + second);
+            node.sample();
+            if (second >= 110) {
+                router.take();
             }
         }
         observeWithNewMaster(masters);
@@ -121,7 +122,7 @@ class PipelineTest {
                 .containsExactly(
                         tuple(Meter.CPU, 90 * 2000L, 1_000_000L),
                         tuple(Meter.MEMORY, 90 * 16L, 500_000L),
-                        tuple(Meter.EGRESS, 90 * 1000L, 10_000_000L),
+                        tuple(Meter.EGRESS, 2 * 1000L, 10_000_000L),
                         tuple(Meter.REGION, 90 * 3L, 0L));
         assertThat(admin.configMaps().inNamespace(PriceList.NAMESPACE).list().getItems())
                 .hasSize(2);

@@ -21,6 +21,7 @@ import net.statemesh.cluster.upstream.UpstreamInstaller;
 import net.statemesh.launcher.component.Product;
 import net.statemesh.launcher.host.Host;
 import net.statemesh.launcher.process.Command;
+import net.statemesh.launcher.prometheus.Prometheus;
 import net.statemesh.machine.DnsNames;
 
 /**
@@ -138,6 +139,7 @@ public record MachineSetup(ControlPlane plane, Optional<Path> source, boolean ma
                         .toList(),
                 mayInstall,
                 line -> progress.doing("packages", line));
+        new Prometheus(machine.folder()).enableIfAvailable(mayInstall, line -> progress.doing("metrics", line));
         return machine.record().withBinaries(binaries);
     }
 }

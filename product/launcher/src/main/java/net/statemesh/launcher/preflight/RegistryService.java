@@ -4,35 +4,38 @@ package net.statemesh.launcher.preflight;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import net.statemesh.launcher.process.Command;
 
 /**
- * The service that the package docker-registry starts: a registry at port 5000 of all addresses, open to everybody. Who starts a zone did
- * not ask for it. One that was there before is somebody's, and stays as it is.
+ * The services that the packages docker-registry and prometheus start, which listen on all addresses without authentication. A zone does
+ * not use them. A service that was installed earlier is left alone.
  */
 final class RegistryService implements AutoCloseable {
-    private static final String PACKAGE = "docker-registry";
-    private static final String UNIT = "docker-registry.service";
+    private static final Set<String> PACKAGES = Set.of("docker-registry", "prometheus");
     private static final Path SYSTEMD = Path.of("/run/systemd/system");
 
-    private final boolean masked;
+    private final List<String> masked;
 
-    private RegistryService(boolean masked) {
+    private RegistryService(List<String> masked) {
         this.masked = masked;
     }
 
     /** Until this is closed, the installation of {@code packages} does not start the service; afterwards it is switched off. */
     static RegistryService keptOff(List<String> packages) {
-        return new RegistryService(packages.contains(PACKAGE)
-                && Files.isDirectory(SYSTEMD)
-                && Command.attempt(List.of("systemctl", "mask", UNIT)).succeeded());
+        return new RegistryService(packages.stream()
+                .filter(name -> PACKAGES.contains(name) && Files.isDirectory(SYSTEMD))
+                .map(name -> name + ".service")
+                .filter(unit ->
+                        Command.attempt(List.of("systemctl", "mask", unit)).succeeded())
+                .toList());
     }
 
     @Override
     public void close() {
-        if (masked) {
-            Command.attempt(List.of("systemctl", "unmask", UNIT));
-            Command.attempt(List.of("systemctl", "disable", UNIT));
+        for (String unit : masked) {
+            Command.attempt(List.of("systemctl", "unmask", unit));
+            Command.attempt(List.of("systemctl", "disable", unit));
         }
     }
 }

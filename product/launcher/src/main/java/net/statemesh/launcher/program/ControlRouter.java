@@ -23,7 +23,7 @@ import net.statemesh.launcher.pki.ZonePki;
 
 /** The router of a control machine. Routers hold TLS keys, so they never run on operators' machines. */
 record ControlRouter(ControlMachine machine) implements ControlComponent {
-    private static final int STATUS_PORT = 19_631;
+    static final int STATUS_PORT = 19_631;
 
     @Override
     public String name() {

@@ -42,6 +42,8 @@ import net.statemesh.launcher.folder.JsonFile;
 import net.statemesh.launcher.folder.ZoneFolder;
 import net.statemesh.launcher.folder.ZoneRecord;
 import net.statemesh.launcher.pki.ZoneIdentity;
+import net.statemesh.launcher.prometheus.ApplicationMetrics;
+import net.statemesh.launcher.prometheus.Prometheus;
 import net.statemesh.launcher.role.Role;
 import net.statemesh.launcher.role.RoleClient;
 import net.statemesh.launcher.role.RoleLife;
@@ -143,12 +145,24 @@ public final class MasterProgram implements Program {
                                     .following(new ChainNodeSets()));
                     Daemon _ = VolumesProgram.alarm(url, folder);
                     Parts _ = Meters.inMaster(client, master);
+                    Parts _ = applicationMetrics(folder, client, master);
                     RegistryClearing _ =
                             RegistryClearing.start(client, file.zone().registry(), folder.registryImages())) {
                 server.metrics().add(master.figures());
                 life.untilSignalledOrFailed(master.ready());
             }
         }
+    }
+
+    private static Parts applicationMetrics(ZoneFolder folder, KubernetesClient client, Master master)
+            throws IOException {
+        Prometheus prometheus = new Prometheus(folder);
+        if (!prometheus.isEnabled()) {
+            return new Parts();
+        }
+        Site site = Site.in(folder);
+        return new ApplicationMetrics(client, master::leads, site.routerStatusPort())
+                .serve(prometheus, site.rootAddress());
     }
 
     /** Heartbeats come where nodes reach the API: the same number, over UDP. */
@@ -216,7 +230,7 @@ public final class MasterProgram implements Program {
 
         @Override
         public List<ZoneIdentity> identities() {
-            return List.of(
+            List<ZoneIdentity> own = List.of(
                     new ZoneIdentity(
                             NAME, new Subject(MASTER, "statemesh:masters"), Usage.CLIENT, List.of(), List.of()),
                     RegistryTokens.REVIEWER,
@@ -234,6 +248,7 @@ public final class MasterProgram implements Program {
                                     "127.0.0.1",
                                     site.rootAddress(),
                                     ApiService.address(ZoneRanges.ofServices(Ipv4Range.of(site.rootAddress()))))));
+            return new Prometheus(site.folder()).withIdentity(site.rootAddress(), own);
         }
 
         @Override

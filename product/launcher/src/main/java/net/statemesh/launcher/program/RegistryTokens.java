@@ -19,6 +19,8 @@ import net.statemesh.launcher.folder.ZoneFolder;
 import net.statemesh.launcher.pki.MutualTls;
 import net.statemesh.launcher.pki.ZoneIdentity;
 import net.statemesh.launcher.pki.ZonePki;
+import net.statemesh.launcher.prometheus.MetricsHistory;
+import net.statemesh.launcher.prometheus.Prometheus;
 import net.statemesh.launcher.registry.TokenService;
 import net.statemesh.zone.install.RegistryRoles;
 
@@ -54,6 +56,7 @@ final class RegistryTokens implements AutoCloseable {
                     api,
                     registry,
                     Clock.systemUTC());
+            service.serveHistory(new MetricsHistory(new Prometheus(folder), Clock.systemUTC()));
         } catch (IOException | RuntimeException e) {
             api.close();
             throw e;

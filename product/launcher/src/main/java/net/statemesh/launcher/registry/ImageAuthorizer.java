@@ -120,12 +120,16 @@ final class ImageAuthorizer {
 
     /** An empty namespace asks for the permission in the whole zone. */
     private boolean review(Caller.User user, String verb, String namespace, String name) {
+        return review(user, verb, ApiGroup.GROUP, ImageRepository.RESOURCE, namespace, name);
+    }
+
+    boolean review(Caller.User user, String verb, String group, String resource, String namespace, String name) {
         ObjectNode review = object("authorization.k8s.io/v1", "SubjectAccessReview");
         ObjectNode spec = review.putObject("spec").put("user", user.name());
         user.groups().forEach(spec.putArray("groups")::add);
         spec.putObject("resourceAttributes")
-                .put("group", ApiGroup.GROUP)
-                .put("resource", ImageRepository.RESOURCE)
+                .put("group", group)
+                .put("resource", resource)
                 .put("verb", verb)
                 .put("namespace", namespace)
                 .put("name", name);

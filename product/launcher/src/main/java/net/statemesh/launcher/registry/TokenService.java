@@ -30,6 +30,7 @@ import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.identity.Identity;
 import net.statemesh.identity.Subject;
+import net.statemesh.launcher.prometheus.MetricsHistory;
 
 /** Exchanges a client certificate of the zone CA, or a token of the zone's API, for a short-lived registry token. */
 public final class TokenService implements AutoCloseable {
@@ -87,6 +88,12 @@ public final class TokenService implements AutoCloseable {
         server.setExecutor(threads);
         server.createContext(PATH, this::serve);
         server.start();
+    }
+
+    /** Also serves the metrics history, whose callers have the same credentials. */
+    public void serveHistory(MetricsHistory history) {
+        HistoryEndpoint endpoint = new HistoryEndpoint(authorizer, history);
+        server.createContext(HistoryEndpoint.PATH, exchange -> endpoint.serve(exchange, certificate(exchange)));
     }
 
     public int port() {
