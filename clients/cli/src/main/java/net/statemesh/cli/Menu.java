@@ -24,6 +24,7 @@ import net.statemesh.cli.apps.ListApplications;
 import net.statemesh.cli.apps.ListReleases;
 import net.statemesh.cli.apps.ListRuns;
 import net.statemesh.cli.apps.LogsCommand;
+import net.statemesh.cli.apps.MetricsCommand;
 import net.statemesh.cli.apps.Promote;
 import net.statemesh.cli.apps.Restart;
 import net.statemesh.cli.apps.Rollback;
@@ -72,6 +73,7 @@ final class Menu {
             leaf("list", "List the applications in a project.", ListApplications::new),
             leaf("info", "Show replicas, nodes, conditions, addresses and events.", InfoCommand::new),
             leaf("usage", "Show the CPU, memory and network usage of replicas, and their limits.", UsageCommand::new),
+            leaf("metrics", "Draw the history of CPU, memory, requests and errors.", MetricsCommand::new),
             leaf("connections", "List connections that network policies denied.", ConnectionsCommand::new),
             leaf("traffic", "List requests that the router rejected, by client and rule.", TrafficCommand::new),
             leaf("logs", "Print the logs of all replicas, merged by time.", LogsCommand::new),

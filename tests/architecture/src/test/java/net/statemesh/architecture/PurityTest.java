@@ -23,6 +23,7 @@ class PurityTest {
         "net.statemesh.lachesis..",
         "net.statemesh.ledger..",
         "net.statemesh.mesh.path..",
+        "net.statemesh.metering.rating..",
         "net.statemesh.validator.core..",
         "net.statemesh.validator.event..",
         "net.statemesh.validator.pool..",

@@ -229,7 +229,7 @@ final class Deployment {
     }
 
     private List<Outcome> roll(List<Ready> all) {
-        CostEstimate cost = new CostEstimate(applications.api());
+        CostEstimate cost = new CostEstimate(applications.api(), applications.project());
         List<JsonNode> written = new ArrayList<>();
         for (Ready ready : all) {
             written.add(write(ready, mode.dryRun()));
@@ -243,6 +243,12 @@ final class Deployment {
                     .ifPresent(
                             before -> warnOfLostGuards(before, ready.whole() ? ready.manifest() : written.getLast()));
         }
+        List<ApplicationSpec> replaced = all.stream()
+                .flatMap(ready -> ready.before().stream())
+                .map(spec -> Statuses.spec(JsonNodeFactory.instance.objectNode().set("spec", spec)))
+                .toList();
+        cost.balanceLine(replaced, written.stream().map(Statuses::spec).toList())
+                .ifPresent(console::progress);
         List<Outcome> outcomes = new ArrayList<>();
         for (int i = 0; i < all.size(); i++) {
             outcomes.add(outcome(all.get(i), written.get(i), cost));

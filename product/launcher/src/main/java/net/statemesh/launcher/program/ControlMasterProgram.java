@@ -26,6 +26,8 @@ import net.statemesh.launcher.control.Port;
 import net.statemesh.launcher.folder.ZoneFolder;
 import net.statemesh.launcher.host.Host;
 import net.statemesh.launcher.pki.ZoneIdentity;
+import net.statemesh.launcher.prometheus.ApplicationMetrics;
+import net.statemesh.launcher.prometheus.Prometheus;
 import net.statemesh.launcher.registry.ReplicaServer;
 import net.statemesh.launcher.role.Role;
 import net.statemesh.launcher.role.RoleClient;
@@ -76,6 +78,8 @@ final class ControlMasterProgram implements Program {
             // The JDK reads its HTTP server's limits once, so the token service must have set them by now.
             ControlMetrics.start(parts, machine, NAME, client, master);
             parts.keep(Meters.inMaster(client, master));
+            parts.keep(new ApplicationMetrics(client, master::leads, ControlRouter.STATUS_PORT)
+                    .serve(new Prometheus(folder), machine.meshAddress()));
             Metrics metrics = parts.keep(new Metrics(master.figures()));
             parts.keep(StatusPages.start(
                     new InetSocketAddress(InetAddress.getLoopbackAddress(), STATUS_PORT),
@@ -93,8 +97,9 @@ final class ControlMasterProgram implements Program {
     private record OnControlMachine(String name, ControlMachine machine) implements ControlComponent {
         @Override
         public List<ZoneIdentity> identities() {
-            return List.of(
+            List<ZoneIdentity> own = List.of(
                     IDENTITY, RegistryTokens.REVIEWER, ControlMetrics.IDENTITY, ControlRegistry.identity(machine));
+            return new Prometheus(machine.folder()).withIdentity(machine.meshAddress(), own);
         }
 
         @Override

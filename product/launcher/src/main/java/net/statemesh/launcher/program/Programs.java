@@ -45,6 +45,7 @@ public final class Programs {
             new ContainerdProgram(),
             new AgentProgram(),
             new IngressProgram(),
+            new PrometheusProgram(),
             new RegionProgram(),
             new ValidatorProgram(),
             new TowerProgram(),

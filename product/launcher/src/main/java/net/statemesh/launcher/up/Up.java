@@ -41,6 +41,7 @@ import net.statemesh.launcher.preflight.RequiredPackage;
 import net.statemesh.launcher.program.NodeShare;
 import net.statemesh.launcher.program.RegistryProgram;
 import net.statemesh.launcher.program.Renewal;
+import net.statemesh.launcher.prometheus.Prometheus;
 import net.statemesh.launcher.supervisor.SupervisorProcess;
 
 /** Brings a zone from whatever state it is in (new, stopped, crashed, half running, running) to ready. */
@@ -295,6 +296,7 @@ public final class Up {
         VirtualNode.restoreAll(folder, zone);
         long nodeBytes = NodeShare.memoryBytes(zone.nodes().size());
         new ZoneCgroups(zone.network()).ensure(zone.nodeNames(), nodeBytes, NodeShare.podBytes(nodeBytes));
+        new Prometheus(folder).enableIfAvailable(options.install(), text -> progress.doing("metrics", text));
         preparation.prepare(new Site(folder, zone));
         new Renewal(folder, clock).run(zone);
         return zone;
