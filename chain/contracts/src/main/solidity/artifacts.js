@@ -12,8 +12,8 @@ const input = {
     outputSelection: Object.fromEntries(contracts.map(name => [name + '.sol', { [name]: outputs }])) },
 };
 const output = JSON.parse(solc.compile(JSON.stringify(input), { import: read }));
-// 2394 warns of transient storage, which OpenZeppelin's reentrancy guard clears after each call
-const errors = (output.errors || []).filter(error => error.errorCode !== '2394');
+const isLibraryWarning = error => error.severity === 'warning' && error.sourceLocation?.file.startsWith('@');
+const errors = (output.errors || []).filter(error => !isLibraryWarning(error));
 for (const error of errors) console.error(error.formattedMessage);
 if (errors.length > 0) process.exit(1);
 contracts.forEach((name, i) => {

@@ -13,6 +13,9 @@ interface Vm {
     function readFile(string calldata path) external view returns (string memory);
     function parseJsonBytes(string calldata json, string calldata key) external pure returns (bytes memory);
     function expectEmit(address emitter) external;
+    function expectPartialRevert(bytes4 selector) external;
+    function chainId(uint256 id) external;
+    function envOr(string calldata name, string calldata otherwise) external view returns (string memory);
 }
 
 /// @notice Checks and numbers for tests; forge's own library is not published where this build fetches from.
@@ -25,6 +28,25 @@ abstract contract Test {
     /// @param artifact for example "v2/Staking"
     function install(address target, string memory artifact) internal {
         vm.etch(target, vm.parseJsonBytes(vm.readFile(string.concat("src/main/resources/net/statemesh/contracts/", artifact, ".json")), ".runtime"));
+    }
+
+    /// @notice Runs the constructor of a compiled contract, and passes its error on.
+    function deploy(string memory file, bytes memory arguments) internal returns (address created) {
+        bytes memory code = bytes.concat(vm.parseJsonBytes(vm.readFile(file), ".creation"), arguments);
+        assembly {
+            created := create(0, add(code, 32), mload(code))
+            if iszero(created) {
+                returndatacopy(0, 0, returndatasize())
+                revert(0, returndatasize())
+            }
+        }
+    }
+
+    /// @notice The EIP-712 digest of a struct in version 1 of a domain.
+    function typed(string memory name, address verifier, bytes32 structHash) internal view returns (bytes32) {
+        bytes32 domain = keccak256("EIP712Domain(string name,string version,uint256 chainId,address verifyingContract)");
+        domain = keccak256(abi.encode(domain, keccak256(bytes(name)), keccak256("1"), block.chainid, verifier));
+        return keccak256(abi.encodePacked(hex"1901", domain, structHash));
     }
 
     function equal(string memory what, uint256 actual, uint256 expected) internal pure {

@@ -20,6 +20,8 @@ abstract contract Pots is ReentrancyGuardTransient {
         address owner;
         address settler;
         uint64 hourlyCap;
+        uint64 nextCap;
+        uint64 nextCapAt;
         Terms terms;
         uint64 fundedAt;
         uint64 closedAt;
@@ -83,13 +85,19 @@ abstract contract Pots is ReentrancyGuardTransient {
         setSettler(zone, settler, hourlyCap);
     }
 
-    /// @param hourlyCap limits the growth of earnings, and so what a stolen settler key can take from customers
+    /// @param hourlyCap limits the growth of earnings, and so what a dishonest zone can take. An increase waits for the exit
+    /// delay, so that customers can leave first.
     function setSettler(bytes32 zone, address settler, uint64 hourlyCap) public {
         Pot storage pot = openPot(zone);
         require(msg.sender == pot.owner, WrongSender(pot.owner));
         require(settler != address(0) && hourlyCap > 0, InvalidTerms());
         pot.settler = settler;
-        pot.hourlyCap = hourlyCap;
+        uint64 current = capOf(zone);
+        pot.hourlyCap = pot.deposited == 0 || hourlyCap < current ? hourlyCap : current;
+        if (hourlyCap != pot.nextCap) {
+            pot.nextCap = hourlyCap;
+            pot.nextCapAt = uint64(block.timestamp) + pot.terms.exitSeconds;
+        }
         emit SettlerSet(zone, settler, hourlyCap);
     }
 
@@ -113,6 +121,12 @@ abstract contract Pots is ReentrancyGuardTransient {
     function accepts(bytes32 zone, uint64 amount) external view returns (bool) {
         Pot storage pot = pots[zone];
         return pot.owner != address(0) && pot.closedAt == 0 && amount <= MAX_AMOUNT - pot.deposited;
+    }
+
+    /// @notice The hourly cap that applies now.
+    function capOf(bytes32 zone) public view returns (uint64) {
+        Pot storage pot = pots[zone];
+        return block.timestamp >= pot.nextCapAt ? pot.nextCap : pot.hourlyCap;
     }
 
     function potOf(bytes32 zone) external view returns (Pot memory) {

@@ -54,7 +54,7 @@ abstract contract Roots is Pots {
         require(periodEnd > last.periodEnd && periodEnd <= block.timestamp + 5 minutes, InvalidPeriod(periodEnd, last.periodEnd));
         require(earned >= last.earned && withdrawn >= last.withdrawn, TotalsFell(last.earned, last.withdrawn));
         require(earned + withdrawn <= pot.deposited, MoreThanDeposited(earned + withdrawn, pot.deposited));
-        uint256 allowed = (block.timestamp - lastSettled(zone)) * pot.hourlyCap / 1 hours;
+        uint256 allowed = (block.timestamp - lastSettled(zone)) * capOf(zone) / 1 hours;
         require(earned - last.earned <= allowed, OverHourlyCap(earned - last.earned, allowed));
 
         emit Posted(zone, roots[zone].length, root, periodEnd);

@@ -32,7 +32,7 @@ public record PaymentsContract(Chain chain, Pot pot) {
     /** What a wallet has paid in and has been paid, and its threshold for automatic claims. */
     public record Account(long depositedMicros, long claimedMicros, long withdrawnMicros, long autoClaimMicros) {}
 
-    /** The pot's settings and lifetime totals. The owner is the zero address if the pot does not exist. */
+    /** The pot's settings and lifetime totals. The owner is the zero address if the pot does not exist. The cap may not apply yet. */
     public record State(
             Address owner,
             Address settler,
@@ -96,7 +96,7 @@ public record PaymentsContract(Chain chain, Pot pot) {
         return new State(
                 state.get("owner").asAddress(),
                 state.get("settler").asAddress(),
-                state.get("hourlyCap").asLong(),
+                state.get("nextCap").asLong(),
                 new Terms(
                         terms.get("arbiter").asAddress(),
                         terms.get("disputeSeconds").asLong(),

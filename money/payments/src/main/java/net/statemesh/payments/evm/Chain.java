@@ -3,10 +3,16 @@ package net.statemesh.payments.evm;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.math.BigInteger;
+import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
+import net.statemesh.api.error.StateMeshException;
 import net.statemesh.client.ChainClient;
 import net.statemesh.client.ChainClientErrors;
+import net.statemesh.daemon.Backoff;
+import net.statemesh.evm.crypto.Keccak256;
 import net.statemesh.evm.type.Address;
 import net.statemesh.evm.type.Bytes;
 import net.statemesh.evm.type.Word;
@@ -19,6 +25,8 @@ import net.statemesh.payments.PaymentErrors;
  */
 public record Chain(Rpc rpc, String tag) {
     private static final int MAX_MESSAGE_CHARACTERS = 300;
+    private static final Duration RECEIPT_TIMEOUT = Duration.ofMinutes(2);
+    private static final Backoff RECEIPT_POLLS = new Backoff(Duration.ofMillis(50), Duration.ofMillis(500));
 
     /** The parts of a block header that clients need. */
     public record Block(long number, Word hash, long timeSeconds) {}
@@ -81,6 +89,52 @@ public record Chain(Rpc rpc, String tag) {
                 .asText());
     }
 
+    JsonNode submit(Bytes signed) {
+        Word hash = Keccak256.hash(signed.shared());
+        try {
+            request("eth_sendRawTransaction", signed.toString());
+        } catch (StateMeshException e) {
+            throw e.code().equals(ChainClientErrors.NO_CHAIN) ? unconfirmed(hash, e.sentence()) : e;
+        }
+        return awaitSuccess(hash);
+    }
+
+    /** Returns the receipt of a transaction once it has succeeded. */
+    public JsonNode awaitSuccess(Word hash) {
+        long deadline = System.nanoTime() + RECEIPT_TIMEOUT.toNanos();
+        for (int polls = 1;
+                System.nanoTime() - deadline < 0 && !Thread.currentThread().isInterrupted();
+                polls++) {
+            JsonNode receipt = receipt(hash);
+            if (receipt.path("status").asText().equals("0x1")) {
+                return receipt;
+            }
+            if (!receipt.isNull()) {
+                throw PaymentErrors.error(
+                        PaymentErrors.REVERTED,
+                        "The transaction " + hash + " failed, because the chain's state changed after it was checked.");
+            }
+            LockSupport.parkNanos(RECEIPT_POLLS.after(polls).toNanos());
+        }
+        throw unconfirmed(hash, "no block included it within " + RECEIPT_TIMEOUT.toSeconds() + " seconds");
+    }
+
+    private JsonNode receipt(Word hash) {
+        try {
+            return request("eth_getTransactionReceipt", hash.toString());
+        } catch (StateMeshException e) {
+            throw unconfirmed(hash, e.sentence());
+        }
+    }
+
+    private static StateMeshException unconfirmed(Word hash, String evidence) {
+        return new StateMeshException(
+                ChainClientErrors.NOT_IN_TIME,
+                "The transaction " + hash + " is not confirmed, but it may still succeed.",
+                List.of(evidence),
+                List.of("look the transaction up before you send it again"));
+    }
+
     long estimateGas(Address sender, Call call) {
         return ChainClient.number(result(rpc.exchange("eth_estimateGas", call.from(sender)), call.errors()))
                 .longValue();
@@ -103,7 +157,7 @@ public record Chain(Rpc rpc, String tag) {
                 errors.apply(response.path("error").path("data").asText());
         String reason = decoded.orElse(message).replaceAll("\\P{Print}", "?");
         reason = reason.substring(0, Math.min(reason.length(), MAX_MESSAGE_CHARACTERS));
-        throw decoded.isPresent() || message.contains("revert")
+        throw decoded.isPresent() || message.matches("(?is).*(revert|invalid ?(fe)?opcode|invalid ?jump).*")
                 ? PaymentErrors.error(PaymentErrors.REVERTED, "The contract rejects the call: " + reason + ".")
                 : PaymentErrors.error(ChainClientErrors.REFUSED, "The chain node rejects the request: " + reason + ".");
     }

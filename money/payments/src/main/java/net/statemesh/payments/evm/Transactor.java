@@ -4,13 +4,7 @@ package net.statemesh.payments.evm;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
-import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.locks.LockSupport;
-import net.statemesh.api.error.StateMeshException;
-import net.statemesh.client.ChainClientErrors;
-import net.statemesh.daemon.Backoff;
 import net.statemesh.evm.crypto.Keccak256;
 import net.statemesh.evm.crypto.SigningKey;
 import net.statemesh.evm.transaction.TransactionDraft;
@@ -24,8 +18,6 @@ public final class Transactor {
     /** The CREATE2 proxy that is in every StateMesh genesis and on most other chains. */
     static final Address DEPLOYER = Address.ofHex("4e59b44847b379578588920ca78fbf26c0b4956c");
 
-    private static final Duration RECEIPT_TIMEOUT = Duration.ofMinutes(2);
-    private static final Backoff RECEIPT_POLLS = new Backoff(Duration.ofMillis(50), Duration.ofMillis(500));
     /** The state can change between the estimate and the block. */
     private static final long MARGIN_GAS = 80_000;
 
@@ -81,14 +73,7 @@ public final class Transactor {
                         Word.of(call.wei()),
                         call.input())
                 .sign(key);
-        String hash = Keccak256.hash(signed.shared()).toString();
-        JsonNode receipt = submit(signed, hash);
-        if (!receipt.path("status").asText().equals("0x1")) {
-            throw PaymentErrors.error(
-                    PaymentErrors.REVERTED,
-                    "The transaction " + hash + " failed, because the chain's state changed after it was checked.");
-        }
-        return receipt;
+        return chain.submit(signed);
     }
 
     /** Deploys a contract unless it exists. Its address depends only on the code, the arguments and the salt. */
@@ -124,34 +109,5 @@ public final class Transactor {
                 .put(salt.toBytes())
                 .put(Keccak256.hash(creation.input().shared()).toBytes())
                 .array()));
-    }
-
-    private JsonNode submit(Bytes signed, String hash) {
-        boolean accepted = false;
-        List<String> evidence = List.of();
-        try {
-            chain.request("eth_sendRawTransaction", signed.toString());
-            accepted = true;
-            long deadline = System.nanoTime() + RECEIPT_TIMEOUT.toNanos();
-            for (int polls = 1;
-                    System.nanoTime() - deadline < 0 && !Thread.currentThread().isInterrupted();
-                    polls++) {
-                JsonNode receipt = chain.request("eth_getTransactionReceipt", hash);
-                if (!receipt.isNull()) {
-                    return receipt;
-                }
-                LockSupport.parkNanos(RECEIPT_POLLS.after(polls).toNanos());
-            }
-        } catch (StateMeshException e) {
-            if (!accepted && e.code().equals(ChainClientErrors.REFUSED)) {
-                throw e;
-            }
-            evidence = List.of(e.sentence());
-        }
-        throw new StateMeshException(
-                ChainClientErrors.NOT_IN_TIME,
-                "The transaction " + hash + " is not confirmed, but it may still succeed.",
-                evidence,
-                List.of("look the transaction up before you send it again"));
     }
 }

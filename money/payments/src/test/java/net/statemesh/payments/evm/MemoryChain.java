@@ -91,6 +91,10 @@ public final class MemoryChain implements Rpc {
 
     /** Serves JSON-RPC on a free loopback port. */
     public HttpServer serve() throws IOException {
+return serve(() -> {});
+}
+
+public HttpServer serve(Runnable afterRequest) throws IOException {
         HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/", http -> {
             try (http) {
@@ -103,7 +107,8 @@ public final class MemoryChain implements Rpc {
                                 request.path("params").valueStream().toArray())
                         .toString()
                         .getBytes(StandardCharsets.UTF_8);
-                http.getResponseHeaders().set("Connection", "close");
+                afterRequest.run();
+http.getResponseHeaders().set("Connection", "close");
                 http.sendResponseHeaders(200, body.length);
                 http.getResponseBody().write(body);
             }
