@@ -16,12 +16,16 @@ final class AnvilProgram implements AutoCloseable {
     private final int port;
 
     AnvilProgram() throws IOException, InterruptedException {
+        this(DevNetwork.CHAIN_ID);
+    }
+
+    AnvilProgram(long chainId) throws IOException, InterruptedException {
         process = new ProcessBuilder(
                         NpmPackages.foundry("anvil").toString(),
                         "--port=0",
                         "--hardfork=osaka",
                         "--balance=1000000",
-                        "--chain-id=" + DevNetwork.CHAIN_ID)
+                        "--chain-id=" + chainId)
                 .redirectErrorStream(true)
                 .start();
         BufferedReader output = process.inputReader(StandardCharsets.UTF_8);

@@ -1,0 +1,99 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.bridge.attest;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import net.statemesh.api.error.StateMeshException;
+import net.statemesh.bridge.BridgeErrors;
+import net.statemesh.bridge.route.Bridge;
+import net.statemesh.bridge.route.Direction;
+import net.statemesh.bridge.route.Gateway;
+import net.statemesh.evm.crypto.SigningKey;
+import net.statemesh.payments.PaymentErrors;
+import net.statemesh.payments.evm.Chain;
+import net.statemesh.payments.evm.Transactor;
+
+/** Pauses both ends if one has paid more than the other has sent, or if a token's balances do not back an end. */
+public final class Watcher {
+    /** How far the clock of one chain may be ahead of the other's. */
+    private static final long CLOCK_SKEW_SECONDS = 15;
+
+    private record Suspicion(long receivedMicros, long timeSeconds) {}
+
+    private final Bridge bridge;
+    private final SigningKey guardian;
+    private final Map<Direction, Suspicion> suspicions = new HashMap<>();
+
+    public Watcher(Bridge bridge, SigningKey guardian) {
+        this.bridge = bridge;
+        this.guardian = guardian;
+    }
+
+    /** Throws {@link BridgeErrors#MISMATCH} for as long as a mismatch lasts. */
+    public void check() {
+        for (Direction direction : Direction.values()) {
+            Optional<String> mismatch = mismatch(direction);
+            if (mismatch.isPresent()) {
+                List<String> failures = pause(bridge, chain -> Transactor.exclusive(chain, guardian));
+                throw PaymentErrors.error(
+                        BridgeErrors.MISMATCH,
+                        mismatch.get() + " "
+                                + (failures.isEmpty() ? "The bridge is paused." : String.join(" ", failures)));
+            }
+        }
+        for (Gateway gateway : bridge.ends()) {
+            if (!gateway.contract().view("isGuardian", guardian.address()).asBoolean()
+                    || gateway.chain().balanceWei(guardian.address()).signum() == 0) {
+                throw PaymentErrors.error(
+                        BridgeErrors.STOPPED,
+                        "The watcher would be unable to pause chain "
+                                + gateway.end().chainId() + ", because " + guardian.address()
+                                + " is not a guardian or has no gas there.");
+            }
+        }
+    }
+
+    /** Pauses each end even if the other fails, and returns the failures. */
+    public static List<String> pause(Bridge bridge, Function<Chain, Transactor> guardian) {
+        List<String> failures = new ArrayList<>();
+        for (Gateway gateway : bridge.ends()) {
+            try {
+                if (!gateway.contract().view("paused").asBoolean()) {
+                    guardian.apply(gateway.chain().require(gateway.end().chainId()))
+                            .send(gateway.contract().call("pause"));
+                }
+            } catch (StateMeshException e) {
+                failures.add("Chain " + gateway.end().chainId() + " is not paused. " + e.sentence());
+            }
+        }
+        return failures;
+    }
+
+    /** A source node that lags would look like a theft, so it must first have passed the time of the payment. */
+    private Optional<String> mismatch(Direction direction) {
+        Gateway target = bridge.target(direction);
+        Gateway.Status status = target.status();
+        if (!status.backed()) {
+            return Optional.of(
+                    "The token's balances on chain " + target.end().chainId() + " do not match the bridge's totals.");
+        }
+        Suspicion seen = suspicions.computeIfAbsent(
+                direction,
+                _ -> new Suspicion(
+                        status.receivedMicros(), target.chain().block().timeSeconds()));
+        Gateway source = bridge.source(direction);
+        Chain.Block head = source.chain().block();
+        long sent = source.atBlock(head.number()).status().sentMicros();
+        if (Math.min(seen.receivedMicros(), status.receivedMicros()) <= sent) {
+            suspicions.remove(direction);
+        } else if (head.timeSeconds() >= seen.timeSeconds() + CLOCK_SKEW_SECONDS) {
+            return Optional.of("Chain " + target.end().chainId() + " has paid " + status.receivedMicros()
+                    + " micro-dollars, but only " + sent + " were sent to it.");
+        }
+        return Optional.empty();
+    }
+}

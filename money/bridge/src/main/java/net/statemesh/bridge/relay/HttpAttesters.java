@@ -1,0 +1,102 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.bridge.relay;
+
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Predicate;
+import net.statemesh.bridge.route.Attestation;
+import net.statemesh.bridge.route.Policy;
+import net.statemesh.bridge.route.Route;
+import net.statemesh.bridge.route.TransferId;
+import net.statemesh.evm.type.Word;
+import net.statemesh.payments.evm.Call;
+import net.statemesh.payments.evm.Json;
+
+/** The attesters' HTTP API. Requests run in parallel with limits on time and size, so a slow or hostile attester cannot hold up a quorum. */
+public final class HttpAttesters implements Attesters, AutoCloseable {
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+    private static final int MAX_RESPONSE_BYTES = 8_192;
+
+    /** The response of {@code /readyz}, and of failed requests. */
+    public record Health(List<String> problems) {}
+
+    private final List<Policy.Member> members;
+    private final HttpClient http =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+
+    public HttpAttesters(Route route) {
+        members = route.policy().attesters();
+    }
+
+    @Override
+    public void collect(TransferId id, Predicate<Attestation> isEnough) {
+        BlockingQueue<Optional<Attestation>> responses = new ArrayBlockingQueue<>(members.size());
+        members.forEach(member -> Thread.startVirtualThread(() ->
+                responses.add(request(member, "/v1/transfers/" + id, HttpRequest.newBuilder(), Attestation.class))));
+        try {
+            for (int i = 0; i < members.size(); i++) {
+                if (responses.take().filter(isEnough).isPresent()) {
+                    return;
+                }
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Empty if the attester is healthy. */
+    public List<String> problems(Policy.Member member) {
+        return request(member, "/readyz", HttpRequest.newBuilder(), Health.class)
+                .map(Health::problems)
+                .orElse(List.of("It does not respond."));
+    }
+
+    /** Asks an attester to pay the gas of a signed withdrawal, and returns the transaction that it claims to have sent. */
+    public Optional<Word> sponsor(Policy.Member member, Call withdrawal) {
+        return request(
+                member,
+                "/v1/withdrawals",
+                HttpRequest.newBuilder()
+                        .POST(HttpRequest.BodyPublishers.ofString(
+                                Json.tree(withdrawal.input()).toString())),
+                Word.class);
+    }
+
+    private <T> Optional<T> request(Policy.Member member, String path, HttpRequest.Builder request, Class<T> type) {
+        try {
+            CompletableFuture<HttpResponse<String>> response = http.sendAsync(
+                    request.uri(URI.create(member.url() + path)).build(),
+                    BodyHandlers.limiting(BodyHandlers.ofString(), MAX_RESPONSE_BYTES));
+            try {
+                return Optional.of(Json.parse(
+                        "The response",
+                        response.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS).body(),
+                        type));
+            } finally {
+                response.cancel(true);
+            }
+        } catch (ExecutionException | TimeoutException | RuntimeException _) {
+            return Optional.empty();
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            return Optional.empty();
+        }
+    }
+
+    @Override
+    public void close() {
+        http.shutdownNow();
+    }
+}

@@ -1,0 +1,115 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.bridge;
+
+import static net.statemesh.bridge.World.GUARDIAN;
+import static net.statemesh.bridge.World.ROUTE;
+import static net.statemesh.bridge.World.USER;
+import static net.statemesh.bridge.route.Direction.DEPOSIT;
+import static net.statemesh.bridge.route.Direction.WITHDRAWAL;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import net.statemesh.bridge.attest.Watcher;
+import net.statemesh.bridge.relay.Delivery.Stage;
+import net.statemesh.bridge.route.Bridge;
+import net.statemesh.bridge.route.Direction;
+import net.statemesh.bridge.route.Quorum;
+import net.statemesh.bridge.route.Transfer;
+import net.statemesh.bridge.route.TransferId;
+import net.statemesh.evm.type.Address;
+import net.statemesh.evm.type.Word;
+import net.statemesh.payments.evm.Chain;
+import net.statemesh.payments.evm.MemoryChain;
+import net.statemesh.payments.evm.Transactor;
+import org.junit.jupiter.api.Test;
+
+class TransfersTest {
+    private final World world = new World();
+    private final Bridge bridge = world.bridge;
+
+    @Test
+    void deployingAgainSendsNothing() {
+        Chain.Block before = bridge.home().block();
+        assertThat(World.deploy(bridge.home(), bridge.foreign(), World.POLICY)).isEqualTo(ROUTE);
+        assertThat(bridge.home().block()).isEqualTo(before);
+    }
+
+    @Test
+    void everyWaitHasItsReasonAndHoldsUpNoOtherTransfer() {
+        world.foreign.finalizeHead();
+        LongStream.of(900, 800, 800, 5).forEach(world::deposit);
+        assertThat(stage(DEPOSIT, 0)).isEqualTo(Stage.FINALITY);
+        world.foreign.finalizeHead();
+        world.relay(DEPOSIT);
+        assertThat(LongStream.range(0, 5).mapToObj(id -> stage(DEPOSIT, id)))
+                .containsExactly(Stage.DELAYED, Stage.COMPLETE, Stage.CAPPED, Stage.COMPLETE, Stage.UNKNOWN);
+    }
+
+    @Test
+    void aBlacklistedRecipientIsRefusedOrKeepsItsClaim() {
+        world.deposit(100);
+        world.relay(DEPOSIT);
+        Transactor.shared(bridge.home(), GUARDIAN).send(world.sending.withdrawal(GUARDIAN.address(), 40, Word.ZERO));
+        world.callToken("configure", 0, GUARDIAN.address());
+        assertThatThrownBy(() -> world.sending.withdrawal(GUARDIAN.address(), 1, Word.ONE))
+                .hasMessageContaining("blacklist");
+        assertThat(stage(WITHDRAWAL, 0)).isEqualTo(Stage.BLOCKED);
+        world.callToken("configure", 0, Address.ZERO);
+        world.relay(WITHDRAWAL);
+        assertThat(World.micros(bridge.vault().token().balance(GUARDIAN.address())))
+                .isEqualTo(40);
+    }
+
+    @Test
+    void aDepositForAMissingPotIsRefusedOrGoesToTheWallet() {
+        assertThatThrownBy(() -> world.sending.deposit(USER.address(), 5, Word.ONE))
+                .hasMessageContaining("does not exist");
+        World.send(bridge.vault().contract(), "deposit", ROUTE.home().chainId(), USER.address(), 5, Word.ONE);
+        world.relay(DEPOSIT);
+        assertThat(bridge.minter().token().balance(USER.address())).isEqualTo(5);
+    }
+
+    @Test
+    void aSmallerAllowanceIsResetFirstAndAFeeIsRefused() {
+        world.callToken("approve", ROUTE.foreign().gateway(), 0);
+        world.callToken("approve", ROUTE.foreign().gateway(), 1);
+        world.sending.deposit(USER.address(), 5, Word.ZERO);
+        world.callToken("configure", 1, Address.ZERO);
+        assertThatThrownBy(() -> world.sending.deposit(USER.address(), 5, Word.ZERO))
+                .hasMessageContaining("TransferShort");
+        assertThat(bridge.vault().status().sentMicros()).isEqualTo(5);
+    }
+
+    @Test
+    void theWatcherPausesAfterAMintWithStolenKeys() {
+        Transfer forged = new Transfer(9, USER.address(), 5, Word.ZERO);
+        Quorum quorum = new Quorum(ROUTE.digest(DEPOSIT, forged), _ -> true);
+        IntStream.range(0, 4)
+                .forEach(i -> quorum.add(World.sign(i, DEPOSIT, forged).signature()));
+        Transactor.shared(bridge.home(), USER).send(bridge.minter().complete(forged, quorum.packed(4)));
+        Watcher watcher = new Watcher(bridge, GUARDIAN);
+        watcher.check();
+        world.advance(15);
+        assertThatThrownBy(watcher::check).hasMessageContaining("has paid 5");
+        assertThat(bridge.ends()).allMatch(gateway -> gateway.status().paused());
+    }
+
+    @Test
+    void theWatcherToleratesALaggingNodeButNotADrainedVault() {
+        Watcher lagging =
+                new Watcher(new Bridge(ROUTE, bridge.home(), new Chain(new MemoryChain(world.foreign))), GUARDIAN);
+        world.deposit(5);
+        world.relay(DEPOSIT);
+        lagging.check();
+        world.advance(600);
+        lagging.check();
+        world.callToken("seize", ROUTE.foreign().gateway(), 1);
+        assertThatThrownBy(new Watcher(bridge, GUARDIAN)::check).hasMessageContaining("The bridge is paused");
+    }
+
+    private Stage stage(Direction direction, long number) {
+        return world.delivery().inspect(new TransferId(direction, number)).stage();
+    }
+}
