@@ -11,6 +11,8 @@ import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.CommandEntry;
 import net.statemesh.cli.Commands;
 import net.statemesh.cli.Environment;
+import net.statemesh.cli.bridge.BridgeCommands;
+import net.statemesh.cli.wallet.WalletCommands;
 import net.statemesh.cli.output.ErrorPage;
 import net.statemesh.launcher.command.ChainGenesisCommand;
 import net.statemesh.launcher.command.ChainRecoverCommand;
@@ -203,6 +205,8 @@ public final class Main {
                     "Print the log of an application or of a component such as master or ingress.",
                     ComponentLogsCommand::new));
         }
-        return commands;
+        commands.addAll(WalletCommands.entries());
+commands.add(BridgeCommands.group());
+return commands;
     }
 }

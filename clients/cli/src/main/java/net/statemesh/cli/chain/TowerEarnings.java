@@ -5,17 +5,39 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.math.BigInteger;
 import java.time.Duration;
+import java.util.Optional;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.output.Facts;
 import net.statemesh.client.Amounts;
+import net.statemesh.client.ChainClient;
 import net.statemesh.contracts.Tower;
+import net.statemesh.contracts.TowerViews;
+import net.statemesh.evm.type.Address;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 
 /** {@code node earnings}. */
 @Command(mixinStandardHelpOptions = true)
 public final class TowerEarnings extends TowerVerb {
+    @Mixin
+    private final WorkloadEarnings workloads;
+
+    /** Shows only the tower's rewards. */
     public TowerEarnings(Session session) {
+        this(session, new Unbilled());
+    }
+
+    public TowerEarnings(Session session, WorkloadEarnings workloads) {
         super(session);
+        this.workloads = workloads;
+    }
+
+    @Command
+    private static final class Unbilled implements WorkloadEarnings {
+        @Override
+        public Optional<Report> of(ChainClient chain, Address payee, boolean isCurrentZone) {
+            return Optional.empty();
+        }
     }
 
     @Override
@@ -30,6 +52,7 @@ public final class TowerEarnings extends TowerVerb {
                 .put("perProofWei", perProofWei(view).toString())
                 .put("perDayWei", perDayWei(view).toString())
                 .put("balanceWei", view.chain().balanceWei(tower.operator()).toString());
+        workloads(view).ifPresent(report -> document.set("workloads", report.document()));
         return view.withHolding(document);
     }
 
@@ -44,6 +67,14 @@ public final class TowerEarnings extends TowerVerb {
         facts.say("Rate", Amounts.text(perProofWei(view)) + " a proof · " + Amounts.text(perDayWei(view)) + " a day");
         facts.say("Balance", Amounts.text(view.chain().balanceWei(tower.operator())) + " of " + tower.operator());
         view.sayHolding(facts);
+        workloads(view).ifPresent(report -> facts.say("Workloads", report.text()));
+    }
+
+    private Optional<WorkloadEarnings.Report> workloads(TowerView view) {
+        Address payee = view.holding()
+                .map(TowerViews.Holding::owner)
+                .orElse(view.tower().operator());
+        return workloads.of(view.chain().node(), payee, !options.namesZone());
     }
 
     private static BigInteger perProofWei(TowerView view) {

@@ -65,6 +65,10 @@ final class TowerOptions {
         }
     }
 
+    boolean namesZone() {
+        return zone != null;
+    }
+
     Place place(Session session) {
         if (zone != null && rpc != null) {
             return new Place(zone, List.of(rpc), Optional.empty(), false, false);

@@ -32,7 +32,7 @@ abstract class TowerVerb implements Callable<Integer> {
     private @Nullable String name;
 
     @Mixin
-    private final TowerOptions options = new TowerOptions();
+    final TowerOptions options = new TowerOptions();
 
     @Mixin
     private final OutputOption output = new OutputOption();

@@ -1,0 +1,20 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.cli.chain;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.Optional;
+import net.statemesh.client.ChainClient;
+import net.statemesh.evm.type.Address;
+
+/** The part of {@code node earnings} that is paid in the stablecoin. An implementation is a picocli mixin. */
+public interface WorkloadEarnings {
+    /** The same facts as a document and as a line. */
+    record Report(ObjectNode document, String text) {}
+
+    /**
+     * Claims if the options say so, and returns nothing if the zone is not billed.
+     *
+     * @param isCurrentZone whether the node is in the zone that the user's credentials are for
+     */
+    Optional<Report> of(ChainClient chain, Address payee, boolean isCurrentZone);
+}

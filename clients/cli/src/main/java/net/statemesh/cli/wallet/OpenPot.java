@@ -1,0 +1,111 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.cli.wallet;
+
+import java.time.Duration;
+import java.util.List;
+import net.statemesh.api.price.Amounts;
+import net.statemesh.cli.Session;
+import net.statemesh.cli.chain.AccountKey;
+import net.statemesh.cli.chain.ChainOption;
+import net.statemesh.cli.chain.ResultCommand;
+import net.statemesh.evm.crypto.SigningKey;
+import net.statemesh.evm.type.Address;
+import net.statemesh.payments.PaymentErrors;
+import net.statemesh.payments.contract.PaymentsContract;
+import net.statemesh.payments.contract.Pot;
+import net.statemesh.payments.contract.Terms;
+import net.statemesh.payments.evm.Chain;
+import net.statemesh.payments.evm.Json;
+import net.statemesh.payments.evm.Transactor;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code settlement open}. */
+final class OpenPot extends ResultCommand {
+    /** A root must be final before that of the next hour is due. */
+    private static final int MAX_DISPUTE_MINUTES = 55;
+
+    @Parameters(paramLabel = "ZONE", description = "Name of the zone.")
+    private String zone = "";
+
+    @Option(
+            names = "--payments",
+            required = true,
+            paramLabel = "ADDRESS",
+            description = "The Payments contract of the stablecoin.")
+    private String payments = "";
+
+    @Option(
+            names = "--settler",
+            required = true,
+            paramLabel = "ADDRESS",
+            description = "The account with which the billing service posts roots.")
+    private String settler = "";
+
+    @Option(
+            names = "--arbiter",
+            required = true,
+            paramLabel = "ADDRESS",
+            description = "The account that decides disputes. It cannot be changed.")
+    private String arbiter = "";
+
+    @Option(
+            names = "--hourly-cap",
+            paramLabel = "AMOUNT",
+            description = "The most dollars that the zone can pay operators per hour (default: 1000).")
+    private String cap = "1000";
+
+    @Option(
+            names = "--bond",
+            paramLabel = "AMOUNT",
+            description = "Dollars that a dispute puts at stake (default: 50).")
+    private String bond = "50";
+
+    @Option(
+            names = "--dispute-minutes",
+            paramLabel = "N",
+            description = "How long a root can be disputed (default: 45).")
+    private int disputeMinutes = 45;
+
+    @Mixin
+    private final ChainOption chain = new ChainOption();
+
+    @Mixin
+    private final AccountKey key = new AccountKey();
+
+    OpenPot(Session session) {
+        super(session);
+    }
+
+    @Override
+    public Integer call() {
+        if (disputeMinutes < 1 || disputeMinutes > MAX_DISPUTE_MINUTES) {
+            throw PaymentErrors.error(
+                    PaymentErrors.INVALID,
+                    "--dispute-minutes is " + disputeMinutes + ", but it must be from 1 to " + MAX_DISPUTE_MINUTES
+                            + ".");
+        }
+        Terms terms = new Terms(
+                HexArguments.address("--arbiter", arbiter),
+                Duration.ofMinutes(disputeMinutes).toSeconds(),
+                Terms.DEFAULT_EXIT_DELAY.toSeconds(),
+                Amounts.parsePositive("--bond", bond));
+        Address poster = HexArguments.address("--settler", settler);
+        SigningKey owner = key.read(session);
+        if (List.of(poster, owner.address()).contains(terms.arbiter())) {
+            throw PaymentErrors.error(
+                    PaymentErrors.INVALID,
+                    "--arbiter is the zone's owner or settler, who would decide disputes against itself.",
+                    "name an independent party");
+        }
+        Pot pot = PaymentsContract.open(
+                Transactor.shared(new Chain(chain.client(session)::exchange), owner),
+                HexArguments.address("--payments", payments),
+                zone,
+                poster,
+                Amounts.parsePositive("--hourly-cap", cap),
+                terms);
+        return report(Json.tree(pot), pot.toJson());
+    }
+}

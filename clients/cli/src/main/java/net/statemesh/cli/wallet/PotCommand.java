@@ -1,0 +1,25 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.cli.wallet;
+
+import net.statemesh.cli.Session;
+import net.statemesh.cli.chain.ChainOption;
+import net.statemesh.cli.chain.ResultCommand;
+import net.statemesh.payments.evm.Chain;
+import picocli.CommandLine.Mixin;
+
+/** A command that works on one pot. */
+abstract class PotCommand extends ResultCommand {
+    @Mixin
+    private final ChainOption chain = new ChainOption();
+
+    @Mixin
+    private final PotOptions options = new PotOptions();
+
+    PotCommand(Session session) {
+        super(session);
+    }
+
+    ZonePot open() {
+        return options.open(session, new Chain(chain.client(session)::exchange));
+    }
+}

@@ -1,0 +1,67 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.cli.wallet;
+
+import java.nio.file.Path;
+import java.util.Optional;
+import net.statemesh.api.error.StateMeshException;
+import net.statemesh.cli.Session;
+import net.statemesh.cli.billing.BillingApi;
+import net.statemesh.cli.client.ApiClient;
+import net.statemesh.payments.contract.PaymentsContract;
+import net.statemesh.payments.contract.Pot;
+import net.statemesh.payments.evm.Chain;
+import net.statemesh.payments.evm.Json;
+import net.statemesh.payments.tree.Leaves;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** Mixin: selects a pot, and who pays the gas. With a file, a command works without the zone. */
+public final class PotOptions {
+    @Option(
+            names = "--pot",
+            paramLabel = "FILE",
+            description = "Use the pot in this file and do not contact the zone. You pay the gas.")
+    private @Nullable Path potFile;
+
+    @Option(
+            names = "--leaves",
+            paramLabel = "FILE",
+            description = "Like --pot, with the output of 'settlement leaves'.")
+    private @Nullable Path leavesFile;
+
+    @Option(
+            names = "--pay-gas",
+            description = "Send the transaction yourself and pay its gas in MESH, instead of asking the zone.")
+    private boolean paysGas;
+
+    public boolean hasFile() {
+        return potFile != null || leavesFile != null;
+    }
+
+    public ZonePot open(Session session, Chain chain) {
+        Optional<Leaves> leaves = Optional.ofNullable(leavesFile).map(file -> Json.read(file, Leaves.class));
+        Optional<Pot> given = Optional.ofNullable(potFile)
+                .map(file -> Json.read(file, Pot.class))
+                .or(() -> leaves.map(Leaves::pot));
+        if (given.isPresent()) {
+            return new ZonePot(contract(chain, given.get()), Optional.empty(), leaves, true);
+        }
+        try (ApiClient api = session.api()) {
+            BillingApi billing = BillingApi.require(api);
+            try {
+                return new ZonePot(
+                        contract(chain, Pot.parse(billing.get("/payments/pot").toString())),
+                        Optional.of(billing),
+                        leaves,
+                        paysGas);
+            } catch (StateMeshException e) {
+                billing.close();
+                throw e;
+            }
+        }
+    }
+
+    private static PaymentsContract contract(Chain chain, Pot pot) {
+        return new PaymentsContract(chain.require(pot.chainId()), pot);
+    }
+}

@@ -1,0 +1,55 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.cli.wallet;
+
+import java.util.OptionalLong;
+import net.statemesh.api.price.Amounts;
+import net.statemesh.cli.Session;
+import net.statemesh.cli.chain.AccountKey;
+import net.statemesh.evm.crypto.SigningKey;
+import net.statemesh.payments.PaymentErrors;
+import net.statemesh.payments.contract.PaymentsContract;
+import net.statemesh.payments.contract.SignedCalls;
+import net.statemesh.payments.evm.Json;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** {@code wallet withdraw}. */
+final class Withdraw extends PotCommand {
+    @Parameters(paramLabel = "AMOUNT", description = "Dollars, such as 25 or 1.50, or 'all'.")
+    private String amount = "";
+
+    @Mixin
+    private final AccountKey key = new AccountKey();
+
+    Withdraw(Session session) {
+        super(session);
+    }
+
+    @Override
+    public Integer call() {
+        OptionalLong wanted =
+                amount.equals("all") ? OptionalLong.empty() : OptionalLong.of(Amounts.parsePositive("AMOUNT", amount));
+        try (ZonePot pot = open()) {
+            SigningKey wallet = key.read(session);
+            PaymentsContract.Account account = pot.payments().account(wallet.address());
+            long available = Math.min(
+                    account.depositedMicros() - account.withdrawnMicros(),
+                    pot.ledger(wallet.address())
+                            .map(ledger -> ledger.path("availableMicros").asLong())
+                            .orElse(Long.MAX_VALUE));
+            long micros = wanted.orElse(available);
+            if (micros <= 0 || micros > available) {
+                throw PaymentErrors.error(
+                        PaymentErrors.INSUFFICIENT,
+                        "AMOUNT is '" + amount + "', but " + Amounts.format(available) + " is available.",
+                        "statemesh wallet balance",
+                        "stop applications to release the amount that they hold");
+            }
+            String hash = pot.submit(new SignedCalls(pot.payments(), wallet).requestWithdrawal(micros), () -> wallet);
+            return report(
+                    Json.object().put("transaction", hash).put("amountMicros", micros),
+                    "Requested " + Amounts.format(micros) + ". The zone pays it to " + wallet.address()
+                            + " when the current billing period is settled.");
+        }
+    }
+}

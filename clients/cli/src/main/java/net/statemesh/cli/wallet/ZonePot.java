@@ -1,0 +1,120 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.cli.wallet;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import net.statemesh.api.error.StateMeshException;
+import net.statemesh.api.price.Amounts;
+import net.statemesh.cli.Session;
+import net.statemesh.cli.billing.BillingApi;
+import net.statemesh.contracts.Abi;
+import net.statemesh.evm.crypto.SigningKey;
+import net.statemesh.evm.type.Address;
+import net.statemesh.evm.type.Word;
+import net.statemesh.payments.PaymentErrors;
+import net.statemesh.payments.contract.PaymentsContract;
+import net.statemesh.payments.contract.Pot;
+import net.statemesh.payments.evm.Call;
+import net.statemesh.payments.evm.Json;
+import net.statemesh.payments.evm.Transactor;
+import net.statemesh.payments.tree.Leaves;
+
+/** A pot on the chain, and its zone's billing service if that is used. Leaves and relayed transactions are checked against the chain. */
+public record ZonePot(
+        PaymentsContract payments, Optional<BillingApi> billing, Optional<Leaves> savedLeaves, boolean paysGas)
+        implements AutoCloseable {
+    /** Empty until the zone has a final root. */
+    Optional<Leaves> finalLeaves() {
+        if (savedLeaves.isPresent()
+                && !payments.view("isFinal", savedLeaves.get().root()).asBoolean()) {
+            throw PaymentErrors.error(
+                    PaymentErrors.NO_LEAVES,
+                    "The root in --leaves is not a final root of this pot.",
+                    "statemesh settlement status");
+        }
+        return savedLeaves.or(() -> payments.lastFinal().map(posted -> leaves(posted.root())));
+    }
+
+    Leaves leaves(Word root) {
+        return savedLeaves
+                .or(() -> billing.map(
+                        api -> Leaves.parse(api.get("/payments/leaves/" + root).toString())))
+                .filter(leaves -> leaves.root().equals(root) && leaves.pot().equals(payments.pot()))
+                .orElseThrow(() -> PaymentErrors.error(
+                        PaymentErrors.NO_LEAVES,
+                        "The leaves of the root " + root + " are not available.",
+                        "pass anyone's copy with --leaves FILE"));
+    }
+
+    /** The wallet's balances in the zone's ledger. */
+    Optional<JsonNode> ledger(Address wallet) {
+        return billing.map(api -> api.get("/v1/wallets/" + wallet));
+    }
+
+    /** Returns the transaction's hash. The key is read only if the user pays the gas. */
+    String submit(Call call, Supplier<SigningKey> payer) {
+        if (paysGas) {
+            return send(call, payer.get());
+        }
+        Word hash = HexArguments.hash(
+                "The zone's response",
+                billing.orElseThrow()
+                        .post(
+                                "/payments/relay",
+                                Json.object().put("input", call.input().toString()))
+                        .path("transaction")
+                        .asText());
+        payments.chain().awaitSuccess(hash);
+        return hash.toString();
+    }
+
+    String send(Call call, SigningKey payer) {
+        return Transactor.shared(payments.chain(), payer)
+                .send(call)
+                .path("transactionHash")
+                .asText();
+    }
+
+    /** Shows the pot's terms and saves its description, which an exit needs after the zone is gone. */
+    public void beforeDeposit(Session session) {
+        PaymentsContract.State state = payments.state();
+        Address arbiter = state.terms().arbiter();
+        session.console()
+                .progress("The zone can charge its customers " + Amounts.format(state.hourlyCapMicros())
+                        + " per hour in total. "
+                        + (List.of(state.owner(), state.settler()).contains(arbiter)
+                                ? "It decides disputes itself."
+                                : arbiter + " decides disputes."));
+        Pot pot = payments.pot();
+        Path file =
+                session.environment().home().resolve(".local/state/statemesh/pots/" + Abi.hash(pot.toJson()) + ".json");
+        try {
+            Json.write(file, pot);
+        } catch (StateMeshException e) {
+            session.console().progress(e.sentence() + " Keep this for 'wallet exit --pot': " + pot.toJson());
+        }
+    }
+
+    long tokens(Address wallet) {
+        return payments.token().balance(wallet).longValueExact();
+    }
+
+    void requireTokens(Address wallet, long micros) {
+        long held = tokens(wallet);
+        if (held < micros) {
+            throw PaymentErrors.error(
+                    PaymentErrors.INSUFFICIENT,
+                    "The wallet " + wallet + " holds " + Amounts.format(held) + ", but " + Amounts.format(micros)
+                            + " is needed.",
+                    "bring tokens from another chain: statemesh bridge deposit AMOUNT");
+        }
+    }
+
+    @Override
+    public void close() {
+        billing.ifPresent(BillingApi::close);
+    }
+}
