@@ -12,8 +12,8 @@ import net.statemesh.cli.CommandEntry;
 import net.statemesh.cli.Commands;
 import net.statemesh.cli.Environment;
 import net.statemesh.cli.bridge.BridgeCommands;
-import net.statemesh.cli.wallet.WalletCommands;
 import net.statemesh.cli.output.ErrorPage;
+import net.statemesh.cli.wallet.WalletCommands;
 import net.statemesh.launcher.command.ChainGenesisCommand;
 import net.statemesh.launcher.command.ChainRecoverCommand;
 import net.statemesh.launcher.command.ChainRollbackCommand;
@@ -206,7 +206,7 @@ public final class Main {
                     ComponentLogsCommand::new));
         }
         commands.addAll(WalletCommands.entries());
-commands.add(BridgeCommands.group());
-return commands;
+        commands.add(BridgeCommands.group());
+        return commands;
     }
 }

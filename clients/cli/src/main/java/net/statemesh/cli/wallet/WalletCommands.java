@@ -20,6 +20,7 @@ public final class WalletCommands {
                         leaf("balance", "Show a wallet's tokens, billing balance and earnings.", Balance::new),
                         leaf("deposit", "Move tokens from your wallet to your billing balance.", Deposit::new),
                         leaf("withdraw", "Move your billing balance back to your wallet.", Withdraw::new),
+                        leaf("send", "Send tokens to another wallet. The gas costs MESH.", SendTokens::new),
                         leaf("claim", "Pay out a wallet's settled earnings and withdrawals.", Claim::new),
                         leaf("exit", "Recover your balance from a zone that has stopped settling.", Exit::new)),
                 group(

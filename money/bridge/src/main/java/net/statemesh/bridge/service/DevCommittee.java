@@ -81,10 +81,12 @@ public record DevCommittee(Path folder, List<Integer> ports) {
     }
 
     private String keyFile(String name) {
-        return folder.resolve(name + ".key").toString();
+        Path file = folder.resolve(name + ".key");
+        KeyFile.readOrMake(file);
+        return file.toString();
     }
 
     private Address address(String name) {
-        return KeyFile.readOrMake(Path.of(keyFile(name))).address();
+        return KeyFile.address(Path.of(keyFile(name)));
     }
 }

@@ -60,6 +60,13 @@ class SettlementTest {
     }
 
     @Test
+    void existingDevelopmentZonesFindTheirContracts() {
+        assertThat(pot.payments())
+                .as("a change of the bytecode or its arguments strands existing pots")
+                .hasToString("0xfd8f4b853b795279e26b13075da6255d0b238ed5");
+    }
+
+    @Test
     void walletsArePaidWithoutSendingATransaction() {
         settle(700);
         relay(Leaves.parse(zone.service().handle("GET", "/leaves", "").json()).claim(payments, OPERATOR.address()));

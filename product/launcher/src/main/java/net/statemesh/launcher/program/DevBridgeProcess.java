@@ -11,24 +11,13 @@ import net.statemesh.bridge.route.Deployment;
 import net.statemesh.bridge.route.Route;
 import net.statemesh.bridge.service.DevBridge;
 import net.statemesh.bridge.service.DevCommittee;
-import net.statemesh.cli.client.ApiClient;
 import net.statemesh.client.KeyFile;
 import net.statemesh.daemon.Daemon;
 import net.statemesh.evm.crypto.SigningKey;
 import net.statemesh.evm.type.Address;
 import net.statemesh.evm.type.Word;
-import net.statemesh.launcher.component.Component;
-import net.statemesh.launcher.component.Launch;
-import net.statemesh.launcher.component.Site;
-import net.statemesh.launcher.folder.ChainRecord.ValidatorRecord;
 import net.statemesh.launcher.folder.PrivateFile;
-import net.statemesh.launcher.folder.ZoneFolder;
-import net.statemesh.launcher.pki.ZoneIdentity;
-import net.statemesh.launcher.role.Role;
 import net.statemesh.launcher.role.RoleLife;
-import net.statemesh.launcher.role.RoleOptions;
-import net.statemesh.launcher.supervisor.ComponentSpec;
-import net.statemesh.launcher.supervisor.Listening;
 import net.statemesh.machine.Parts;
 import net.statemesh.payments.contract.DevPayments;
 import net.statemesh.payments.contract.Token;
@@ -41,7 +30,6 @@ import net.statemesh.validator.core.Protocol;
 import net.statemesh.validator.genesis.DevNetwork;
 import net.statemesh.validator.genesis.NetworkDescription;
 import net.statemesh.validator.genesis.NetworkFile;
-import net.statemesh.validator.gossip.NodeKey;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -56,7 +44,8 @@ record DevBridgeProcess(String zoneFolder, String accountKey, String homeUrl, De
         Path route = DevBridge.routeFile(Path.of(zoneFolder));
         SigningKey account = KeyFile.read(Path.of(accountKey));
         DevCommittee committee = new DevCommittee(route.resolveSibling("committee"), bridge.attesterPorts());
-        try (RoleLife life = new RoleLife(); ValidatorProcess chain = startChain(route.resolveSibling("chain"), account.address())) {
+        try (RoleLife life = new RoleLife();
+                ValidatorProcess chain = startChain(route.resolveSibling("chain"), account.address())) {
             // Billing deploys with the same account at the same time, so a transaction can lose its nonce.
             for (int attempt = 1; Files.notExists(route); attempt++) {
                 try {
@@ -78,20 +67,51 @@ record DevBridgeProcess(String zoneFolder, String accountKey, String homeUrl, De
     private Route deploy(SigningKey account, DevCommittee committee) {
         Transactor home = Transactor.shared(Chain.at(homeUrl), account);
         Transactor foreign = Transactor.shared(Chain.at(bridge.rpcUrl()), account);
-        Address token = foreign.deploy(Token.creation("Test Dollar", "testUSD", account.address(), SUPPLY_MICROS), Word.ZERO);
+        Address token =
+                foreign.deploy(Token.creation("Test Dollar", "testUSD", account.address(), SUPPLY_MICROS), Word.ZERO);
         committee.fund(foreign);
         committee.fund(home);
-        return new Deployment(home, foreign, token, committee.policy(), LOG::info).forPayments(DevPayments.deploy(home));
+        return new Deployment(home, foreign, token, committee.policy(), LOG::info)
+                .forPayments(DevPayments.deploy(home));
     }
 
     private ValidatorProcess startChain(Path folder, Address account) throws IOException {
         Path key = folder.resolve("validator.key");
         Path network = folder.resolve("network.json");
         if (Files.notExists(network)) {
-            NetworkDescription usual = DevNetwork.of("foreign", Instant.now().getEpochSecond(), List.of(KeyFile.readOrMake(key).address()), List.of(account));
-            PrivateFile.write(network, NetworkFile.toJson(new NetworkDescription(usual.name(), CHAIN_ID, usual.startSeconds(), usual.rules(), usual.staking(), usual.founders(), usual.balances(), usual.faucet(), null).startingAt(Protocol.LATEST)));
+            NetworkDescription usual = DevNetwork.of(
+                    "foreign",
+                    Instant.now().getEpochSecond(),
+                    List.of(KeyFile.readOrMake(key).address()),
+                    List.of(account));
+            PrivateFile.write(
+                    network,
+                    NetworkFile.toJson(new NetworkDescription(
+                                    usual.name(),
+                                    CHAIN_ID,
+                                    usual.startSeconds(),
+                                    usual.rules(),
+                                    usual.staking(),
+                                    usual.founders(),
+                                    usual.balances(),
+                                    usual.faucet(),
+                                    null)
+                            .startingAt(Protocol.LATEST)));
         }
         ChainRetention kept = ChainRetention.NEW_ZONE;
-        return ValidatorProcess.start(new ValidatorConfig(folder, network, key, "127.0.0.1:0", null, List.of(), "127.0.0.1:" + bridge.rpcPort(), "all", null, kept.statesKept(), kept.epochsKept(), kept.snapshotEpochs(), kept.blocksKept()));
+        return ValidatorProcess.start(new ValidatorConfig(
+                folder,
+                network,
+                key,
+                "127.0.0.1:0",
+                null,
+                List.of(),
+                "127.0.0.1:" + bridge.rpcPort(),
+                "all",
+                null,
+                kept.statesKept(),
+                kept.epochsKept(),
+                kept.snapshotEpochs(),
+                kept.blocksKept()));
     }
 }
