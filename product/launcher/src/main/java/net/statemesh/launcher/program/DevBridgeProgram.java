@@ -27,6 +27,11 @@ final class DevBridgeProgram implements Program {
     }
 
     @Override
+    public boolean isEssential() {
+        return false;
+    }
+
+    @Override
     public List<Component> components(Site site) {
         return bridge(site).<Component>map(bridge -> new Local(name(), site, bridge)).stream()
                 .toList();
