@@ -34,6 +34,7 @@
     <module>chain/validator</module>
     <module>chain/tower</module>
     <module>money/payments</module>
+    <module>money/bridge</module>
     <module>tests/chain-clients</module>
     <module>tests/lachesis-simulator</module>
     <module>tests/chain-simulator</module>
@@ -241,6 +242,11 @@
       <dependency>
         <groupId>net.statemesh</groupId>
         <artifactId>payments</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>net.statemesh</groupId>
+        <artifactId>bridge</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

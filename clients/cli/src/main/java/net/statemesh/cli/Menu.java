@@ -170,6 +170,8 @@ final class Menu {
     private static CommandEntry merged(CommandEntry first, CommandEntry second) {
         if (first instanceof CommandEntry.Group one && second instanceof CommandEntry.Group other) {
             List<CommandEntry> verbs = new ArrayList<>(other.verbs());
+            verbs.removeIf(
+                    verb -> one.verbs().stream().anyMatch(each -> each.name().equals(verb.name())));
             verbs.addAll(one.verbs());
             return new CommandEntry.Group(other.name(), other.summary(), verbs);
         }

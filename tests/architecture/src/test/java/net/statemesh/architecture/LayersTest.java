@@ -50,6 +50,7 @@ class LayersTest {
             Map.entry("evm", List.of("vdf")),
             Map.entry("contracts", List.of("evm", "vdf")),
             Map.entry("client", List.of("api.error", "contracts", "evm", "machine")),
+            Map.entry("bridge", List.of("api.error", "client", "contracts", "daemon", "evm", "machine", "payments")),
             Map.entry("payments", List.of("api.error", "client", "contracts", "daemon", "evm", "machine")),
             Map.entry("tower", List.of("api.error", "client", "contracts", "daemon", "evm", "machine", "vdf")),
             Map.entry("anvil", List.of("evm", "machine")),
@@ -105,6 +106,8 @@ class LayersTest {
                     List.of(
                             "api",
                             "api.error",
+                            "bridge",
+                            "daemon",
                             "client",
                             "contracts",
                             "directory",
@@ -120,6 +123,7 @@ class LayersTest {
                     List.of(
                             "api",
                             "api.error",
+                            "bridge",
                             "daemon",
                             "datapath",
                             "identity",

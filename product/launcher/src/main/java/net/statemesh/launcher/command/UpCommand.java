@@ -117,6 +117,9 @@ public final class UpCommand implements Callable<Integer> {
     @Option(names = "--detach", description = "Return once the zone is ready and leave it running in the background.")
     private boolean detach;
 
+    @Option(names = "--bridge", description = "Add a second chain with a test token, and a stablecoin bridge to it.")
+    private boolean bridge;
+
     @Option(names = "--bare", description = "Do not deploy the example application.")
     private boolean bare;
 
@@ -156,6 +159,11 @@ public final class UpCommand implements Callable<Integer> {
         Optional<LocalRegion> planned = LocalRegion.plan(session, folder, optional(zones), options(), progress);
         if (planned.isPresent()) {
             InapplicableOptions.reject(command, "several zones", "--billing-database");
+        }
+        if (onKubernetes || planned.isPresent()) {
+            InapplicableOptions.reject(command, onKubernetes ? "--engine kubernetes" : "several zones", "--bridge");
+        } else if (bridge) {
+            up.addBridge();
         }
         RootOnly.require(session, command);
         LocalRegion.Result region = planned.isEmpty()

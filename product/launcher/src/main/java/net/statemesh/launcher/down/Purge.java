@@ -17,7 +17,7 @@ import net.statemesh.launcher.pki.ZonePki;
 /** Removes the data of a zone that was stopped: what a zone makes (ARCHITECTURE.md) and nothing else. */
 public final class Purge {
     private static final Pattern OWN = Pattern.compile(
-            "zone\\.json|ca\\.crt|kubeconfig|prometheus\\.yml|chain\\.json|edge\\.json|account\\.key|prometheus|pki|master|ingress|region|registry|billing|postgres|nodes|chain|logs|run|kubernetes"
+            "zone\\.json|ca\\.crt|kubeconfig|prometheus\\.yml|chain\\.json|edge\\.json|account\\.key|prometheus|pki|master|ingress|region|registry|billing|postgres|nodes|chain|bridge|logs|run|kubernetes"
                     + "|\\.(zone\\.json|ca\\.crt|kubeconfig|prometheus\\.yml|chain\\.json|edge\\.json|account\\.key)\\..*");
 
     private Purge() {}

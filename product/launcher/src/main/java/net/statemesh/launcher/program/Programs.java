@@ -50,11 +50,13 @@ public final class Programs {
             new ValidatorProgram(),
             new TowerProgram(),
             new PostgresProgram(),
-            new BillingProgram());
+            new BillingProgram(),
+            new DevBridgeProgram());
 
     /** What only pods, units or people start. */
     private static final List<Program> ELSEWHERE = List.of(
             new ControllersProgram(),
+            new AttesterProgram(),
             new MemberProgram(),
             new StoragePodProgram(),
             new VolumesPodProgram(),

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import net.statemesh.api.EdgeSettings;
 import net.statemesh.api.error.StateMeshException;
+import net.statemesh.bridge.service.DevBridge;
 import net.statemesh.cli.Environment;
 import net.statemesh.launcher.LauncherErrors;
 import net.statemesh.launcher.billing.BillingChoice;
@@ -48,6 +49,7 @@ import net.statemesh.launcher.supervisor.SupervisorProcess;
 public final class Up {
     private static final int FIRST_API_PORT = 6440;
 
+    private boolean addsBridge;
     private final ZoneFolder folder;
     private final UpOptions options;
     private final Progress progress;
@@ -85,6 +87,23 @@ public final class Up {
     public void check() {
         ZonePlan.check(options);
         ZonePlan.checkFolder(folder.root());
+    }
+
+    /** Makes {@link #run} add a development bridge, which the zone then keeps. */
+    public void addBridge() throws IOException {
+        boolean hasChain = options.validators().isPresent()
+                ? options.validators().orElseThrow() > 0
+                : ChainRecord.in(folder)
+                        .map(chain -> !chain.validators().isEmpty())
+                        .orElse(true);
+        if (!hasChain) {
+            throw new StateMeshException(
+                    LauncherErrors.BAD_OPTION,
+                    "--bridge needs a zone with its own chain.",
+                    List.of(),
+                    List.of("add --validators 1"));
+        }
+        addsBridge = true;
     }
 
     /** Does it, as root. */
@@ -296,6 +315,9 @@ public final class Up {
         VirtualNode.restoreAll(folder, zone);
         long nodeBytes = NodeShare.memoryBytes(zone.nodes().size());
         new ZoneCgroups(zone.network()).ensure(zone.nodeNames(), nodeBytes, NodeShare.podBytes(nodeBytes));
+        if (addsBridge) {
+            DevBridge.enable(folder.root());
+        }
         new Prometheus(folder).enableIfAvailable(options.install(), text -> progress.doing("metrics", text));
         preparation.prepare(new Site(folder, zone));
         new Renewal(folder, clock).run(zone);
