@@ -24,23 +24,23 @@ final class GatewayFilter {
             chain arriving {
                 type filter hook prerouting priority raw;
                 # The addresses of other zones are authentic only inside the tunnel.
-                iifname != $device ip saddr @zones drop
-                iifname $device ip saddr != @gateways ip daddr != $tunnel notrack
+                iifname != $wireguard ip saddr @zones drop
+                iifname $wireguard ip saddr != @gateways ip daddr != $own_end notrack
                 ip daddr @zones ip daddr != @gateways notrack
             }
             chain to_host {
                 type filter hook input priority -20;
-                iifname != $device ip daddr != $tunnel accept
+                iifname != $wireguard ip daddr != $own_end accept
                 ct state established,related accept
-                ip saddr @gateways ip daddr $tunnel tcp dport $offers accept
+                ip saddr @gateways ip daddr $own_end tcp dport $offers accept
                 counter drop
             }
             chain through_host {
                 type filter hook forward priority -20;
-                iifname != $device oifname != $device accept
+                iifname != $wireguard oifname != $wireguard accept
                 tcp flags & (syn | rst) == syn tcp option maxseg size set rt mtu
-                oifname $device ip saddr vmap @projects
-                iifname $device ip daddr vmap @projects
+                oifname $wireguard ip saddr vmap @projects
+                iifname $wireguard ip daddr vmap @projects
                 # The routers of a partner zone reach the replicas of failover applications, and ours reach theirs.
                 ip saddr . ip daddr . tcp dport @served accept
                 ip daddr . ip saddr . tcp sport @served ct direction reply accept
@@ -51,7 +51,7 @@ final class GatewayFilter {
             chain leaving {
                 type filter hook postrouting priority 0;
                 # The default route must not carry these packets in clear text.
-                oifname != $device ip daddr @zones counter drop
+                oifname != $wireguard ip daddr @zones counter drop
             }
             chain relay {
                 ip saddr $routers ip daddr $address dnat ip addr . port to tcp dport map @relays
@@ -60,7 +60,7 @@ final class GatewayFilter {
             chain relay_own { type nat hook output priority -100; jump relay; }
             chain relay_source {
                 type nat hook postrouting priority 100;
-                oifname $device ct status dnat snat to $tunnel
+                oifname $wireguard ct status dnat snat to $own_end
                 ip saddr @gateways snat to $address
             }
             """;
@@ -72,9 +72,9 @@ final class GatewayFilter {
         Map<Integer, RelayPorts.Relay> relays = wanted.relays().assigned();
         return REMOVAL
                 + """
-                define device = "%s"
+                define wireguard = "%s"
                 define address = %s
-                define tunnel = %s
+                define own_end = %s
                 define routers = %s
                 define offers = %s
                 table %s {

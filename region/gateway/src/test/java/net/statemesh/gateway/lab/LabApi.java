@@ -34,7 +34,7 @@ import net.statemesh.machine.Parts;
 /** A zone's API server in this JVM. The lab's machines reach it through a Unix socket. */
 final class LabApi implements AutoCloseable {
     static final int RELAY_PORT = 6443;
-    private static final Duration VALID = Duration.ofDays(1);
+    private static final int TIMEOUT_MILLIS = 300_000; private static final Duration VALID = Duration.ofDays(1);
 
     final KubernetesClient client;
     private final Parts parts = new Parts();
@@ -76,9 +76,7 @@ final class LabApi implements AutoCloseable {
                         .withServiceAddresses(addresses.services())))
                 .port();
         client = parts.keep(new KubernetesClientBuilder()
-                .withConfig(new ConfigBuilder(access(folder, "admin", port))
-                        .withRequestTimeout(120_000)
-                        .build())
+                .withConfig(access(folder, "admin", port))
                 .build());
         Definitions.all().stream()
                 .filter(kind -> kind.getMetadata().getName().startsWith("applications."))
@@ -121,7 +119,7 @@ final class LabApi implements AutoCloseable {
                 .withCaCertFile(folder + "/ca.crt")
                 .withClientCertFile(files + ".crt")
                 .withClientKeyFile(files + ".key")
-                .withClientKeyAlgo("EC")
+                .withClientKeyAlgo("EC").withConnectionTimeout(TIMEOUT_MILLIS).withRequestTimeout(TIMEOUT_MILLIS)
                 .build();
     }
 
