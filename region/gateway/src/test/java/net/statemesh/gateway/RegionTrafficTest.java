@@ -214,8 +214,7 @@ class RegionTrafficTest {
         String rejected = "icmp and icmp[0:2] == 0x0303 and icmp[30:2] == 21840";
 
         assertThat(captured(between + " and " + wireGuard)).hasSizeGreaterThan(100);
-        assertThat(captured(
-                        "net 10.128.0.0/9 or (%s and not (%s) and not (%s))".formatted(between, wireGuard, rejected)))
+        assertThat(captured("net 10.0.0.0/8 or (%s and not (%s) and not (%s))".formatted(between, wireGuard, rejected)))
                 .isEmpty();
         assertThat(Files.readString(internet, StandardCharsets.ISO_8859_1).contains(LabPod.PAYLOAD))
                 .isFalse();

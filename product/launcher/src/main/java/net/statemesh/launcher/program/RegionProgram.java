@@ -136,7 +136,12 @@ public final class RegionProgram implements Program {
 
         @Override
         public ComponentSpec spec(Launch launch) throws IOException {
-            return launch.inNetwork(gateway.name()).ofProduct(name, name, config(site.folder()), List.of("127.0.0.1:" + site.zone().apiPort()));
+            return launch.inNetwork(gateway.name())
+                    .ofProduct(
+                            name,
+                            name,
+                            config(site.folder()),
+                            List.of("127.0.0.1:" + site.zone().apiPort()));
         }
 
         @Override

@@ -34,7 +34,8 @@ import net.statemesh.machine.Parts;
 /** A zone's API server in this JVM. The lab's machines reach it through a Unix socket. */
 final class LabApi implements AutoCloseable {
     static final int RELAY_PORT = 6443;
-    private static final int TIMEOUT_MILLIS = 300_000; private static final Duration VALID = Duration.ofDays(1);
+    private static final int TIMEOUT_MILLIS = 300_000;
+    private static final Duration VALID = Duration.ofDays(1);
 
     final KubernetesClient client;
     private final Parts parts = new Parts();
@@ -119,7 +120,9 @@ final class LabApi implements AutoCloseable {
                 .withCaCertFile(folder + "/ca.crt")
                 .withClientCertFile(files + ".crt")
                 .withClientKeyFile(files + ".key")
-                .withClientKeyAlgo("EC").withConnectionTimeout(TIMEOUT_MILLIS).withRequestTimeout(TIMEOUT_MILLIS)
+                .withClientKeyAlgo("EC")
+                .withConnectionTimeout(TIMEOUT_MILLIS)
+                .withRequestTimeout(TIMEOUT_MILLIS)
                 .build();
     }
 

@@ -80,6 +80,11 @@ public final class LabZone implements AutoCloseable {
                 folder.resolve("gateway.json"),
                 MeshJson.write(new GatewayConfig(
                         name, REGION, DOMAIN, List.of(), tunnel, "127.0.0.1:443", List.of(publicAddress))));
+        // The node forwards unknown names, and must not use the resolver of the machine that runs the test.
+        node.sh("mount --bind "
+                + Files.writeString(
+                        folder.resolve("resolv.conf"),
+                        "nameserver " + lab.internet().address(1) + "\n") + " /etc/resolv.conf");
         configureMesh();
         api = new LabApi(folder, name, addresses);
         for (Machine machine : List.of(control, node)) {
