@@ -31,6 +31,9 @@ public final class EnrollmentErrors {
     /** The zone has neither invited nor enrolled a node of this name. */
     public static final ErrorCode UNKNOWN_NODE = new ErrorCode("SM-ENROLL-011", ErrorKind.USER);
 
+    /** The sender has exceeded its rate limit. */
+    public static final ErrorCode TOO_MANY_REQUESTS = new ErrorCode("SM-ENROLL-012", ErrorKind.USER);
+
     private EnrollmentErrors() {}
 
     public static StateMeshException error(ErrorCode code, String sentence, String... next) {

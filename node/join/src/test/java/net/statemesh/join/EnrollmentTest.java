@@ -128,7 +128,8 @@ class EnrollmentTest {
                         "system:node:renewing",
                         "system:nodes",
                         "statemesh:address:" + grant.address(),
-                        "statemesh:pod-range:" + grant.podRange()));
+                        "statemesh:pod-range:" + grant.podRange(),
+                        "statemesh:grant:" + grant.id()));
         assertThat(first.certificate().getNotAfter().toInstant())
                 .isBefore(Instant.now().plus(Duration.ofHours(13)));
         assertThat(Identity.load(folder.servingCertificate(), folder.key())
@@ -340,6 +341,24 @@ class EnrollmentTest {
         EnrollmentClient yearBehind = new EnrollmentClient(
                 List.of(zone.serve(future, GrantRoles.ENROLLMENT_GROUP)), future.certificate(), Clock.systemUTC());
         assertFails(() -> yearBehind.check(check), EnrollmentErrors.WRONG_CLOCK, "clock shows");
+    }
+
+    @Test
+    void aFloodIsLimitedWhileAMemberAtTheSameAddressStillRenews() throws Exception {
+        Machine member = new Machine();
+        NodeAssignment grant = member.enroll("flooded", invite("flooded")).grant();
+        EnrollmentClient client = client(List.of(zone.serve(zone.authority, GrantRoles.ENROLLMENT_GROUP)));
+        Messages.Check guess = new Messages.Check("flooded", InvitationToken.random(), "");
+        Messages.Renew renewal = new Messages.Renew(grant.name(), grant.id(), member.folder.certificateRequest());
+        for (int i = 0; i < 100; i++) {
+            assertFails(() -> client.check(guess), EnrollmentErrors.UNKNOWN_INVITATION, "does not know");
+        }
+
+        assertFails(() -> client.check(guess), EnrollmentErrors.TOO_MANY_REQUESTS, "127.0.0.1");
+        assertFails(() -> client.renew(renewal, new Machine().key), EnrollmentErrors.TOO_MANY_REQUESTS, "127.0.0.1");
+        await().ignoreExceptions().until(() -> client.renew(renewal, member.key).grant(), grant::equals);
+        zone.advance(Duration.ofSeconds(1));
+        assertFails(() -> client.check(guess), EnrollmentErrors.UNKNOWN_INVITATION, "does not know");
     }
 
     @Test

@@ -121,6 +121,7 @@ final class TestZone implements AutoCloseable {
         SSLContext tls = SSLContext.getInstance("TLS");
         tls.init(keys.getKeyManagers(), new TrustManager[0], null);
         Enrollment enrollment = new Enrollment(clientOf(group), authority, () -> PROFILE, now::get);
+        parts.keep(enrollment.followGrants(_ -> {}));
         return URI.create("https://127.0.0.1:"
                 + parts.keep(new EnrollmentServer(
                                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), tls, enrollment))

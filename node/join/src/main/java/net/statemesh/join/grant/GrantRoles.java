@@ -38,7 +38,8 @@ public final class GrantRoles {
                 .endMetadata()
                 .build());
         all.addAll(role(NAMESPACE, MESH_GROUP, rule("configmaps", "get", "list", "watch", "update")));
-        all.addAll(role(NAMESPACE, ENROLLMENT_GROUP, rule("configmaps", "get", "list", "create", "update", "delete")));
+        all.addAll(role(
+                NAMESPACE, ENROLLMENT_GROUP, rule("configmaps", "get", "list", "watch", "create", "update", "delete")));
         all.addAll(role(SystemNames.NAMESPACE, ENROLLMENT_GROUP, rule("configmaps", "get")));
         all.addAll(clusterRole(
                 "statemesh-enrollment",

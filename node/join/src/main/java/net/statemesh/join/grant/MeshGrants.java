@@ -34,6 +34,11 @@ public final class MeshGrants implements GrantSource {
 
     @Override
     public AutoCloseable watch(Consumer<Membership> listener) {
+        return watch(store, listener);
+    }
+
+    /** Passes on the whole membership after each change, until the result is closed. */
+    public static Daemon watch(GrantStore store, Consumer<Membership> listener) {
         return Daemon.start("mesh-grants", Set.of(KubernetesClientException.class), () -> {
             new GrantWatch(listener).follow(store);
             return RELIST_PAUSE;

@@ -9,9 +9,14 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import net.statemesh.api.error.StateMeshException;
 import net.statemesh.api.node.NodeGrant;
 import net.statemesh.api.node.ZoneAddresses;
+import net.statemesh.daemon.Daemon;
 import net.statemesh.identity.AlternativeNames;
 import net.statemesh.identity.CertificateAuthority;
 import net.statemesh.identity.CertificateRequest;
@@ -21,6 +26,7 @@ import net.statemesh.identity.Usage;
 import net.statemesh.join.EnrollmentErrors;
 import net.statemesh.join.grant.GrantStore;
 import net.statemesh.join.grant.MachineEntry;
+import net.statemesh.join.grant.MeshGrants;
 import net.statemesh.join.grant.NodeAdministration;
 import net.statemesh.join.grant.NodeTerms;
 import net.statemesh.join.protocol.EnrollmentJson;
@@ -44,6 +50,8 @@ public final class Enrollment {
     private final CertificateAuthority authority;
     private final Supplier<ZoneProfile> zone;
     private final InstantSource clock;
+    private final RequestLimits limits = new RequestLimits();
+    private volatile Set<String> memberKeys = Set.of();
 
     public Enrollment(
             KubernetesClient client, CertificateAuthority authority, Supplier<ZoneProfile> zone, InstantSource clock) {
@@ -52,6 +60,30 @@ public final class Enrollment {
         this.authority = authority;
         this.zone = zone;
         this.clock = clock;
+    }
+
+    /** Follows the zone's grants until the result is closed, and passes on the certificate groups of the revoked ones after each change. */
+    public Daemon followGrants(Consumer<Set<String>> revokedGroups) {
+        return MeshGrants.watch(store, membership -> {
+            memberKeys = membership.grants().stream().map(Grant::identityKey).collect(Collectors.toSet());
+            revokedGroups.accept(membership.revoked().stream()
+                    .map(id -> NodeGrant.ID_GROUP_PREFIX + id)
+                    .collect(Collectors.toSet()));
+        });
+    }
+
+    /** Counts a request against its sender's limit. A member is counted by its key, because its pods send from the same address. */
+    void admit(InetAddress source, String path, String body) {
+        String key = signer(path, body);
+        limits.take(!key.isEmpty() && memberKeys.contains(key) ? key : RequestLimits.network(source), clock.instant());
+    }
+
+    private String signer(String path, String body) {
+        try {
+            return EnrollmentJson.read(body, SignedRequest.class).signer(path, authority.certificate());
+        } catch (IOException | IllegalArgumentException | StateMeshException _) {
+            return "";
+        }
     }
 
     /** Handles one request. An IOException means that it is malformed. */
@@ -146,6 +178,7 @@ public final class Enrollment {
         }
         List<String> groups = new ArrayList<>(List.of("system:nodes"));
         groups.addAll(NodeGrant.groups(grant.address(), grant.podRange()));
+        groups.add(NodeGrant.ID_GROUP_PREFIX + grant.id());
         Subject subject = new Subject("system:node:" + grant.name(), groups);
         AlternativeNames address = new AlternativeNames(List.of(), List.of(InetAddress.ofLiteral(grant.address())));
         return new Messages.Enrolled(

@@ -9,6 +9,7 @@ import com.sun.net.httpserver.HttpsServer;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.IOException;
 import java.net.HttpURLConnection;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
@@ -58,7 +59,10 @@ public final class EnrollmentServer implements AutoCloseable {
             byte[] request = exchange.getRequestBody().readNBytes(EnrollmentJson.MAX_MESSAGE_BYTES + 1);
             Record response =
                     exchange.getRequestMethod().equals("POST") && request.length <= EnrollmentJson.MAX_MESSAGE_BYTES
-                            ? respond(exchange.getRequestURI().getPath(), new String(request, UTF_8))
+                            ? respond(
+                                    exchange.getRemoteAddress().getAddress(),
+                                    exchange.getRequestURI().getPath(),
+                                    new String(request, UTF_8))
                             : malformed("it must be a POST of at most " + EnrollmentJson.MAX_MESSAGE_BYTES + " bytes");
             byte[] body = EnrollmentJson.write(response).getBytes(UTF_8);
             exchange.getResponseHeaders().set("Content-Type", "application/json");
@@ -70,10 +74,13 @@ public final class EnrollmentServer implements AutoCloseable {
         }
     }
 
-    private Record respond(String path, String body) {
-        permits.acquireUninterruptibly();
+    private Record respond(InetAddress source, String path, String body) {
+        if (path.equals(AccessDenial.PATH)) {
+            return AccessDenial.REVOKED;
+        }
         try {
-            return enrollment.handle(path, body);
+            enrollment.admit(source, path, body);
+            return handleInTurn(path, body);
         } catch (IOException | IllegalArgumentException e) {
             return malformed(String.valueOf(e.getMessage()));
         } catch (StateMeshException e) {
@@ -82,6 +89,13 @@ public final class EnrollmentServer implements AutoCloseable {
             LOG.warn("event=enrollment-failed reason=\"{}\"", e.getMessage());
             return new Messages.Failure(
                     EnrollmentErrors.UNAVAILABLE, "the control machine cannot use its API server.", List.of());
+        }
+    }
+
+    private Record handleInTurn(String path, String body) throws IOException {
+        permits.acquireUninterruptibly();
+        try {
+            return enrollment.handle(path, body);
         } finally {
             permits.release();
         }

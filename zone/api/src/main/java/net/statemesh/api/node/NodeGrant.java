@@ -12,6 +12,9 @@ public final class NodeGrant {
     public static final String ADDRESS_GROUP_PREFIX = "statemesh:address:";
     public static final String POD_RANGE_GROUP_PREFIX = "statemesh:pod-range:";
 
+    /** Followed by the ID of the grant, by which the API server recognizes the certificates of a revoked node. */
+    public static final String ID_GROUP_PREFIX = "statemesh:grant:";
+
     private NodeGrant() {}
 
     /** Returns the groups that the node's client certificate must have. A policy on pods cannot read the Node, but it sees the caller. */

@@ -59,7 +59,7 @@ public record KubernetesServers(Path binaries, Path home, Path pki, String autho
                         "--service-cluster-ip-range=" + services,
                         "--anonymous-auth=false",
                         "--client-ca-file=" + certificate(authority),
-                        "--authorization-mode=Node,RBAC",
+                        "--authorization-config=" + new AuthorizationFile(home).ensure(),
                         "--enable-admission-plugins=NodeRestriction,OwnerReferencesPermissionEnforcement,DenyServiceExternalIPs",
                         "--admission-control-config-file=" + admission,
                         "--allow-privileged=true",

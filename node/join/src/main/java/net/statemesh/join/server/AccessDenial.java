@@ -1,0 +1,15 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.join.server;
+
+/** The SubjectAccessReview with which the API server's authorization webhook is answered. It is called only for revoked nodes. */
+public record AccessDenial(String apiVersion, String kind, Status status) {
+    public static final String PATH = "/v1/deny";
+
+    static final AccessDenial REVOKED = new AccessDenial(
+            "authorization.k8s.io/v1",
+            "SubjectAccessReview",
+            new Status(false, true, "the node was revoked or has left the zone"));
+
+    /** A denial also overrules the Node and RBAC authorizers. */
+    public record Status(boolean allowed, boolean denied, String reason) {}
+}
