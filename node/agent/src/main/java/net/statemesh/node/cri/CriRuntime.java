@@ -166,6 +166,13 @@ public final class CriRuntime implements ContainerRuntime {
                 .collect(Collectors.toSet());
     }
 
+    /** The ready sandboxes of the pods that have a label. */
+    public List<PodSandbox> readySandboxesWith(String label) {
+        return sandboxes(PodSandboxFilter.getDefaultInstance()).stream()
+                .filter(sandbox -> sandbox.getState() == PodSandboxState.SANDBOX_READY && sandbox.containsLabels(label))
+                .toList();
+    }
+
     @Override
     public void stopSandbox(String sandboxId) {
         StopPodSandboxRequest request =

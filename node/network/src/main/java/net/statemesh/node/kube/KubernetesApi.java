@@ -308,6 +308,16 @@ public final class KubernetesApi implements NodeApi {
     }
 
     @Override
+    public boolean exists(Pod pod) {
+        Pod stored = client.pods()
+                .inNamespace(pod.getMetadata().getNamespace())
+                .withName(pod.getMetadata().getName())
+                .get();
+        return stored != null
+                && stored.getMetadata().getUid().equals(pod.getMetadata().getUid());
+    }
+
+    @Override
     public void finishDeletion(Pod pod) {
         Map<String, Object> options = Map.of(
                 "apiVersion",

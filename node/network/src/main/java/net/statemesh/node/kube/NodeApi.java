@@ -55,6 +55,11 @@ public interface NodeApi extends Claims, AutoCloseable {
 
     void renewLease(LeaseSpec lease);
 
+    /** Asks the API server whether it has the pod with this UID. */
+    default boolean exists(Pod pod) {
+        throw new KubernetesClientException("this API cannot read a pod");
+    }
+
     /** False when the pod is gone. */
     boolean patchPodStatus(Pod pod, PodStatus status);
 

@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.client.informers.cache.Cache;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import net.statemesh.node.kube.NodeApi;
 import org.jspecify.annotations.Nullable;
@@ -23,8 +24,10 @@ final class LocalPods {
         return known == null ? List.of() : List.copyOf(known.values());
     }
 
-    boolean contains(String uid) {
-        return all().stream().anyMatch(pod -> uid.equals(pod.getMetadata().getUid()));
+    Optional<Pod> find(String uid) {
+        return all().stream()
+                .filter(pod -> uid.equals(pod.getMetadata().getUid()))
+                .findAny();
     }
 
     /** The listener for one watch, which calls {@code onChange} after each change. */

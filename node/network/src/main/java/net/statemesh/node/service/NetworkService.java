@@ -2,6 +2,7 @@
 package net.statemesh.node.service;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.Config;
 import java.io.IOException;
 import java.net.HttpURLConnection;
@@ -11,6 +12,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -34,12 +36,14 @@ import net.statemesh.node.host.HostNetworks;
 import net.statemesh.node.host.IptablesExceptions;
 import net.statemesh.node.host.NodeAddresses;
 import net.statemesh.node.kube.NodeApi;
+import net.statemesh.node.kube.StatefulPods;
 import net.statemesh.node.network.CniConfig;
 import net.statemesh.node.network.PodLinks;
 import net.statemesh.node.usage.NodeUsage;
 import net.statemesh.node.usage.TrafficFigures;
 import net.statemesh.node.wall.PinFolder;
 import net.statemesh.node.wall.PodDatapath;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The pod network beside an upstream kubelet: CNI, Services, network policies, DNS and traffic counters. It does not start unless every guard
@@ -68,6 +72,7 @@ public final class NetworkService implements AutoCloseable {
     private final NodeDns dns;
     private final Sandboxes sandboxes;
     private final PodDatapath datapath;
+    private volatile @Nullable NodeApi currentApi;
 
     private NetworkService(NetworkConfig config, Parts parts) {
         this.config = config;
@@ -160,6 +165,7 @@ public final class NetworkService implements AutoCloseable {
     }
 
     private void subscribe(NodeApi api, Parts connection) {
+        currentApi = api;
         events.sendTo(connection.keep(new EventQueue(api, config.nodeName(), Clock.systemUTC())));
         api.followPods(pods.listener(datapath::refresh));
         api.followPolicies(datapath);
@@ -184,11 +190,15 @@ public final class NetworkService implements AutoCloseable {
     }
 
     private void protect(String sandboxId, String podUid, SandboxLink link) {
-        if (!Preconditions.holdsWithin(POD_TIMEOUT, () -> datapath.isSynced() && pods.contains(podUid))) {
+        boolean known = Preconditions.holdsWithin(
+                POD_TIMEOUT, () -> datapath.isSynced() && pods.find(podUid).isPresent());
+        Optional<Pod> pod = pods.find(podUid);
+        if (!known || pod.isEmpty()) {
             String why =
                     datapath.isSynced() ? "no pod with the UID '" + podUid + "' is bound to this node." : NOT_SYNCED;
             throw new StateMeshException(NodeErrors.NETWORK, why, List.of(), List.of());
         }
+        StatefulPods.requireCurrent(pod.get(), Objects.requireNonNull(currentApi));
         datapath.protect(podUid, link);
         sandboxes.add(new Sandboxes.Sandbox(sandboxId, podUid, link));
     }

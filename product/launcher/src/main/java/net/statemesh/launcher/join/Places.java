@@ -25,6 +25,7 @@ public final class Places {
     static final Path CNI = DATA.resolve("cni");
     static final Path CONTAINERD = DATA.resolve("containerd");
     static final Path CONTAINERD_STATE = Path.of("/run/statemesh/containerd");
+    public static final Path CONTAINERD_SOCKET = CONTAINERD_STATE.resolve("containerd.sock");
     static final Path KUBELET = Path.of("/var/lib/kubelet");
 
     private Places() {}
