@@ -13,6 +13,7 @@ import net.statemesh.api.project.Profile;
  * @param project namespace of the pod; empty when no node is kept for that project
  * @param terms required node affinity: one of these must match; none: every node does
  * @param unknown rules of the pod that this scheduler cannot keep, for people
+ * @param userNamespace whether the pod has {@code hostUsers: false}
  */
 record Demands(
         String project,
@@ -20,12 +21,13 @@ record Demands(
         Map<String, String> nodeSelector,
         List<NodeSelectorTerm> terms,
         List<Toleration> tolerations,
-        List<String> unknown) {
+        List<String> unknown,
+        boolean userNamespace) {
     static Demands of(String project, Profile profile) {
-        return new Demands(project, profile, Map.of(), List.of(), List.of(), List.of());
+        return new Demands(project, profile, Map.of(), List.of(), List.of(), List.of(), false);
     }
 
     Demands ofNoProject() {
-        return new Demands("", profile, nodeSelector, terms, tolerations, unknown);
+        return new Demands("", profile, nodeSelector, terms, tolerations, unknown, userNamespace);
     }
 }

@@ -22,6 +22,10 @@ final class IsolationFilters {
                 : "unable to enforce network policies";
     }
 
+    static @Nullable String userNamespace(Demands pod, NodeFacts node) {
+        return !pod.userNamespace() || node.userNamespaces() ? null : "without user namespaces";
+    }
+
     /** A node without the label offers {@link Profile#CLOUD}; a project's own nodes serve it whatever they offer. */
     static @Nullable String profile(Demands pod, NodeFacts node) {
         boolean own = pod.project().equals(node.labels().get(Labels.NODE_PROJECT));

@@ -29,5 +29,6 @@ record NodeFilter(String name, Check check) {
             new NodeFilter("KnownRules", RequirementFilters::known),
             new NodeFilter("ProjectIsolation", IsolationFilters::project),
             new NodeFilter("NetworkPolicy", IsolationFilters::enforcement),
+            new NodeFilter("UserNamespace", IsolationFilters::userNamespace),
             new NodeFilter(PROFILE, IsolationFilters::profile));
 }

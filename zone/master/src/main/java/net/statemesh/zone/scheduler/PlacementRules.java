@@ -52,7 +52,8 @@ final class PlacementRules {
                 Objects.requireNonNullElse(spec.getNodeSelector(), Map.of()),
                 terms(spec),
                 Objects.requireNonNullElse(spec.getTolerations(), List.of()),
-                List.copyOf(unknown));
+                List.copyOf(unknown),
+                Boolean.FALSE.equals(spec.getHostUsers()));
     }
 
     List<SpreadRule> spread() {

@@ -225,7 +225,8 @@ final class Fixture {
                                             .withMatchExpressions(expressions)
                                             .build()),
                             List.copyOf(tolerations),
-                            List.of()),
+                            List.of(),
+                            false),
                     project + "/" + application,
                     new Resources(cpuMillis, memoryBytes, 1, gpus),
                     priority.value(),

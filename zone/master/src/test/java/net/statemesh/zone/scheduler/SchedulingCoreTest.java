@@ -5,9 +5,13 @@ import static net.statemesh.zone.scheduler.Fixture.node;
 import static net.statemesh.zone.scheduler.Fixture.pod;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +23,7 @@ import net.statemesh.api.application.Priority;
 import net.statemesh.api.node.Seat;
 import net.statemesh.api.project.Profile;
 import net.statemesh.zone.PlayedNode;
+import net.statemesh.zone.plan.project.UserNamespaces;
 import net.statemesh.zone.scheduler.Fixture.PodFixture;
 import org.junit.jupiter.api.Test;
 
@@ -51,6 +56,33 @@ class SchedulingCoreTest {
         core.want(request("shop"), null, now);
         assertThat(waits().message()).contains("node-1 would fit if it were not unable to enforce network policies");
         core.putNode(node, Seat.WITHOUT_ELECTIONS, true, now);
+        assertThat(bound()).containsExactly("shop/web=node-1");
+    }
+
+    @Test
+    void zoneThatRequiresUserNamespacesUsesOnlyNodesThatHaveThem() {
+        Pod pod = Serialization.unmarshal(
+                "metadata: {namespace: shop, name: web, uid: a}\nspec: {hostUsers: true, containers: [{name: main}]}",
+                Pod.class);
+        ConfigMap settings =
+                new ConfigMapBuilder().addToData("userNamespaces", "True").build();
+        assertThat(UserNamespaces.applyTo(pod, List.of(new ConfigMap()))).isSameAs(pod);
+        Node node = enforcement("True");
+        core.putNode(node, now);
+
+        core.want(PodRequest.of(UserNamespaces.applyTo(pod, List.of(settings)), Profile.CLOUD), null, now);
+
+        assertThat(waits().message()).contains("without user namespaces");
+        core.putNode(
+                node.edit()
+                        .editStatus()
+                        .addNewRuntimeHandler()
+                        .withName("")
+                        .withNewFeatures(true, true)
+                        .endRuntimeHandler()
+                        .endStatus()
+                        .build(),
+                now);
         assertThat(bound()).containsExactly("shop/web=node-1");
     }
 
