@@ -87,6 +87,13 @@ public final class ZoneCgroups {
         }
     }
 
+    /** Gives a machine the CPU weight of several. A control plane that is starved by starting nodes loses its leases. */
+    public void prefer(String machine, int factor) throws IOException {
+        for (Path hierarchy : hierarchies()) {
+            weigh(below(hierarchy, nodePath(machine)), factor);
+        }
+    }
+
     /** Lets a kubelet use a node's {@link #podsPath} as its root, for which it needs the cgroup with every controller. */
     public void delegatePods(String node) throws IOException {
         for (Path hierarchy : allHierarchies()) {
@@ -114,9 +121,12 @@ public final class ZoneCgroups {
 
     /** As much as all processors, as kubelets have it: else one build on the machine counts as much as the whole zone. */
     private static void weigh(Path zone) throws IOException {
-        long processors = Runtime.getRuntime().availableProcessors();
-        setIfPresent(zone.resolve("cpu.shares"), processors * SHARES_OF_A_PROCESS);
-        setIfPresent(zone.resolve("cpu.weight"), Math.min(MAX_WEIGHT, processors * WEIGHT_OF_A_PROCESS));
+        weigh(zone, Runtime.getRuntime().availableProcessors());
+    }
+
+    private static void weigh(Path group, long processes) throws IOException {
+        setIfPresent(group.resolve("cpu.shares"), processes * SHARES_OF_A_PROCESS);
+        setIfPresent(group.resolve("cpu.weight"), Math.min(MAX_WEIGHT, processes * WEIGHT_OF_A_PROCESS));
     }
 
     /** Files that a process writes its pid into to become a member of {@code path}. */

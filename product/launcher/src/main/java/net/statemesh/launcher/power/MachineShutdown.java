@@ -15,7 +15,7 @@ import net.statemesh.launcher.supervisor.ComponentRecord;
 import net.statemesh.launcher.supervisor.SupervisorProcess;
 import net.statemesh.node.pod.PodShutdown;
 
-/** Stops the processes of a virtual machine in order, and leaves its services installed for the next boot. */
+/** Stops the processes of a {@link NamespaceMachine} in order, and leaves its services installed for the next boot. */
 final class MachineShutdown {
     private static final long GRACE_MILLIS = 5_000;
     private static final Duration FLUSH_TIMEOUT = Duration.ofSeconds(30);
@@ -25,7 +25,7 @@ final class MachineShutdown {
     /** Stops the kubelet and then the containers, while the storage and the network of all machines still work. */
     static void stopPods(ZoneFolder services, Duration grace) throws IOException {
         stop(services, SupervisorProcess.NAME);
-        stop(services, "validator"); // The chain would count the slots that stopped towers miss.
+        stop(services, "chain"); // The chain would count the slots that stopped towers miss.
         stop(services, "kubelet");
         Optional<ComponentRecord> containerd = running(services, "containerd");
         if (containerd.isPresent()) {

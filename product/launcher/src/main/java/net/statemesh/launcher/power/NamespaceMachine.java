@@ -38,7 +38,7 @@ public record NamespaceMachine(ZoneFolder folder, ZoneRecord zone, NodeRecord no
 
     /**
      * The overlays only provide mount points, so that none is created on the host. A kubelet overwrites kernel settings that are not
-     * namespaced, so it gets plain files in their place.
+     * namespaced, so it gets plain files in their place. A user namespace can mount /proc only if one copy has nothing mounted over it.
      */
     private static final String MOUNTS = """
             set -e
@@ -58,7 +58,8 @@ public record NamespaceMachine(ZoneFolder folder, ZoneRecord zone, NodeRecord no
               cat /proc/sys/$each > ${each##*/}
               mount --bind ${each##*/} /proc/sys/$each
             done
-            mkdir sys
+            mkdir sys proc
+            mount -t proc proc proc
             mount -t sysfs sysfs sys
             for each in class/net devices/virtual/net; do mount --bind sys/$each /sys/$each; done
             mount --make-rshared /

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.client.ApiClient;
+import net.statemesh.cli.client.ApiPaths;
 import net.statemesh.cli.client.Kubeconfig;
 import net.statemesh.cli.volumes.ProjectVolumes;
 import net.statemesh.cluster.service.InstalledServices;
@@ -224,7 +225,16 @@ public final class StatusReport {
                 problems.add(master.get());
                 return nodes;
             }
-            for (String name : zone.nodeNames()) {
+            // Enrolled machines can leave, and join again under another name.
+            List<String> names = Engine.of(folder) == Engine.KUBERNETES
+                    ? api.list(ApiPaths.nodes()).stream()
+                            .map(node -> node.at("/metadata/name").asText())
+                            .toList()
+                    : zone.nodeNames();
+            if (names.isEmpty()) {
+                problems.add("the zone has no nodes: statemesh up");
+            }
+            for (String name : names) {
                 Optional<String> missing = AgentProgram.missing(api, name);
                 missing.ifPresent(problems::add);
                 nodes.add(new NodeStatus(name, missing.isEmpty(), missing.orElse("")));

@@ -15,9 +15,11 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.Stream;
+import net.statemesh.api.error.ErrorCode;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.client.KeyFile;
 import net.statemesh.launcher.billing.BillingChoice;
+import net.statemesh.join.EnrollmentErrors;
 import net.statemesh.launcher.cgroup.ZoneCgroups;
 import net.statemesh.launcher.control.ControlMachine;
 import net.statemesh.launcher.folder.ChainRecord;
@@ -47,6 +49,10 @@ final class KubernetesStart {
     private static final Path OPERATOR_KEY = Path.of("/etc/statemesh/operator.key");
     private static final String OPERATOR_FUNDS = "1000";
 
+    /** The zone forgets a revoked node's invitation after a while. */
+    private static final List<ErrorCode> REMOVED =
+            List.of(EnrollmentErrors.REVOKED, EnrollmentErrors.UNKNOWN_INVITATION);
+
     private final ZoneFolder folder;
     private final ZoneRecord zone;
     private final List<String> installOptions;
@@ -65,8 +71,12 @@ final class KubernetesStart {
         this.control = machines.getFirst();
     }
 
-    /** @param elections whether a new zone gets a chain; an existing zone keeps what it has */
-    void run(Optional<Boolean> elections, BillingChoice billing) throws IOException {
+    /**
+     * Returns the nodes that are in the zone.
+     *
+     * @param elections whether a new zone gets a chain; an existing zone keeps what it has
+     */
+    List<String> run(Optional<Boolean> elections, BillingChoice billing) throws IOException {
         ZoneFolder created = new ZoneFolder(control.onHost(ControlMachine.FOLDER));
         boolean hasChain = elections.orElse(!ControlMachine.isIn(created)
                 || ControlMachine.read(created).record().ownChain());
@@ -84,8 +94,9 @@ final class KubernetesStart {
             node.boot();
             invite(node, hasChain);
         }
-        joinAll(nodes, hasChain);
-        progress.done("nodes", String.join(", ", zone.nodeNames()) + " joined through the mesh");
+        List<String> joined = joinAll(nodes, hasChain);
+        progress.done("nodes", (joined.isEmpty() ? "none" : String.join(", ", joined)) + " joined through the mesh");
+        return joined;
     }
 
     private void prepareHost() throws IOException {
@@ -95,6 +106,7 @@ final class KubernetesStart {
         ZoneCgroups cgroups = new ZoneCgroups(zone.network());
         long machineBytes = NodeShare.memoryBytes(1);
         cgroups.ensure(machines.stream().map(NamespaceMachine::name).toList(), machineBytes, machineBytes);
+        cgroups.prefer(control.name(), 2 * machines.size());
         for (String node : zone.nodeNames()) {
             cgroups.delegatePods(node);
         }
@@ -181,14 +193,16 @@ final class KubernetesStart {
         Files.move(control.onHost(INVITATION), node.onHost(INVITATION));
     }
 
-    private void joinAll(List<NamespaceMachine> nodes, boolean hasChain) throws IOException {
+    private List<String> joinAll(List<NamespaceMachine> nodes, boolean hasChain) throws IOException {
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            List<Callable<NamespaceMachine>> joins = nodes.stream()
-                    .<Callable<NamespaceMachine>>map(node -> () -> join(node, hasChain))
+            List<Callable<Optional<String>>> joins = nodes.stream()
+                    .<Callable<Optional<String>>>map(node -> () -> join(node, hasChain))
                     .toList();
-            for (Future<NamespaceMachine> joined : threads.invokeAll(joins)) {
-                joined.get();
+            List<String> names = new ArrayList<>();
+            for (Future<Optional<String>> joined : threads.invokeAll(joins)) {
+                joined.get().ifPresent(names::add);
             }
+            return names;
         } catch (ExecutionException e) {
             if (e.getCause() instanceof StateMeshException failure) {
                 throw failure;
@@ -200,7 +214,8 @@ final class KubernetesStart {
         }
     }
 
-    private NamespaceMachine join(NamespaceMachine node, boolean hasChain) throws IOException {
+    /** Returns the machine's name, or empty if it has left or was revoked. Only the administrator can undo that. */
+    private Optional<String> join(NamespaceMachine node, boolean hasChain) throws IOException {
         List<String> command = new ArrayList<>(List.of(
                 "node",
                 "join",
@@ -210,8 +225,20 @@ final class KubernetesStart {
         if (hasChain) {
             command.add("--operator-key=" + OPERATOR_KEY);
         }
-        install(node, command);
-        return node;
+        try {
+            install(node, command);
+            return Optional.of(node.name());
+        } catch (StateMeshException e) {
+            if (e.evidence().stream()
+                    .noneMatch(line -> REMOVED.stream().anyMatch(code -> line.contains(code.toString())))) {
+                throw e;
+            }
+            progress.title("  ! %-10s is no longer in the zone. To add it again, run these commands and repeat 'up':"
+                    .formatted(node.name()));
+            progress.title("      statemesh dev node exec " + node.name() + " -- statemesh node leave --force --yes");
+            progress.title("      statemesh zone invite " + node.onHost(INVITATION) + " --name NEW-NAME");
+            return Optional.empty();
+        }
     }
 
     private void install(NamespaceMachine machine, List<String> command) throws IOException {

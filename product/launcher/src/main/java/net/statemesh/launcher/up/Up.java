@@ -156,15 +156,15 @@ public final class Up {
                         ControlMachine.REGISTRY_PORT);
         Engine.markKubernetes(folder);
         JsonFile.write(folder.zoneJson(), zone);
-        new KubernetesStart(folder, zone, binaries, progress).run(options.elections(), billing);
+        List<String> nodes = new KubernetesStart(folder, zone, binaries, progress).run(options.elections(), billing);
         Readiness readiness = new Readiness(folder, List.of(), clock, what -> progress.doing("waiting", what));
         return new UpResult(
                 zone.name(),
                 folder.kubeconfig().toString(),
                 folder.caCertificate().toString(),
                 zone.httpsPort(),
-                zone.nodeNames(),
-                options.bare() ? null : Example.serve(folder, edge, readiness, progress));
+                nodes,
+                options.bare() || nodes.isEmpty() ? null : Example.serve(folder, edge, readiness, progress));
     }
 
     private UpResult locked(Work work) throws IOException {
