@@ -29,6 +29,11 @@ record Actor(Path home, Path folder) {
         return run("kubectl", arguments);
     }
 
+    /** Runs a script as root in a machine of {@code up --engine kubernetes}. */
+    Shell.Result on(String machine, String script) {
+        return statemesh("dev", "node", "exec", machine, "--", "sh", "-c", script);
+    }
+
     /** The output of a {@code statemesh} command that must succeed. */
     String ok(String... arguments) {
         return statemesh(arguments).succeeded();

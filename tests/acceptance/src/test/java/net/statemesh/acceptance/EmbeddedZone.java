@@ -15,15 +15,17 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import net.statemesh.machine.FreePorts;
 
-/** A zone on this machine, on the embedded engine, with a folder, a home and ports of its own. */
+/** A zone of {@code statemesh up}, with a folder, a home and ports of its own. */
 final class EmbeddedZone implements Zone {
     private static final Duration RESTART = Duration.ofSeconds(60);
     private static final Duration LOOK = Duration.ofSeconds(2);
@@ -44,6 +46,7 @@ final class EmbeddedZone implements Zone {
     private final Companion purge;
     private final int httpsPort;
     private final int httpPort;
+    private Consumer<String> beforeNodeStart = _ -> {};
     private final Set<Long> endedByTest = ConcurrentHashMap.newKeySet();
 
     EmbeddedZone() {
@@ -62,6 +65,15 @@ final class EmbeddedZone implements Zone {
     /** Three nodes of two operators, and the example. Without elections: a node that one test takes away would be in jail for the next. */
     static EmbeddedZone start() {
         return startWith("--operators", "alice,bob", "--no-elections");
+    }
+
+    /** Adds the options for upstream Kubernetes. Its executables are in the folder {@code statemesh.binaries}, or else are downloaded. */
+    static String[] onKubernetes(String... options) {
+        List<String> all = new ArrayList<>(List.of(options));
+        all.add("--engine=kubernetes");
+        Optional.ofNullable(System.getProperty("statemesh.binaries"))
+                .ifPresent(folder -> all.add("--binaries=" + folder));
+        return all.toArray(String[]::new);
     }
 
     static EmbeddedZone startWith(String... options) {
@@ -124,7 +136,13 @@ final class EmbeddedZone implements Zone {
 
     @Override
     public void startNode(String name) {
+        beforeNodeStart.accept(name);
         admin().ok("dev", "node", "start", name);
+    }
+
+    /** Sets what {@link #startNode} does first. */
+    void beforeNodeStart(Consumer<String> action) {
+        beforeNodeStart = action;
     }
 
     void stopTower(String node) {

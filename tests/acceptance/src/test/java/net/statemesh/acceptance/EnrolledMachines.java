@@ -10,21 +10,23 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
-/** Applications on enrolled machines, and what happens to those machines. The revocation comes last, because it cannot be undone. */
+/** Applications on enrolled machines, and what happens to those machines. A revocation cannot be undone, so the order matters. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-abstract class EnrolledMachines extends ZoneSubject<Zone> {
+abstract class EnrolledMachines extends ZoneSubject<EmbeddedZone> {
     private static final String CONTROL = "control-1";
     private static final String INVITATION = "/etc/statemesh/node.invitation";
 
-    EnrolledMachines(Zone zone) {
+    EnrolledMachines(EmbeddedZone zone) {
         super(zone);
     }
 
     @Test
     @Order(1)
+    @Tag(Tiers.SMOKE)
     void anOwnerDeploysAFolderAndReachesItThroughTheMesh() {
         String url = ok("deploy", "page", "--path", site(zone.home().resolve("page"), "through the mesh"))
                 .strip();
@@ -41,6 +43,13 @@ abstract class EnrolledMachines extends ZoneSubject<Zone> {
         assertThat(on(CONTROL, "ip route get " + pod).succeeded()).contains("dev smesh");
         assertThat(ok("apps", "exec", Zone.EXAMPLE, "--", "busybox", "wget", "-qO-", "http://page:8080"))
                 .contains("through the mesh");
+        String uid = zone.kubectl(
+                        "get", "pods", "-l", "statemesh.net/application=page", "-o", "jsonpath={..metadata.uid}")
+                .succeeded();
+        assertThat(zone.shell()
+                        .run("find", "/sys/fs/cgroup", "-path", "*/pod" + uid + "/pids.max", "-exec", "cat", "{}", "+")
+                        .out())
+                .isEqualTo("4096\n");
         assertThat(zone.statemesh("zone", "invite", "-", "--name", "mine").exitCode())
                 .isEqualTo(4);
         assertThat(zone.statemesh("node", "revoke", "node-1", "--yes").exitCode())
@@ -104,18 +113,38 @@ abstract class EnrolledMachines extends ZoneSubject<Zone> {
 
     @Test
     @Order(4)
+    @Tag(Tiers.SMOKE)
     void aRevokedNodeIsDisconnectedAndCannotJoinAgain() {
         String node = "node-1";
         String connect = "timeout 3 bash -c 'exec 3<>/dev/tcp/10.32.0.1/6443'";
         on(node, connect).succeeded();
+        String readServices =
+                "cd /etc/statemesh/node; curl -sS --cacert ca.crt --cert client.crt --key tls.key https://10."
+                        + Wan.network(zone) + ".0.2:6443/api/v1/services";
+        assertThat(on(node, readServices).succeeded()).contains("ServiceList");
 
         zone.admin().ok("node", "revoke", node, "--reason", "it was stolen", "--yes");
 
         await().until(() -> on(node, connect).exitCode() != 0);
+        await().untilAsserted(() ->
+                assertThat(on(node, readServices).succeeded()).contains("Forbidden", "the node was revoked"));
         assertThat(on(node, "statemesh node join " + INVITATION).err()).contains("SM-ENROLL-004", "it was stolen");
         awaitServingWithout(node);
         assertThat(zone.nodes()).doesNotContain(node);
         on(node, "statemesh node leave --force --yes").succeeded();
+    }
+
+    @Test
+    @Order(5)
+    void aStoppedZoneStartsAgainWithoutTheRevokedNode() {
+        zone.admin().ok("down");
+
+        JsonNode result = zone.up(EmbeddedZone.onKubernetes());
+
+        assertThat(result.path("nodes")).map(JsonNode::asText).containsExactly("node-2");
+        awaitServingWithout("node-1");
+        await().pollInterval(Duration.ofSeconds(5))
+                .untilAsserted(() -> zone.admin().ok("status"));
     }
 
     private void awaitServingWithout(String node) {
@@ -130,6 +159,6 @@ abstract class EnrolledMachines extends ZoneSubject<Zone> {
     }
 
     private Shell.Result on(String machine, String script) {
-        return zone.admin().statemesh("dev", "node", "exec", machine, "--", "sh", "-c", script);
+        return zone.admin().on(machine, script);
     }
 }

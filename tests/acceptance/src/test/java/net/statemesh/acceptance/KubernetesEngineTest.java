@@ -1,14 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.acceptance;
 
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /**
- * A zone of {@code up --engine kubernetes}, as a project's owner, an operator and the administrator use it. The system property
- * {@code statemesh.binaries} names a folder with the upstream executables; without it, they are downloaded.
+ * A zone of {@code up --engine kubernetes}, as a project's owner, an operator and the administrator use it.
  */
 @Tag("kubernetes")
 @Tag("machines")
@@ -16,11 +14,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 class KubernetesEngineTest extends ZoneSubjects<EmbeddedZone> {
     @Override
     EmbeddedZone start() {
-        return EmbeddedZone.startWith(Stream.concat(
-                        Stream.of("--engine=kubernetes", "--nodes=2", "--no-elections"),
-                        Stream.ofNullable(System.getProperty("statemesh.binaries"))
-                                .map(folder -> "--binaries=" + folder))
-                .toArray(String[]::new));
+        return EmbeddedZone.startWith(EmbeddedZone.onKubernetes("--nodes=2", "--no-elections"));
     }
 
     @Nested

@@ -45,6 +45,10 @@ abstract class NodeLoss extends ZoneSubject<Zone> {
             Instant verdict = Instant.now();
 
             await().until(() -> serving().size() == 3 && !serving().contains(node));
+            System.out.printf(
+                    "node_loss_detected_ms %d serving_again_ms %d%n",
+                    Duration.between(lost, verdict).toMillis(),
+                    Duration.between(lost, Instant.now()).toMillis());
             awaitAnswers(requests);
             requests.finish();
             assertThat(requests.failures())

@@ -51,7 +51,7 @@ abstract class Samples<Z extends Zone> extends ZoneSubjects<Z> {
         run(zone(), name);
     }
 
-    private static void run(Zone zone, String name) {
+    static void run(Zone zone, String name) {
         zone.shell()
                 .with("ADMINISTRATOR_DATA", zone.admin().folder().toString())
                 .with("CHARTS_DATA", zone.chartInstaller().folder().toString())

@@ -38,6 +38,21 @@ public abstract class PolicyCases {
 
     protected abstract boolean reaches(String from, String to, String protocol, int port);
 
+    /** Runs the assertions of one step. A real zone overrides it, because policies take a moment to reach its nodes. */
+    protected void verify(Runnable assertions) {
+        assertions.run();
+    }
+
+    /** Whether connections from this pod or host are tried. */
+    protected boolean isSource(String name) {
+        return true;
+    }
+
+    /** The labels of each namespace. */
+    protected final Map<String, Map<String, String>> namespaces() {
+        return namespaces;
+    }
+
     protected final PolicyCompiler compiler() {
         return new PolicyCompiler(namespaces, policies.values(), pods.values());
     }
@@ -78,16 +93,19 @@ public abstract class PolicyCases {
 
     private void play(JsonNode all, JsonNode test) {
         begin(all);
-        List<String> wrong = new ArrayList<>();
+
         for (JsonNode step : test.path("steps")) {
             step.path("do").forEach(this::carryOut);
             build();
             JsonNode expected = step.has("expectIfBlocksNeverMatchPods")
                     ? step.path("expectIfBlocksNeverMatchPods")
                     : step.path("expect");
-            expected.forEach(each -> judge(all.path("order"), each, wrong));
+            verify(() -> {
+                List<String> wrong = new ArrayList<>();
+                expected.forEach(each -> judge(all.path("order"), each, wrong));
+                assertThat(wrong).isEmpty();
+            });
         }
-        assertThat(wrong).isEmpty();
     }
 
     private void judge(JsonNode order, JsonNode expected, List<String> wrong) {
@@ -99,6 +117,7 @@ public abstract class PolicyCases {
                     String from = order.get(row).asText();
                     String to = order.get(column).asText();
                     if (cell != NOT_JUDGED
+                            && isSource(from)
                             && reaches(from, to, port[0], Integer.parseInt(port[1])) != (cell == REACHES)) {
                         wrong.add(from + " to " + to + " " + on.asText() + ": expected " + cell);
                     }
