@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 # shellcheck shell=bash disable=SC2154
-# Runs tests. The caller has run `set_up` and sourced maven.sh and reports.sh.
+# Runs tests. The caller has run `set_up` and sourced maven.sh, reports.sh and upstream.sh.
 
 # Some tests wait and others compute, so one JVM more than there are CPUs keeps them busy.
 test_jvms=$(($(nproc) + 1))
@@ -83,8 +83,13 @@ with_omissions() {
   return "$status"
 }
 
-# usage: run_zone_tests TAGS [ARG...]   runs the tests of the module `acceptance` that JUnit's tag expression selects
-run_zone_tests() { run_tests -fae -pl acceptance -am -Dtiers.included="$1" -Dtiers.excluded= "${@:2}"; }
+# usage: run_zone_tests TAGS [DIR] [ARG...]   runs the tests of the module `acceptance` that JUnit's tag expression selects
+# DIR has the executables of etcd and Kubernetes.
+run_zone_tests() {
+  local selection=$1 binaries; shift
+  if [[ ${1:--} == -* ]]; then binaries=$(upstream_binaries); else binaries=$(realpath "$1"); shift; fi
+  reported run_tests -fae -pl acceptance -am -Dtiers.included="$selection" -Dtiers.excluded= ${binaries:+"-Dstatemesh.binaries=$binaries"} "$@"
+}
 
 # Installs the programs that end-to-end tests use, then packages the product with its AOT caches, which make its many starts faster.
 prepare_zone_tests() {
@@ -92,26 +97,4 @@ prepare_zone_tests() {
   set_up "${test_packages[@]}" containerd:containerd runc:runc iproute2:ip xfsprogs:mkfs.xfs docker-registry:docker-registry buildah:buildah \
     skopeo:skopeo umoci:umoci kubernetes-client:kubectl curl:curl openssl:openssl postgresql:/usr/bin/pg_ctlcluster "$@"
   "$root/build" train
-}
-
-# Runs the essential end-to-end tests on both engines. A class that fails runs once more, alone, and the last lines name it as unstable.
-smoke() {
-  local started status=0 failures class unstable=()
-  started=$(mktemp); failures=$(mktemp); trap 'rm -f "$started" "$failures"' RETURN
-  run_zone_tests smoke "$@" || status=$?
-  failures_since "$started" >"$failures"
-  if [ -s "$failures" ]; then
-    status=0
-    for class in $(cut -f 1 "$failures" | sort -u); do
-      say "$class failed and runs once more, alone."
-      run_zone_tests smoke -Dtest="$class*" || { status=$?; continue; }
-      unstable+=("$class")
-    done
-  fi
-  summarise "$started" || status=2
-  for class in "${unstable[@]}"; do
-    echo "unstable: $class passed alone, after it had failed beside the others:"
-    awk -F '\t' -v class="$class" '$1 == class { print "  " $2 ": " $3 }' "$failures"
-  done
-  return "$status"
 }
