@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
+import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
 import java.nio.channels.DatagramChannel;
 import java.nio.channels.SelectableChannel;
@@ -31,8 +32,8 @@ final class Reachability implements AutoCloseable {
     private static final int FIRST_CLIENT_PORT = 2_000;
     private static final int CLIENT_PORTS = 60_000;
 
-    /** Twice the round trip through a relay. */
-    private static final Duration ATTEMPT_INTERVAL = Duration.ofMillis(320);
+    /** An attempt ends after this much silence, which is twice the round trip through a relay. */
+    private static final Duration QUIET_PERIOD = Duration.ofMillis(320);
 
     record Probe(String from, String to, String protocol, int port) {}
 
@@ -70,10 +71,8 @@ final class Reachability implements AutoCloseable {
                     return from;
                 });
             }
-            long end = System.nanoTime() + ATTEMPT_INTERVAL.toNanos();
-            while (end - System.nanoTime() > 0) {
-                selector.select(key -> receive(key, reached), 20);
-            }
+            int events;
+do { events = selector.select(key -> receive(key, reached), QUIET_PERIOD.toMillis()); } while (events > 0);
         }
         for (SelectionKey key : selector.keys()) {
             if (key.attachment() != null) {
@@ -90,7 +89,7 @@ final class Reachability implements AutoCloseable {
                         new InetSocketAddress(endpoints.get(to).address(), port);
                 Probe tcp = new Probe(from, to, "TCP", port);
                 if (!from.equals(to) && !reached.contains(tcp)) {
-                    SocketChannel channel = SocketChannel.open(INET);
+                    SocketChannel channel = SocketChannel.open(INET).setOption(StandardSocketOptions.SO_LINGER, 0);
                     channel.bind(nextClientPort(from))
                             .configureBlocking(false)
                             .register(selector, SelectionKey.OP_CONNECT, tcp);

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.datapath.policy;
 
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -77,7 +79,7 @@ public abstract class PolicyCases {
         return pod == null ? hosts.get(who) : pod.addresses().iterator().next();
     }
 
-    @TestFactory
+    @TestFactory @Execution(ExecutionMode.SAME_THREAD)
     Stream<DynamicTest> cases() throws IOException {
         Path file = Path.of(System.getProperty(
                 "statemesh.policies", System.getProperty("statemesh.vectors") + "/netpol/cases.json"));
