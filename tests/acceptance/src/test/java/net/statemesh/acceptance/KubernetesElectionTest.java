@@ -15,7 +15,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 class KubernetesElectionTest extends ZoneSubjects<EmbeddedZone> {
     @Override
     EmbeddedZone start() {
-        return EmbeddedZone.startWith(EmbeddedZone.onKubernetes("--nodes=1", "--bare"));
+        return EmbeddedZone.startWith(EmbeddedZone.onKubernetes("--nodes=1", "--bare", "--no-billing"));
     }
 
     @Test

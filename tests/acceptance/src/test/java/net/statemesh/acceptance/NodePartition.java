@@ -46,7 +46,10 @@ abstract class NodePartition extends ZoneSubject<Zone> {
         }
 
         await().until(() -> processes(marker).size() == 1
-                && !Replicas.events(zone, "NodeReturned", node).isEmpty());
+                && zone.admin()
+                        .kubectl("get", "node", node, "-o", "jsonpath={..conditions[?(@.type=='Alive')].status}")
+                        .out()
+                        .equals("True"));
         zone.kubectl("delete", "statefulset/single", "--cascade=foreground").succeeded();
     }
 

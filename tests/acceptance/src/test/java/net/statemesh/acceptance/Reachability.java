@@ -72,7 +72,9 @@ final class Reachability implements AutoCloseable {
                 });
             }
             int events;
-do { events = selector.select(key -> receive(key, reached), QUIET_PERIOD.toMillis()); } while (events > 0);
+            do {
+                events = selector.select(key -> receive(key, reached), QUIET_PERIOD.toMillis());
+            } while (events > 0);
         }
         for (SelectionKey key : selector.keys()) {
             if (key.attachment() != null) {

@@ -3,7 +3,6 @@ package net.statemesh.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -13,7 +12,6 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /** A zone of one control machine and three nodes that joined it over a {@link Wan}. It runs for over 20 minutes. */
@@ -43,12 +41,11 @@ class WanZoneTest extends ZoneSubjects<EmbeddedZone> {
         return zone;
     }
 
-    /** These run at the same time, while every node is healthy. */
+    /** These provide the load for the 15 minutes of {@link Detection}. */
     @Nested
     @Order(1)
     class Healthy {
         @Nested
-        @Execution(CONCURRENT)
         class Policies extends WanPolicies {
             Policies() {
                 super(zone());
@@ -56,7 +53,6 @@ class WanZoneTest extends ZoneSubjects<EmbeddedZone> {
         }
 
         @Nested
-        @Execution(CONCURRENT)
         class Tour extends WanTour {
             Tour() {
                 super(zone());
@@ -64,7 +60,6 @@ class WanZoneTest extends ZoneSubjects<EmbeddedZone> {
         }
 
         @Nested
-        @Execution(CONCURRENT)
         class Composing extends ComposeFiles {
             Composing() {
                 super(zone());
@@ -72,7 +67,6 @@ class WanZoneTest extends ZoneSubjects<EmbeddedZone> {
         }
 
         @Nested
-        @Execution(CONCURRENT)
         class Tools extends OwnerTools {
             Tools() {
                 super(zone());
@@ -80,7 +74,6 @@ class WanZoneTest extends ZoneSubjects<EmbeddedZone> {
         }
 
         @Nested
-        @Execution(CONCURRENT)
         class Routing extends Traffic {
             Routing() {
                 super(zone());

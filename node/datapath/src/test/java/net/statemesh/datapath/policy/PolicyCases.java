@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.datapath.policy;
 
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -20,6 +18,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
  * The cases of {@code netpol/cases.json} among the published vectors: nine pods, two hosts outside, and who reaches whom under which
@@ -79,7 +79,8 @@ public abstract class PolicyCases {
         return pod == null ? hosts.get(who) : pod.addresses().iterator().next();
     }
 
-    @TestFactory @Execution(ExecutionMode.SAME_THREAD)
+    @TestFactory
+    @Execution(ExecutionMode.SAME_THREAD)
     Stream<DynamicTest> cases() throws IOException {
         Path file = Path.of(System.getProperty(
                 "statemesh.policies", System.getProperty("statemesh.vectors") + "/netpol/cases.json"));
