@@ -8,15 +8,19 @@ import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.URI;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import net.statemesh.api.SystemNames;
 import net.statemesh.api.ZoneSettings;
+import net.statemesh.cluster.kubernetes.AuthorizationFile;
 import net.statemesh.cluster.service.Service;
 import net.statemesh.daemon.Daemon;
 import net.statemesh.identity.CertificateAuthority;
@@ -25,6 +29,7 @@ import net.statemesh.identity.Usage;
 import net.statemesh.join.grant.GrantRoles;
 import net.statemesh.join.grant.NodeAdministration;
 import net.statemesh.join.protocol.ZoneProfile;
+import net.statemesh.join.server.AccessDenial;
 import net.statemesh.join.server.Enrollment;
 import net.statemesh.join.server.EnrollmentServer;
 import net.statemesh.launcher.control.ControlComponent;
@@ -49,6 +54,7 @@ import net.statemesh.mesh.membership.ZoneKey;
 final class EnrollmentProgram implements Program {
     private static final String NAME = "enrollment";
     private static final Duration PRUNE_INTERVAL = Duration.ofHours(6);
+    private static final Duration REVOCATION_INTERVAL = Duration.ofSeconds(1);
 
     @Override
     public String name() {
@@ -82,13 +88,33 @@ final class EnrollmentProgram implements Program {
                 Daemon _ = Daemon.start("prune-grants", Set.of(KubernetesClientException.class), () -> {
                     new NodeAdministration(client, clock).prune();
                     return PRUNE_INTERVAL;
-                });
-                EnrollmentServer _ = new EnrollmentServer(
-                        new InetSocketAddress(ZoneProfile.ENROLLMENT_PORT),
-                        MutualTls.of(folder, NAME),
-                        new Enrollment(client, authority, () -> profile(client, machine, meshKey), clock))) {
-            life.untilSignalled();
+                })) {
+            Enrollment enrollment = new Enrollment(client, authority, () -> profile(client, machine, meshKey), clock);
+            AtomicReference<Optional<Set<String>>> revoked = new AtomicReference<>(Optional.empty());
+            try (EnrollmentServer _ = new EnrollmentServer(
+                            new InetSocketAddress(ZoneProfile.ENROLLMENT_PORT),
+                            MutualTls.of(folder, NAME),
+                            enrollment);
+                    Daemon _ = enrollment.followGrants(groups -> revoked.set(Optional.of(groups)));
+                    Daemon _ = Daemon.start(
+                            "revocations",
+                            Set.of(IOException.class),
+                            () -> deny(machine, Objects.requireNonNull(revoked.get())))) {
+                life.untilSignalled();
+            }
         }
+    }
+
+    /** Keeps the stored revocations until the grants have been read. */
+    private static Duration deny(ControlMachine machine, Optional<Set<String>> groups) throws IOException {
+        if (groups.isPresent()) {
+            authorizers(machine).deny(groups.get());
+        }
+        return REVOCATION_INTERVAL;
+    }
+
+    private static AuthorizationFile authorizers(ControlMachine machine) {
+        return new AuthorizationFile(machine.home("kubernetes"));
     }
 
     private static ZoneProfile profile(KubernetesClient client, ControlMachine machine, ZoneKey meshKey) {
@@ -118,6 +144,11 @@ final class EnrollmentProgram implements Program {
         @Override
         public Service configure() throws IOException {
             Path kubeconfig = machine.kubeconfig(NAME);
+            authorizers(machine)
+                    .useWebhook(
+                            URI.create("https://127.0.0.1:" + ZoneProfile.ENROLLMENT_PORT + AccessDenial.PATH),
+                            machine.address(),
+                            machine.folder().certificate(ZonePki.ZONE_CA));
             return Host.product(
                             NAME,
                             "enrollment service",
@@ -127,7 +158,7 @@ final class EnrollmentProgram implements Program {
                             "--kubeconfig",
                             kubeconfig.toString())
                     .reading(kubeconfig)
-                    .confinedTo();
+                    .confinedTo(authorizers(machine).folder());
         }
 
         @Override

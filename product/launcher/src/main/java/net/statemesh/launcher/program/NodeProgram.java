@@ -20,6 +20,7 @@ import net.statemesh.join.client.NodeFolder;
 import net.statemesh.join.protocol.Messages;
 import net.statemesh.join.protocol.NodeAssignment;
 import net.statemesh.join.protocol.ZoneProfile;
+import net.statemesh.launcher.join.Places;
 import net.statemesh.launcher.join.RegistryMirrors;
 import net.statemesh.launcher.role.Role;
 import net.statemesh.launcher.role.RoleLife;
@@ -27,6 +28,7 @@ import net.statemesh.launcher.role.RoleOptions;
 import net.statemesh.node.health.MemberLoop;
 import net.statemesh.node.kube.KubernetesApi;
 import net.statemesh.node.kvm.KvmPlugin;
+import net.statemesh.node.pod.KubeletFence;
 
 /** The node service of an enrolled machine: it renews the certificates, balances the API servers, and is the node's health member. */
 final class NodeProgram implements Program {
@@ -57,6 +59,7 @@ final class NodeProgram implements Program {
         NodeFolder.State state = state(folder);
         SigningKey nodeKey = KeyFile.read(options.file("--node-key"));
         try (RoleLife life = new RoleLife();
+                KubeletFence fence = new KubeletFence(Places.CONTAINERD_SOCKET);
                 ApiBalancer balancer = new ApiBalancer(NodeFolder.API_PORT, apiServers(state.zone()));
                 Daemon _ = options.text("--kvm") == null
                         ? null
@@ -72,7 +75,7 @@ final class NodeProgram implements Program {
                 Daemon _ = Daemon.start(
                         "health-member",
                         Set.of(IOException.class),
-                        () -> runMember(folder, state.grant(), options.file("--state")))) {
+                        () -> runMember(folder, state.grant(), options.file("--state"), fence))) {
             life.untilSignalled();
         }
     }
@@ -87,13 +90,14 @@ final class NodeProgram implements Program {
     }
 
     /** Fails until the mesh address exists. Heartbeats continue while the API client is replaced for a new certificate. */
-    private static Duration runMember(NodeFolder folder, NodeAssignment grant, Path state)
+    private static Duration runMember(NodeFolder folder, NodeAssignment grant, Path state, KubeletFence fence)
             throws IOException, InterruptedException {
         try (MemberLoop member = new MemberLoop(
                 grant.name(),
                 new InetSocketAddress(grant.address(), HEALTH_PORT),
                 state,
-                Clock.systemUTC().millis())) {
+                Clock.systemUTC().millis(),
+                fence::lease)) {
             while (true) {
                 String certificate = Files.readString(folder.clientCertificate());
                 try (KubernetesApi api = KubernetesApi.open(grant.name(), folder.kubeconfig())) {

@@ -85,7 +85,8 @@ public record Interfaces(String implementation, int mtuCeiling) {
         } catch (IOException noModule) {
             try {
                 // A session of its own keeps signals for this process away from it.
-                Tool.run("setsid --wait wireguard-go " + device);
+                // Like the kernel's WireGuard, it must not wait behind busy processes.
+                Tool.run("setsid --wait nice -n -15 wireguard-go " + device);
                 return false;
             } catch (IOException e) {
                 throw new IOException(

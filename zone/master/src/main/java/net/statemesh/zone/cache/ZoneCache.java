@@ -34,6 +34,7 @@ import net.statemesh.api.vm.VirtualMachine;
 import net.statemesh.zone.install.ZoneManifests;
 import net.statemesh.zone.plan.project.PodDefaults;
 import net.statemesh.zone.plan.project.ProjectObjects;
+import net.statemesh.zone.plan.project.UserNamespaces;
 import net.statemesh.zone.plan.workload.Metadata;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -203,7 +204,10 @@ public final class ZoneCache implements AutoCloseable {
 
     /** Returns a new pod with the limits that this zone applies by default. Only a dedicated cluster has any. */
     public Pod withPodDefaults(Pod pod) {
-        return isDedicatedCluster() ? PodDefaults.applyTo(pod) : pod;
+        return isDedicatedCluster()
+                ? PodDefaults.applyTo(
+                        UserNamespaces.applyTo(pod, settings.getStore().list()))
+                : pod;
     }
 
     private boolean hasEngine(String engine) {

@@ -29,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param cordonedBy who cordoned it, for people; empty when nobody is known
  * @param soleProject the only project that the node serves because it does not enforce network policies; empty when there is no such limit
  * @param discount how far the node's prices are below the zone's cap, from 0 to 1
+ * @param userNamespaces whether its default runtime can give a pod a user namespace
  */
 public record NodeFacts(
         String name,
@@ -42,7 +43,8 @@ public record NodeFacts(
         Set<String> images,
         Seat seat,
         String soleProject,
-        double discount) {
+        double discount,
+        boolean userNamespaces) {
     /** Conditions of a node that ask for no more pods, and what they mean. */
     private static final Map<String, String> PRESSURES =
             Map.of("MemoryPressure", "memory", "DiskPressure", "disk", "PIDPressure", "process ids");
@@ -60,7 +62,20 @@ public record NodeFacts(
             Set<String> images,
             Seat seat,
             String soleProject) {
-        this(name, labels, ready, pressures, cordoned, cordonedBy, taints, allocatable, images, seat, soleProject, 0);
+        this(
+                name,
+                labels,
+                ready,
+                pressures,
+                cordoned,
+                cordonedBy,
+                taints,
+                allocatable,
+                images,
+                seat,
+                soleProject,
+                0,
+                false);
     }
 
     /** A node that may run the pods of several projects. */
@@ -122,13 +137,22 @@ public record NodeFacts(
                 images(status),
                 seat,
                 !allowUnisolated && NodeIsolation.isMissing(node) ? NodeIsolation.soleProject(node) : "",
-                Discount.of(Prices.offeredBy(orEmpty(node.getMetadata().getAnnotations())), cap));
+                Discount.of(Prices.offeredBy(orEmpty(node.getMetadata().getAnnotations())), cap),
+                hasUserNamespaces(status));
     }
 
     /** The node's domain of this kind; null when the node does not say. */
     @Nullable
     String domain(Domain kind) {
         return kind == Domain.NODE ? name : labels.get(kind.label());
+    }
+
+    private static boolean hasUserNamespaces(NodeStatus status) {
+        return status.getRuntimeHandlers().stream()
+                .filter(handler ->
+                        handler.getName() == null || handler.getName().isEmpty())
+                .anyMatch(handler -> handler.getFeatures() != null
+                        && Boolean.TRUE.equals(handler.getFeatures().getUserNamespaces()));
     }
 
     private static Set<String> pressures(NodeStatus status) {
