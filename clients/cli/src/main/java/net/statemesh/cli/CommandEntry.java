@@ -23,7 +23,7 @@ public sealed interface CommandEntry {
      */
     record Leaf(String name, String summary, Function<Session, Callable<Integer>> make, boolean shortForm)
             implements CommandEntry {
-        Leaf asShortForm() {
+        public Leaf asShortForm() {
             return new Leaf(name, summary, make, true);
         }
     }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli;
 
+import java.util.ServiceLoader;
 import static net.statemesh.cli.CommandEntry.group;
 import static net.statemesh.cli.CommandEntry.leaf;
 
@@ -62,69 +63,8 @@ import net.statemesh.cli.vdf.VdfCommands;
 import net.statemesh.cli.vms.VmCommands;
 import net.statemesh.cli.volumes.VolumeCommands;
 
-/** The commands of the CLI. {@link RootHelp} sorts the top-level ones into topics. */
+/** Merges the commands of the catalog with those of the launcher. */
 final class Menu {
-    private static final CommandEntry.Group APPS = group(
-            "apps",
-            "Deploy and manage applications.",
-            leaf("deploy", "Create or update an application.", Deploy::new),
-            leaf("install", "Create an application from a registry image.", Install::new),
-            leaf("remote", "Add a git remote that deploys on push.", AddRemote::new),
-            leaf("list", "List the applications in a project.", ListApplications::new),
-            leaf("info", "Show replicas, nodes, conditions, addresses and events.", InfoCommand::new),
-            leaf("usage", "Show the CPU, memory and network usage of replicas, and their limits.", UsageCommand::new),
-            leaf("metrics", "Draw the history of CPU, memory, requests and errors.", MetricsCommand::new),
-            leaf("connections", "List connections that network policies denied.", ConnectionsCommand::new),
-            leaf("traffic", "List requests that the router rejected, by client and rule.", TrafficCommand::new),
-            leaf("logs", "Print the logs of all replicas, merged by time.", LogsCommand::new),
-            leaf("explain", "Explain the status, placement and restarts of an application.", Explain::new),
-            leaf("history", "Show the events of the last 30 days, with reason and actor.", HistoryCommand::new),
-            leaf("scale", "Set how many replicas run, or configure autoscaling.", Scale::new),
-            leaf("releases", "List releases with their author, changes and outcome.", ListReleases::new),
-            leaf("promote", "Send all traffic to the canary release.", Promote::new),
-            leaf("rollback", "Roll back to an earlier release.", Rollback::new),
-            leaf("restart", "Replace all replicas with new ones.", Restart::new),
-            leaf("stop", "Stop all replicas. The application keeps its name and URL.", Stop::new),
-            leaf("start", "Start a stopped application.", Start::new),
-            leaf("exec", "Run a command in a replica.", Exec::new),
-            leaf("terminal", "Open an interactive shell in a replica.", Terminal::new),
-            leaf("copy", "Copy files to or from a replica.", Copy::new),
-            leaf("delete", "Delete applications with their replicas and addresses.", Delete::new));
-
-    private static final CommandEntry.Group RUNS = group(
-            "runs",
-            "Inspect one-off, scheduled and release commands.",
-            leaf("list", "List the runs in a project, newest first.", ListRuns::new),
-            leaf("logs", "Follow the output of a run and exit with its exit code.", FollowRun::new),
-            leaf("cancel", "Cancel a run.", CancelRun::new));
-
-    private static final CommandEntry.Group PROJECTS = group(
-            "projects",
-            "Manage projects: isolated namespaces with an owner and a quota.",
-            leaf("list", "List projects; * marks the current one.", ListProjects::new),
-            leaf("create", "Create or update a project.", CreateProject::new),
-            leaf("use", "Make a project the current one.", UseProject::new),
-            leaf("delete", "Delete a project and everything in it.", DeleteProject::new));
-
-    private static final CommandEntry.Group TOKENS = group(
-            "tokens",
-            "Manage deploy tokens for CI systems.",
-            leaf("create", "Create a deploy token and print it once.", CreateToken::new),
-            leaf("list", "List the deploy tokens of a project.", ListTokens::new),
-            leaf("revoke", "Revoke a deploy token.", RevokeToken::new));
-
-    private static final CommandEntry.Group NODES = group(
-            "node",
-            "Inspect, drain, join and remove nodes.",
-            leaf("list", "List the nodes of the zone.", ListNodes::new),
-            leaf("info", "Show the class, capabilities, conditions and replicas of a node.", NodeInfo::new),
-            leaf("history", "Show the events of a node from the last 30 days.", NodeHistory::new),
-            leaf("status", "Show whether the chain has elected a node, and if not, why.", TowerStatus::new),
-            leaf("earnings", "Show what a node's Time Tower has earned.", TowerEarnings::new),
-            leaf("cordon", "Mark a node unschedulable. Running replicas stay.", Cordon::new),
-            leaf("uncordon", "Mark a node schedulable again.", Uncordon::new),
-            leaf("drain", "Move all replicas off a node. Replacements start first.", Drain::new));
-
     private Menu() {}
 
     /** This module's commands and {@code more} from other modules, which take precedence over short forms. Groups of the same name are merged. */
@@ -136,43 +76,12 @@ final class Menu {
         return List.copyOf(all.values());
     }
 
-    private static List<CommandEntry> own() {
-        List<CommandEntry> own = new ArrayList<>(List.of(
-                APPS,
-                leaf("run", "Run a one-off command in an image or in an application's environment.", StartRun::new),
-                RUNS,
-                VmCommands.group(),
-                VolumeCommands.group(),
-                DomainCommands.group(),
-                BillCommands.group(),
-                PriceCommands.group(),
-                PROJECTS,
-                TOKENS,
-                UserCommands.group(),
-                UserCommands.login(),
-                UserCommands.logout(),
-                NODES,
-                RegionCommands.zones(),
-                RegionCommands.regions(),
-                RegionCommands.peers(),
-                leaf("towers", "List the Time Towers of the zone and their election status.", ListTowers::new),
-                ChainCommands.group(),
-                VdfCommands.group(),
-                leaf("completion", "Print a completion script for bash, zsh or fish.", Completion::new)));
-        for (CommandEntry verb : APPS.verbs()) {
-            if (verb instanceof CommandEntry.Leaf leaf) {
-                own.add(leaf.asShortForm()); // every verb of apps works without the noun
-            }
-        }
-        return own;
-    }
+private static List<CommandEntry> own() { return ServiceLoader.load(CommandCatalog.class, Menu.class.getClassLoader()).findFirst().orElseThrow().commands(); }
 
     private static CommandEntry merged(CommandEntry first, CommandEntry second) {
         if (first instanceof CommandEntry.Group one && second instanceof CommandEntry.Group other) {
             List<CommandEntry> verbs = new ArrayList<>(other.verbs());
-            verbs.removeIf(
-                    verb -> one.verbs().stream().anyMatch(each -> each.name().equals(verb.name())));
-            verbs.addAll(one.verbs());
+                        verbs.addAll(one.verbs());
             return new CommandEntry.Group(other.name(), other.summary(), verbs);
         }
         return first;

@@ -198,11 +198,8 @@ class MoneyCommandsTest {
     }
 
     private CommandRun exits(int code, String line) {
-        List<CommandEntry> commands = Stream.concat(
-                        WalletCommands.entries().stream(), Stream.of(BridgeCommands.group()))
-                .toList();
-        CommandRun run = CommandRun.of(
-                home, variables, commands, line.replace("~", home.toString()).split(" "));
+                CommandRun run = CommandRun.of(
+                home, variables, List.of(), line.replace("~", home.toString()).split(" "));
         assertThat(run.exitCode()).as("%s: %s", line, run).isEqualTo(code);
         return run;
     }

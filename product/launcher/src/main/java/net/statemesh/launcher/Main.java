@@ -205,8 +205,6 @@ public final class Main {
                     "Print the log of an application or of a component such as master or ingress.",
                     ComponentLogsCommand::new));
         }
-        commands.addAll(WalletCommands.entries());
-        commands.add(BridgeCommands.group());
         return commands;
     }
 }

@@ -12,8 +12,7 @@ import net.statemesh.cli.chain.TowerEarnings;
 public final class WalletCommands {
     private WalletCommands() {}
 
-    public static List<CommandEntry> entries() {
-        return List.of(
+    public static CommandEntry wallet() { return
                 group(
                         "wallet",
                         "Deposit, withdraw and claim stablecoins.",
@@ -22,7 +21,9 @@ public final class WalletCommands {
                         leaf("withdraw", "Move your billing balance back to your wallet.", Withdraw::new),
                         leaf("send", "Send tokens to another wallet. The gas costs MESH.", SendTokens::new),
                         leaf("claim", "Pay out a wallet's settled earnings and withdrawals.", Claim::new),
-                        leaf("exit", "Recover your balance from a zone that has stopped settling.", Exit::new)),
+                        leaf("exit", "Recover your balance from a zone that has stopped settling.", Exit::new)); }
+
+public static CommandEntry settlement() { return
                 group(
                         "settlement",
                         "Inspect and dispute what a zone posts to the chain.",
@@ -30,13 +31,12 @@ public final class WalletCommands {
                         leaf("leaves", "Print the totals of all wallets as JSON.", ShowLeaves::new),
                         leaf("dispute", "Freeze the pending root against a bond.", Dispute::new),
                         leaf("resolve", "Decide a dispute as the zone's arbiter.", Resolve::new),
-                        leaf("open", "Open a zone's pot, or change its settler and hourly cap.", OpenPot::new)),
-                group(
-                        "node",
-                        "",
+                        leaf("open", "Open a zone's pot, or change its settler and hourly cap.", OpenPot::new)); }
+
+public static CommandEntry nodeEarnings() { return
                         leaf(
                                 "earnings",
                                 "Show and claim what a node has earned.",
-                                session -> new TowerEarnings(session, new NodeEarnings(session)))));
+                                session -> new TowerEarnings(session, new NodeEarnings(session)));
     }
 }

@@ -1,0 +1,8 @@
+package net.statemesh.cli;
+
+import java.util.List;
+
+/** Provides commands as a service, so that this package does not depend on the packages of the commands. */
+public interface CommandCatalog {
+    List<CommandEntry> commands();
+}
