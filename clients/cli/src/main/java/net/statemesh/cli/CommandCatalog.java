@@ -1,3 +1,4 @@
+// SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli;
 
 import java.util.List;

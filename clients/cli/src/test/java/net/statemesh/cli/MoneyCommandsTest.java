@@ -12,10 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import net.statemesh.bridge.service.DevCommittee;
-import net.statemesh.cli.bridge.BridgeCommands;
-import net.statemesh.cli.wallet.WalletCommands;
 import net.statemesh.client.KeyFile;
 import net.statemesh.evm.crypto.SigningKey;
 import net.statemesh.evm.type.Address;
@@ -198,7 +195,7 @@ class MoneyCommandsTest {
     }
 
     private CommandRun exits(int code, String line) {
-                CommandRun run = CommandRun.of(
+        CommandRun run = CommandRun.of(
                 home, variables, List.of(), line.replace("~", home.toString()).split(" "));
         assertThat(run.exitCode()).as("%s: %s", line, run).isEqualTo(code);
         return run;

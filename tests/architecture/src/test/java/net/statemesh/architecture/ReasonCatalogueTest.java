@@ -26,7 +26,7 @@ class ReasonCatalogueTest {
     private static final String OF_KUBERNETES = "## Reasons of Kubernetes";
     private static final Pattern ROW = Pattern.compile("^\\| `(\\w+)` \\|", Pattern.MULTILINE);
     /** Rooms that judge or act; the command line only reads reasons, but for what people do with it. */
-    private static final List<String> ROOMS = List.of("api", "zone", "node", "ingress", "launcher", "cli");
+    private static final List<String> ROOMS = List.of("api", "zone", "node", "ingress", "launcher", "cli", "billing");
 
     @Test
     void everyReasonIsInThePageOnceAndThePageHasNoOther() throws IOException {

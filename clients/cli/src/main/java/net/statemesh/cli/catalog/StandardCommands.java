@@ -1,17 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.catalog;
 
-import net.statemesh.cli.bridge.BridgeCommands;
-import net.statemesh.cli.wallet.WalletCommands;
-import net.statemesh.cli.CommandCatalog;
-import net.statemesh.cli.CommandEntry;
 import static net.statemesh.cli.CommandEntry.group;
 import static net.statemesh.cli.CommandEntry.leaf;
 
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
+import net.statemesh.cli.CommandCatalog;
+import net.statemesh.cli.CommandEntry;
 import net.statemesh.cli.apps.AddRemote;
 import net.statemesh.cli.apps.CancelRun;
 import net.statemesh.cli.apps.ConnectionsCommand;
@@ -40,9 +36,9 @@ import net.statemesh.cli.apps.Terminal;
 import net.statemesh.cli.apps.TrafficCommand;
 import net.statemesh.cli.apps.UsageCommand;
 import net.statemesh.cli.bill.BillCommands;
+import net.statemesh.cli.bridge.BridgeCommands;
 import net.statemesh.cli.chain.ChainCommands;
 import net.statemesh.cli.chain.ListTowers;
-import net.statemesh.cli.chain.TowerEarnings;
 import net.statemesh.cli.chain.TowerStatus;
 import net.statemesh.cli.completion.Completion;
 import net.statemesh.cli.domains.DomainCommands;
@@ -65,6 +61,7 @@ import net.statemesh.cli.users.UserCommands;
 import net.statemesh.cli.vdf.VdfCommands;
 import net.statemesh.cli.vms.VmCommands;
 import net.statemesh.cli.volumes.VolumeCommands;
+import net.statemesh.cli.wallet.WalletCommands;
 
 /** The commands of the CLI. {@code RootHelp} sorts the top-level ones into topics. */
 public final class StandardCommands implements CommandCatalog {
@@ -129,7 +126,8 @@ public final class StandardCommands implements CommandCatalog {
             leaf("uncordon", "Mark a node schedulable again.", Uncordon::new),
             leaf("drain", "Move all replicas off a node. Replacements start first.", Drain::new));
 
-    @Override public List<CommandEntry> commands() {
+    @Override
+    public List<CommandEntry> commands() {
         List<CommandEntry> own = new ArrayList<>(List.of(
                 APPS,
                 leaf("run", "Run a one-off command in an image or in an application's environment.", StartRun::new),
@@ -138,7 +136,10 @@ public final class StandardCommands implements CommandCatalog {
                 VolumeCommands.group(),
                 DomainCommands.group(),
                 BillCommands.group(),
-                PriceCommands.group(), WalletCommands.wallet(), WalletCommands.settlement(), BridgeCommands.group(),
+                PriceCommands.group(),
+                WalletCommands.wallet(),
+                WalletCommands.settlement(),
+                BridgeCommands.group(),
                 PROJECTS,
                 TOKENS,
                 UserCommands.group(),
@@ -159,5 +160,4 @@ public final class StandardCommands implements CommandCatalog {
         }
         return own;
     }
-
 }

@@ -4,7 +4,6 @@ package net.statemesh.cli.wallet;
 import static net.statemesh.cli.CommandEntry.group;
 import static net.statemesh.cli.CommandEntry.leaf;
 
-import java.util.List;
 import net.statemesh.cli.CommandEntry;
 import net.statemesh.cli.chain.TowerEarnings;
 
@@ -12,31 +11,33 @@ import net.statemesh.cli.chain.TowerEarnings;
 public final class WalletCommands {
     private WalletCommands() {}
 
-    public static CommandEntry wallet() { return
-                group(
-                        "wallet",
-                        "Deposit, withdraw and claim stablecoins.",
-                        leaf("balance", "Show a wallet's tokens, billing balance and earnings.", Balance::new),
-                        leaf("deposit", "Move tokens from your wallet to your billing balance.", Deposit::new),
-                        leaf("withdraw", "Move your billing balance back to your wallet.", Withdraw::new),
-                        leaf("send", "Send tokens to another wallet. The gas costs MESH.", SendTokens::new),
-                        leaf("claim", "Pay out a wallet's settled earnings and withdrawals.", Claim::new),
-                        leaf("exit", "Recover your balance from a zone that has stopped settling.", Exit::new)); }
+    public static CommandEntry wallet() {
+        return group(
+                "wallet",
+                "Deposit, withdraw and claim stablecoins.",
+                leaf("balance", "Show a wallet's tokens, billing balance and earnings.", Balance::new),
+                leaf("deposit", "Move tokens from your wallet to your billing balance.", Deposit::new),
+                leaf("withdraw", "Move your billing balance back to your wallet.", Withdraw::new),
+                leaf("send", "Send tokens to another wallet. The gas costs MESH.", SendTokens::new),
+                leaf("claim", "Pay out a wallet's settled earnings and withdrawals.", Claim::new),
+                leaf("exit", "Recover your balance from a zone that has stopped settling.", Exit::new));
+    }
 
-public static CommandEntry settlement() { return
-                group(
-                        "settlement",
-                        "Inspect and dispute what a zone posts to the chain.",
-                        leaf("status", "Show the zone's pot and its latest roots.", SettlementStatus::new),
-                        leaf("leaves", "Print the totals of all wallets as JSON.", ShowLeaves::new),
-                        leaf("dispute", "Freeze the pending root against a bond.", Dispute::new),
-                        leaf("resolve", "Decide a dispute as the zone's arbiter.", Resolve::new),
-                        leaf("open", "Open a zone's pot, or change its settler and hourly cap.", OpenPot::new)); }
+    public static CommandEntry settlement() {
+        return group(
+                "settlement",
+                "Inspect and dispute what a zone posts to the chain.",
+                leaf("status", "Show the zone's pot and its latest roots.", SettlementStatus::new),
+                leaf("leaves", "Print the totals of all wallets as JSON.", ShowLeaves::new),
+                leaf("dispute", "Freeze the pending root against a bond.", Dispute::new),
+                leaf("resolve", "Decide a dispute as the zone's arbiter.", Resolve::new),
+                leaf("open", "Open a zone's pot, or change its settler and hourly cap.", OpenPot::new));
+    }
 
-public static CommandEntry nodeEarnings() { return
-                        leaf(
-                                "earnings",
-                                "Show and claim what a node has earned.",
-                                session -> new TowerEarnings(session, new NodeEarnings(session)));
+    public static CommandEntry nodeEarnings() {
+        return leaf(
+                "earnings",
+                "Show and claim what a node has earned.",
+                session -> new TowerEarnings(session, new NodeEarnings(session)));
     }
 }
