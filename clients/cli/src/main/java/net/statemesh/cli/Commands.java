@@ -131,7 +131,7 @@ public final class Commands {
             for (CommandLine.Model.OptionSpec option : noun.matchedOptions()) {
                 if (!option.inherited() && !option.usageHelp() && !option.versionHelp()) {
                     throw new CommandLine.ParameterException(
-                            noun.commandSpec().commandLine(),
+                            noun.subcommand().commandSpec().commandLine(),
                             "Put " + option.longestName() + " after '"
                                     + noun.subcommand().commandSpec().name() + "'");
                 }

@@ -3,6 +3,7 @@ package net.statemesh.cli;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import net.statemesh.api.error.StateMeshException;
@@ -34,7 +35,9 @@ final class Failures implements IParameterExceptionHandler, IExecutionExceptionH
             return show(known, wantsJson(arguments));
         }
         CommandLine line = problem.getCommandLine();
-        if (!line.getSubcommands().isEmpty() && !(problem instanceof UnmatchedArgumentException)) {
+        if (!line.getSubcommands().isEmpty()
+                && !(line.getCommand() instanceof Callable)
+                && !(problem instanceof UnmatchedArgumentException)) {
             line.usage(session.environment().err()); // a noun without a verb
             return CliErrors.USAGE.kind().exitCode();
         }

@@ -8,19 +8,25 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 import net.statemesh.api.error.StateMeshException;
 
 /** A pool of connections. It connects on demand, so it outlives restarts of the server. */
 public final class Database implements AutoCloseable {
     private static final int MAX_CONNECTIONS = 8;
     private static final int OLDEST_MAJOR_VERSION = 14;
-    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(45);
     private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(30);
     private static final Duration RESPONSE_TIMEOUT = Duration.ofMinutes(10);
+
+    /** The pool would announce its start and end in the output of commands. */
+    private static final Logger POOL_LOG = Logger.getLogger("com.zaxxer.hikari");
 
     private final HikariDataSource pool = new HikariDataSource();
 
     public Database(DatabaseUrl url) {
+        POOL_LOG.setLevel(Level.WARNING);
         pool.setJdbcUrl(url.jdbc());
         pool.setUsername(url.user());
         pool.setPassword(url.password());

@@ -39,7 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Kills and restores a real PostgreSQL server and a real process, which settles with the real contracts. */
 @Tag("acceptance")
 class CrashTest {
-    private static final int KILLS = 100;
+    private static final int KILLS = Integer.getInteger("statemesh.kills", 100);
     private static final int HOURS_PER_ROUND = 4;
     private static final long HOURLY_MICROS = 1000L * AccountingProcess.PROJECTS.size();
 

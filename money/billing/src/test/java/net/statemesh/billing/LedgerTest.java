@@ -122,6 +122,7 @@ class LedgerTest {
         assertThat(balance(Kind.HELD.of(CUSTOMER.toString(), "uid"))).isEqualTo(2000);
     }
 
+    /** getlago/lago-api#5870: a repeated top-up was granted twice. */
     @Test
     void creditIsGrantedOnceSpentFirstAndReturnedWithTheProject() {
         escrow.apply(List.of(new PaymentEvent.Deposited("zone", TestLedger.ZONE_KEY.address(), 4000)), 2);

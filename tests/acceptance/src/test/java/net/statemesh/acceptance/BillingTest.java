@@ -66,7 +66,7 @@ class BillingTest extends ZoneSubjects<EmbeddedZone> {
         assertThat(zone().admin()
                         .statemesh("node", "earnings", "node-1", "--claim", "-o", "json")
                         .json()
-                        .path("paidMicros")
+                        .findPath("claimedMicros")
                         .asLong())
                 .isPositive();
     }
