@@ -28,7 +28,7 @@ import picocli.CommandLine.Spec;
 @Command(
         description = {
             "Write the state of a zone on this machine to an encrypted file. A local zone may be running or stopped; on a control machine, etcd must be running.",
-            "The backup holds all API objects, including Secrets and volume keys, the zone's CAs and settings, its images, and the keys of its chain.",
+            "The backup holds all API objects, including Secrets and volume keys, the zone's CAs and settings, its billing ledger, its images, and the keys of its chain.",
             "It does not hold the data in volumes (use 'statemesh volumes backup'), the chain's blocks and balances, or logs."
         },
         footer = {
