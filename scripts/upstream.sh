@@ -35,8 +35,8 @@ assemble_upstream() (
   "${apt[@]}" update
   "${apt[@]}" download etcd-server etcd-client
   for package in *.deb; do dpkg -x "$package" debian; done
-  micromamba create -y -q -p "$work/conda" --override-channels -c conda-forge "kubernetes-server=$upstream_kubernetes"
-  cp debian/usr/bin/{etcd,etcdctl,etcdutl} conda/bin/{kube-apiserver,kube-controller-manager,kubelet} bin
+  micromamba create -y -q -p "$work/conda" --override-channels -c conda-forge "kubernetes-server=$upstream_kubernetes" "kubernetes-client=$upstream_kubernetes"
+  cp debian/usr/bin/{etcd,etcdctl,etcdutl} conda/bin/{kube-apiserver,kube-controller-manager,kubelet,kubectl} bin
   (cd bin && sha256sum etcd* kube* > SHA256SUMS)
   mv -T bin "$1"
 )
