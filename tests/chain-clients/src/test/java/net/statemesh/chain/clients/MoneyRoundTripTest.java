@@ -117,8 +117,13 @@ class MoneyRoundTripTest {
 
     private void settleAndClaim(String url, PaymentsContract payments) throws IOException, InterruptedException {
         Workbench.copy("payments.mjs", folder.resolve("payments.mjs"));
+        Path modules = Files.createDirectory(folder.resolve("node_modules"));
         Files.createSymbolicLink(
-                folder.resolve("node_modules"), NpmPackages.MERKLE.modules().toAbsolutePath());
+                modules.resolve("viem"),
+                NpmPackages.CLIENTS.modules().resolve("viem").toAbsolutePath());
+        Files.createSymbolicLink(
+                modules.resolve("@openzeppelin"),
+                NpmPackages.MERKLE.modules().resolve("@openzeppelin").toAbsolutePath());
         viem(url, Map.of("pot", payments.pot()));
         Leaves leaves;
         try (Settlement zone = Settlement.start(url, payments.pot(), SETTLER, ledger)) {

@@ -19,7 +19,7 @@ enum NpmPackages {
             "viem@2.58.8",
             "ethers@6.17.0",
             "solc@0.8.37"),
-    MERKLE("chain-merkle-1", "viem@2.58.8", "@openzeppelin/merkle-tree@1.0.8"),
+    MERKLE("chain-merkle-1", "@openzeppelin/merkle-tree@1.0.8"),
     HARDHAT(
             "chain-hardhat-1",
             "hardhat@3.18.0",
