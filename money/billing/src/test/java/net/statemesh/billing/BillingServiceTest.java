@@ -109,7 +109,7 @@ class BillingServiceTest {
                 authority,
                 new NodeLabels(List.of(), List.of()))));
         api = parts.keep(new KubernetesClientBuilder().withConfig(root).build());
-        Definitions.all().forEach(definition -> api.resource(definition).create());
+        Definitions.all().forEach(definition -> api.resource(definition).serverSideApply());
         BillingObjects.install(api, "https://127.0.0.1:" + port, Duration.ofHours(1));
         HttpServer rpc = chain.serve();
         parts.keep(() -> rpc.stop(0));
