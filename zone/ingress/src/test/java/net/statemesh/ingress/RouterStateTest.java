@@ -178,6 +178,21 @@ class RouterStateTest extends RoutedTest {
     }
 
     @Test
+    void requestsAndDeliveredBytesAreCountedForEachApplication() throws Exception {
+        fixture.route(fixture.backend(Backend.answering("12345")).port());
+        assertThat(fixture.router().takeDeliveredBytes()).isEmpty();
+        fixture.connect().get("/").read();
+        fixture.router().settle();
+
+        assertThat(fixture.router().takeDeliveredBytes().values()).containsExactly(5L);
+        assertThat(fixture.router().takeDeliveredBytes()).isEmpty();
+        assertThat(admin("/metrics/applications").body()).containsPattern("requests_total.* 0\n");
+        assertThat(admin("/metrics/applications").body())
+                .containsPattern("requests_total.project=\"default\".* 1\n")
+                .containsPattern("errors_total.* 0\n");
+    }
+
+    @Test
     void connectionsOfOneAddressAreBounded() throws IOException {
         fixture.close();
         fixture =
