@@ -374,7 +374,7 @@ final class MasterLife {
     }
 
     private void removal() {
-        List.of(BESIDE, SystemNames.DEFAULT_PROJECT).forEach(project -> new PlayedMachines(zone, project).run());
+        new PlayedMachines(zone, BESIDE).run();
         zone.deploy(BESIDE, "played-last", web("web:1").build());
         await().until(() -> zone.application(BESIDE, "played-last").getStatus().phase() == Phase.SERVING);
         admin.resource(pod("played-nobodys")
