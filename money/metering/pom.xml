@@ -4,8 +4,7 @@
   <modelVersion>4.0.0</modelVersion>
   <parent>
     <groupId>net.statemesh</groupId>
-    <artifactId>statesimulator</artifactId>
-      <scope>test</scope>
+    <artifactId>statemesh</artifactId>
     <version>0.1.0-SNAPSHOT</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
