@@ -17,6 +17,7 @@ import java.util.function.Supplier;
 import java.util.stream.Gatherers;
 import net.statemesh.daemon.Daemon;
 import net.statemesh.evm.crypto.SigningKey;
+import net.statemesh.machine.Ipv4Range;
 import net.statemesh.machine.Parts;
 import net.statemesh.metering.evidence.Claim;
 import net.statemesh.metering.evidence.Evidence;
@@ -35,6 +36,7 @@ public final class NodeMeter implements AutoCloseable {
     private static final int BACKLOG = 16;
     private static final Duration SAMPLE_INTERVAL = Duration.ofSeconds(1);
 
+    private final Ipv4Range collectors;
     private final Path folder;
     private final Supplier<SigningKey> key;
     private final Supplier<Map<String, SentBytes>> running;
@@ -43,14 +45,19 @@ public final class NodeMeter implements AutoCloseable {
     private final Parts parts = new Parts();
     private @Nullable RecordQueue queue;
 
-    /** @param running returns the counters of the running pods, by UID */
+    /**
+     * @param collectors the only addresses that may ask. Each request adds a record, so others could push unpaid records out of the queue.
+     * @param running returns the counters of the running pods, by UID
+     */
     public NodeMeter(
             InetSocketAddress address,
+            Ipv4Range collectors,
             Path folder,
             Supplier<SigningKey> key,
             Supplier<Map<String, SentBytes>> running,
             InstantSource clock)
             throws IOException {
+        this.collectors = collectors;
         this.folder = folder;
         this.key = key;
         this.running = running;
@@ -74,6 +81,11 @@ public final class NodeMeter implements AutoCloseable {
 
     private void respond(HttpExchange exchange) throws IOException {
         try (exchange) {
+            String client = exchange.getRemoteAddress().getAddress().getHostAddress();
+            if (Ipv4Range.parse(client).filter(collectors::contains).isEmpty()) {
+                exchange.sendResponseHeaders(HttpURLConnection.HTTP_FORBIDDEN, -1);
+                return;
+            }
             String after = exchange.getRequestURI().getPath().substring(PATH.length());
             if (!after.matches("[0-9]{1,18}")) {
                 exchange.sendResponseHeaders(HttpURLConnection.HTTP_NOT_FOUND, -1);

@@ -39,6 +39,7 @@ import net.statemesh.kube.embedded.ApiServer;
 import net.statemesh.kube.embedded.ApiServerConfig;
 import net.statemesh.kube.embedded.authz.NodeLabels;
 import net.statemesh.machine.FreePorts;
+import net.statemesh.machine.Ipv4Range;
 import net.statemesh.machine.Parts;
 import net.statemesh.metering.evidence.Evidence;
 import net.statemesh.metering.node.NodeMeter;
@@ -89,6 +90,7 @@ class PipelineTest {
         int port = FreePorts.one();
         NodeMeter node = parts.keep(new NodeMeter(
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), port),
+                Ipv4Range.of("127.0.0.1"),
                 folder.resolve("usage"),
                 () -> KEY,
                 () -> Map.of(uid, new SentBytes(now.get() * 5000, now.get() * 3, 0)),

@@ -33,9 +33,11 @@ import net.statemesh.launcher.role.Role;
 import net.statemesh.launcher.role.RoleLife;
 import net.statemesh.launcher.role.RoleOptions;
 import net.statemesh.launcher.supervisor.ComponentSpec;
+import net.statemesh.machine.Ipv4Range;
 import net.statemesh.metering.node.NodeMeter;
 import net.statemesh.node.Agent;
 import net.statemesh.node.AgentConfig;
+import net.statemesh.node.network.ZoneRanges;
 import net.statemesh.tower.Operator;
 
 /** The agent of a node: runs the pods that are placed there, in the node's containerd. */
@@ -93,10 +95,12 @@ public final class AgentProgram implements Program {
 
     private static void run(RoleOptions options) throws IOException, InterruptedException {
         AgentConfig config = AgentConfig.read(options.file("--config"));
+        Ipv4Range machines = ZoneRanges.ofNodes(Ipv4Range.of(config.address()));
         Path nodeKey = config.stateDirectory().resolveSibling("tower").resolve(Operator.NODE_KEY);
         try (RoleLife life = new RoleLife();
                 Agent agent = Agent.start(config);
-                NodeMeter _ = Meters.onNode(config.address(), config.stateDirectory(), nodeKey, agent.usage())) {
+                NodeMeter _ =
+                        Meters.onNode(config.address(), machines, config.stateDirectory(), nodeKey, agent.usage())) {
             life.untilSignalled();
         }
     }

@@ -14,6 +14,7 @@ import net.statemesh.client.KeyFile;
 import net.statemesh.daemon.Daemon;
 import net.statemesh.datapath.kernel.Traffic;
 import net.statemesh.ingress.Router;
+import net.statemesh.machine.Ipv4Range;
 import net.statemesh.machine.Parts;
 import net.statemesh.metering.node.NodeMeter;
 import net.statemesh.metering.node.SentBytes;
@@ -30,9 +31,11 @@ final class Meters {
 
     private Meters() {}
 
-    static NodeMeter onNode(String address, Path state, Path nodeKey, NodeUsage usage) throws IOException {
+    static NodeMeter onNode(String address, Ipv4Range collectors, Path state, Path nodeKey, NodeUsage usage)
+            throws IOException {
         return new NodeMeter(
                 new InetSocketAddress(address, NodeMeter.PORT),
+                collectors,
                 state.resolve("usage"),
                 () -> KeyFile.read(nodeKey),
                 () -> running(usage),

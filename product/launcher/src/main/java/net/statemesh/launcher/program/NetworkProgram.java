@@ -41,6 +41,10 @@ public final class NetworkProgram implements Program {
                         ? null
                         : Meters.onNode(
                                 options.required("--address"),
+                                NetworkOptions.config(options)
+                                        .addresses()
+                                        .zone()
+                                        .control(),
                                 options.file("--state"),
                                 options.file("--node-key"),
                                 service.usage())) {
