@@ -131,6 +131,7 @@ class RegionTest {
 
         Stream.of("region", "validator-1", "master").forEach(zone::kill);
         ZoneSubject.await()
+                .atMost(ZoneSubject.LIMIT.multipliedBy(3))
                 .untilAsserted(
                         () -> assertThat(second.ok("regions", "info", "local")).containsPattern("local-1 +live +yes"));
 

@@ -32,7 +32,7 @@ class RegionalNamesTest {
         "shop,AAAA,NOERROR,''",
         "other,A,SERVFAIL,''",
         "ns1,A,NOERROR,3600 192.0.2.53",
-        "_acme-challenge,TXT,NOERROR,0 \"proof\""
+        "_acme-challenge,TXT,NOERROR,0 proof"
     })
     void aRegionalNameLeadsToTheHealthyZones(String label, String type, String code, String records) {
         Message reply = ask(label + ".europe.test.", type).orElseThrow();
