@@ -20,7 +20,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 @Isolated("three control machines and two nodes need both CPUs of a small machine")
 class ControlMachinesTest {
     private static final String CREATE =
-            "statemesh zone create --name z --domain example.test --address 192.0.2.1 --dns-port 53"
+            "statemesh zone create --name z --domain example.test --address 192.0.2.1 --dns-port 53 --no-billing"
                     + BareMachines.BINARIES;
     private static final String JOIN =
             "statemesh zone join /srv/join.age" + BareMachines.BINARIES + " --address 192.0.2.";

@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import net.statemesh.api.ZoneSettings;
-import net.statemesh.launcher.down.Folders;
 import net.statemesh.launcher.folder.PrivateFile;
 import net.statemesh.launcher.folder.ZoneFolder;
 import net.statemesh.launcher.process.Command;
@@ -65,7 +64,7 @@ public record OwnChain(ZoneFolder folder) {
             return;
         }
         Path store = target.home().resolve(ValidatorNode.STORE);
-        Folders.deleteTree(store);
+        Command.run(List.of("rm", "-rf", "--", store.toString()));
         LiveCopy.write(home().resolve(ValidatorNode.STORE), store);
         Command.run(List.of("sync", "--file-system", store.toString()));
         PrivateFile.write(target.validatorKey(), Files.readAllBytes(validatorKey()));
