@@ -31,5 +31,11 @@
       <artifactId>HikariCP</artifactId>
       <version>7.0.2</version>
     </dependency>
+    <!-- The compiler reads the driver's annotations, which the driver declares only for run time. -->
+    <dependency>
+      <groupId>org.checkerframework</groupId>
+      <artifactId>checker-qual</artifactId>
+      <version>3.55.1</version>
+    </dependency>
   </dependencies>
 </project>
