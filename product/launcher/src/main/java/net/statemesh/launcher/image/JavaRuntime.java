@@ -27,6 +27,7 @@ final class JavaRuntime {
             "jdk.httpserver",
             "jdk.jfr",
             "jdk.management",
+            "jdk.net",
             "jdk.unsupported");
 
     private JavaRuntime() {}
