@@ -91,10 +91,10 @@ public final class MemoryChain implements Rpc {
 
     /** Serves JSON-RPC on a free loopback port. */
     public HttpServer serve() throws IOException {
-return serve(() -> {});
-}
+        return serve(() -> {});
+    }
 
-public HttpServer serve(Runnable afterRequest) throws IOException {
+    public HttpServer serve(Runnable afterRequest) throws IOException {
         HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/", http -> {
             try (http) {
@@ -108,7 +108,7 @@ public HttpServer serve(Runnable afterRequest) throws IOException {
                         .toString()
                         .getBytes(StandardCharsets.UTF_8);
                 afterRequest.run();
-http.getResponseHeaders().set("Connection", "close");
+                http.getResponseHeaders().set("Connection", "close");
                 http.sendResponseHeaders(200, body.length);
                 http.getResponseBody().write(body);
             }
