@@ -13,7 +13,7 @@ import net.statemesh.daemon.Daemon;
 import net.statemesh.node.cri.CriChannel;
 import net.statemesh.node.cri.CriRuntime;
 import net.statemesh.node.cri.wire.PodSandbox;
-import net.statemesh.node.kube.StatefulPods;
+import net.statemesh.node.stateful.StatefulPods;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

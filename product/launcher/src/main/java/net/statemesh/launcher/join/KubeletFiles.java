@@ -8,11 +8,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import net.statemesh.images.PauseImage;
+import net.statemesh.launcher.containerd.ContainerdPaths;
 import net.statemesh.launcher.invitation.Invitation;
 
 /** The configuration of a kubelet and of a containerd that is the zone's alone, so that one of Docker's stays as it is. Pure. */
 final class KubeletFiles {
-    static final Path SOCKET = Places.CONTAINERD_SOCKET;
+    static final Path SOCKET = ContainerdPaths.SOCKET;
     static final Path CREDENTIALS = Places.DATA.resolve("kubelet/pki/kubelet-client-current.pem");
     static final Path BOOTSTRAP = Places.KUBERNETES.resolve("bootstrap.kubeconfig");
     static final Path PLUGINS = Path.of("/opt/cni/bin");

@@ -14,6 +14,7 @@ import net.statemesh.join.client.NodeFolder;
 import net.statemesh.join.protocol.Allocatable;
 import net.statemesh.join.protocol.NodeAssignment;
 import net.statemesh.join.protocol.ZoneProfile;
+import net.statemesh.launcher.containerd.RegistryMirrors;
 import net.statemesh.launcher.folder.PrivateFile;
 import net.statemesh.launcher.host.Host;
 import net.statemesh.launcher.mesh.MeshService;

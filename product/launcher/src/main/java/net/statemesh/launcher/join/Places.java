@@ -2,6 +2,7 @@
 package net.statemesh.launcher.join;
 
 import java.nio.file.Path;
+import net.statemesh.launcher.containerd.ContainerdPaths;
 import net.statemesh.mesh.state.MeshFolder;
 
 /** Where a node keeps what. The units and scripts in product/packages name the same places. */
@@ -24,8 +25,7 @@ public final class Places {
     static final Path NETWORK = DATA.resolve("network");
     static final Path CNI = DATA.resolve("cni");
     static final Path CONTAINERD = DATA.resolve("containerd");
-    static final Path CONTAINERD_STATE = Path.of("/run/statemesh/containerd");
-    public static final Path CONTAINERD_SOCKET = CONTAINERD_STATE.resolve("containerd.sock");
+    static final Path CONTAINERD_STATE = ContainerdPaths.STATE;
     static final Path KUBELET = Path.of("/var/lib/kubelet");
 
     private Places() {}

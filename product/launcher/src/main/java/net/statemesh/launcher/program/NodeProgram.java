@@ -20,8 +20,8 @@ import net.statemesh.join.client.NodeFolder;
 import net.statemesh.join.protocol.Messages;
 import net.statemesh.join.protocol.NodeAssignment;
 import net.statemesh.join.protocol.ZoneProfile;
-import net.statemesh.launcher.join.Places;
-import net.statemesh.launcher.join.RegistryMirrors;
+import net.statemesh.launcher.containerd.ContainerdPaths;
+import net.statemesh.launcher.containerd.RegistryMirrors;
 import net.statemesh.launcher.role.Role;
 import net.statemesh.launcher.role.RoleLife;
 import net.statemesh.launcher.role.RoleOptions;
@@ -59,7 +59,7 @@ final class NodeProgram implements Program {
         NodeFolder.State state = state(folder);
         SigningKey nodeKey = KeyFile.read(options.file("--node-key"));
         try (RoleLife life = new RoleLife();
-                KubeletFence fence = new KubeletFence(Places.CONTAINERD_SOCKET);
+                KubeletFence fence = new KubeletFence(ContainerdPaths.SOCKET);
                 ApiBalancer balancer = new ApiBalancer(NodeFolder.API_PORT, apiServers(state.zone()));
                 Daemon _ = options.text("--kvm") == null
                         ? null

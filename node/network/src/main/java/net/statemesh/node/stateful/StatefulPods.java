@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
-package net.statemesh.node.kube;
+package net.statemesh.node.stateful;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.List;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.node.NodeErrors;
+import net.statemesh.node.kube.NodeApi;
 
 /** Keeps a node from starting a pod of a StatefulSet that the zone has replaced while the node was disconnected. */
 public final class StatefulPods {

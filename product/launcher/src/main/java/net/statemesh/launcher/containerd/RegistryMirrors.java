@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package net.statemesh.launcher.join;
+package net.statemesh.launcher.containerd;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,7 +15,7 @@ import net.statemesh.node.RegistryHosts;
 
 /** Tells containerd at which control machines it finds the zone's registry. It reads the file for each pull. */
 public record RegistryMirrors(NodeFolder folder) {
-    Path directory() {
+    public Path directory() {
         return folder.path().resolve("registries");
     }
 
@@ -29,7 +29,7 @@ public record RegistryMirrors(NodeFolder folder) {
                         .toList());
     }
 
-    void write(ZoneProfile zone) throws IOException {
+    public void write(ZoneProfile zone) throws IOException {
         write(zone, addresses(zone));
     }
 

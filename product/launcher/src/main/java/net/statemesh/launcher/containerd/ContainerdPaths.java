@@ -1,0 +1,12 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.launcher.containerd;
+
+import java.nio.file.Path;
+
+/** The run-time files of an enrolled node's containerd. */
+public final class ContainerdPaths {
+    public static final Path STATE = Path.of("/run/statemesh/containerd");
+    public static final Path SOCKET = STATE.resolve("containerd.sock");
+
+    private ContainerdPaths() {}
+}
