@@ -17,6 +17,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 /** A zone of one control machine and three nodes that joined it over a {@link Wan}. It runs for over 20 minutes. */
 @Tag("kubernetes")
 @Tag("machines")
+@Tag("long")
 @Isolated("four machines need both CPUs of a small host")
 class WanZoneTest extends ZoneSubjects<EmbeddedZone> {
     private static final Duration WITHOUT_FAILURES = Duration.ofMinutes(15);
