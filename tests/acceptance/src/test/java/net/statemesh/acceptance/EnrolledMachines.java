@@ -96,6 +96,19 @@ abstract class EnrolledMachines extends ZoneSubject<EmbeddedZone> {
                         "again",
                         "--cpu",
                         "1");
+        assertThat(zone.admin()
+                        .kubectl(
+                                "get",
+                                "configmaps",
+                                "-A",
+                                "--field-selector=metadata.name=again",
+                                "-o",
+                                "jsonpath={..data.terms}")
+                        .json()
+                        .at("/allocatable/memoryBytes")
+                        .asLong())
+                .as("the most memory that the machine can claim")
+                .isEqualTo(64L << 30);
         assertThat(on(node, "ip route add 10.40.0.0/24 dev eth0; " + join + "; ip route del 10.40.0.0/24")
                         .err())
                 .contains("SM-ENROLL-010", "10.40.0.0/24");

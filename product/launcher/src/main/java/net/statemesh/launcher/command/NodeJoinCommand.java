@@ -11,6 +11,7 @@ import java.util.concurrent.Callable;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.output.OutputOption;
 import net.statemesh.datapath.kernel.Perimeter;
+import net.statemesh.join.protocol.Allocatable;
 import net.statemesh.launcher.invitation.Invitation;
 import net.statemesh.launcher.invitation.InvitationFile;
 import net.statemesh.launcher.invitation.NodeInvitation;
@@ -169,7 +170,7 @@ public final class NodeJoinCommand implements Callable<Integer> {
         EnrolledJoin.Options options = new EnrolledJoin.Options(
                 Optional.ofNullable(operatorKey),
                 !noInstall,
-                resources.limit(),
+                resources.limit(Allocatable.LARGEST),
                 new NodeSettings(
                         cgroupRoot,
                         binaries == null ? "" : binaries.toAbsolutePath().toString(),

@@ -15,20 +15,22 @@ final class ResourceOptions {
             names = "--cpu",
             paramLabel = "CORES",
             converter = Amount.class,
-            description = "CPU for the node's pods, such as 4 or 1500m (default: all but a reserve for the system).")
+            description =
+                    "CPU for the node's pods, such as 4 or 1500m (default: 16 in an invitation; a node offers all but a reserve).")
     private @Nullable Quantity cpu;
 
     @Option(
             names = "--memory",
             paramLabel = "SIZE",
             converter = Amount.class,
-            description = "Memory for the node's pods, such as 8Gi (default: all but a reserve for the system).")
+            description =
+                    "Memory for the node's pods, such as 8Gi (default: 64Gi in an invitation; a node offers all but a reserve).")
     private @Nullable Quantity memory;
 
-    Allocatable limit() {
+    Allocatable limit(Allocatable defaults) {
         return new Allocatable(
-                cpu == null ? Allocatable.LARGEST.cpuMillis() : Quantities.cpuMillis(cpu),
-                memory == null ? Allocatable.LARGEST.memoryBytes() : Quantities.bytes(memory));
+                cpu == null ? defaults.cpuMillis() : Quantities.cpuMillis(cpu),
+                memory == null ? defaults.memoryBytes() : Quantities.bytes(memory));
     }
 
     /** Parses a Kubernetes quantity. */

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import net.statemesh.api.Labels;
+import net.statemesh.api.Quantities;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.WaitOptions;
@@ -20,6 +21,7 @@ import net.statemesh.cli.output.Ages;
 import net.statemesh.cli.output.Console;
 import net.statemesh.join.grant.NodeAdministration;
 import net.statemesh.join.grant.NodeTerms;
+import net.statemesh.join.protocol.Allocatable;
 import net.statemesh.launcher.LauncherErrors;
 import net.statemesh.launcher.folder.PrivateFile;
 import net.statemesh.launcher.invitation.Invitation;
@@ -181,13 +183,16 @@ public final class ZoneInviteCommand implements Callable<Integer> {
         if (operator != null) {
             labels.put(Labels.OPERATOR, operator);
         }
+        Allocatable limit = resources.limit(Allocatable.DEFAULT_LIMIT);
         NodeInvitation invitation = inviter.draft(name, expires);
-        nodes.invite(name, NodeTerms.of(invitation.token(), expires, nodeKey, labels, resources.limit()));
+        nodes.invite(name, NodeTerms.of(invitation.token(), expires, nodeKey, labels, limit));
         Path target = file == null ? InvitationFile.of(name) : file;
         write(target, invitation.toJson());
         Console console = session.console();
         console.done("invited " + name + " to " + invitation.zone() + " until " + expires
                 + "; keep the file secret until it is used");
+        console.progress("  it may offer:     " + Quantities.ofCpuMillis(limit.cpuMillis()) + " CPU and "
+                + (limit.memoryBytes() >> 20) + " MiB; change that with --cpu and --memory");
         console.progress("  on the machine:   sudo statemesh node join " + target);
         console.progress("  to revoke it:     statemesh node revoke " + name);
     }

@@ -19,6 +19,7 @@ import net.statemesh.api.error.ErrorCode;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.client.KeyFile;
 import net.statemesh.join.EnrollmentErrors;
+import net.statemesh.join.protocol.Allocatable;
 import net.statemesh.launcher.billing.BillingChoice;
 import net.statemesh.launcher.cgroup.ZoneCgroups;
 import net.statemesh.launcher.control.ControlMachine;
@@ -188,6 +189,8 @@ final class KubernetesStart {
                         "--name=" + node.name(),
                         "--operator=" + operator,
                         "--valid=30d",
+                        "--cpu=" + Allocatable.LARGEST.cpuMillis() + "m",
+                        "--memory=" + Allocatable.LARGEST.memoryBytes(),
                         data),
                 _ -> {});
         Files.move(control.onHost(INVITATION), node.onHost(INVITATION));
