@@ -19,7 +19,7 @@ import net.statemesh.load.SteadyRequests;
  * API shows the change. The load of the machine is printed too: where it is high, the figures are the machine's.
  */
 final class Losses {
-    private static final int LOSSES = 20;
+    private static final int LOSSES = Integer.getInteger("bench.rounds", 20);
     private static final int REPLICAS = 3;
     private static final int PER_SECOND = 200;
     private static final String APPLICATION = "hello";

@@ -8,16 +8,17 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import net.statemesh.machine.FreePorts;
 
-/** On this machine alone, over the embedded engine. */
+/** A zone of {@code statemesh up}. */
 final class PackagedZone implements LossyZone {
     private final Product product = new Product();
     private final JsonNode started;
 
-    PackagedZone() throws IOException {
-        started = product.statemesh(
+    PackagedZone(String... options) throws IOException {
+        List<String> arguments = new ArrayList<>(List.of(
                 "up",
                 "--no-elections", // a node that loses its power again and again would be jailed
                 "--no-billing",
@@ -27,7 +28,9 @@ final class PackagedZone implements LossyZone {
                 "--http-port",
                 Integer.toString(FreePorts.one()),
                 "-o",
-                "json");
+                "json"));
+        arguments.addAll(List.of(options));
+        started = product.statemesh(arguments.toArray(String[]::new));
     }
 
     Product product() {
