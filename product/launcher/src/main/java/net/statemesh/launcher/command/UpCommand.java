@@ -148,6 +148,7 @@ public final class UpCommand implements Callable<Integer> {
                     "--validators",
                     "--allow-unisolated",
                     "--zones",
+                    "--bridge",
                     "--billing-database");
             CommandSpec.forAnnotatedObject(new EdgeOptions())
                     .options()
@@ -160,22 +161,22 @@ public final class UpCommand implements Callable<Integer> {
         if (planned.isPresent()) {
             InapplicableOptions.reject(command, "several zones", "--billing-database");
         }
-        if (onKubernetes || planned.isPresent()) {
-            InapplicableOptions.reject(command, onKubernetes ? "--engine kubernetes" : "several zones", "--bridge");
-        } else if (bridge) {
+        if (bridge && planned.isEmpty()) {
             up.addBridge();
         }
         RootOnly.require(session, command);
         LocalRegion.Result region = planned.isEmpty()
                 ? null
                 : planned.get()
-                        .start((each, own) -> new Up(
-                                each,
-                                own,
-                                billing.given(Optional.empty()),
-                                progress,
-                                Clock.systemUTC(),
-                                session.environment()));
+                        .start(
+                                bridge,
+                                (each, own) -> new Up(
+                                        each,
+                                        own,
+                                        billing.given(Optional.empty()),
+                                        progress,
+                                        Clock.systemUTC(),
+                                        session.environment()));
         UpResult result = region != null
                 ? region.first()
                 : onKubernetes ? up.runOnKubernetes(Optional.ofNullable(binaries)) : up.run();

@@ -111,11 +111,19 @@ public final class LocalRegion {
         }
     }
 
-    /** {@code starter} creates the start of one zone. A zone that is ready keeps running if a later one fails, and the next call resumes. */
-    public Result start(BiFunction<ZoneFolder, UpOptions, Up> starter) throws IOException {
+    /**
+     * Starts the zones in order. A zone that is ready keeps running if a later one fails, and the next call resumes.
+     *
+     * @param bridge whether to add a development bridge, which the first zone runs for all
+     * @param starter creates the start of one zone
+     */
+    public Result start(boolean bridge, BiFunction<ZoneFolder, UpOptions, Up> starter) throws IOException {
         Host.requirePackages(MeshService.packages(), options.install(), text -> progress.doing("packages", text));
-        List<UpResult> results = new ArrayList<>(
-                List.of(starter.apply(folders.getFirst(), options).run(this::prepare)));
+        Up withChain = starter.apply(folders.getFirst(), options);
+        if (bridge) {
+            withChain.addBridge();
+        }
+        List<UpResult> results = new ArrayList<>(List.of(withChain.run(this::prepare)));
         Site first = Site.in(folders.getFirst());
         LocalRegistry registry = new LocalRegistry(session, first, progress);
         registry.register(first);
