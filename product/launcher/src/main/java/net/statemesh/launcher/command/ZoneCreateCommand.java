@@ -14,6 +14,7 @@ import net.statemesh.api.node.ZoneAddresses;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.output.OutputOption;
 import net.statemesh.cluster.ClusterErrors;
+import net.statemesh.launcher.billing.BillingChoice;
 import net.statemesh.launcher.control.ControlLock;
 import net.statemesh.launcher.control.ZoneCreation;
 import net.statemesh.launcher.folder.ZoneFolder;
@@ -111,11 +112,12 @@ public final class ZoneCreateCommand implements Callable<Integer> {
                 givenSettings());
         ZoneFolder folder = ControlOptions.folder(session, command);
         try (Closeable _ = ControlLock.take(folder)) {
-            creation = region.register(session, folder, creation, control.setup(session));
+            BillingChoice billed = billing.given(escrow.given());
+            creation = region.register(session, folder, creation, control.setup(session), billed);
             ControlOptions.conclude(
                     session,
                     output,
-                    creation.run(folder, control.setup(session), billing.given(escrow.given())),
+                    creation.run(folder, control.setup(session), billed),
                     List.of(
                             "Point the DNS name *." + name + "." + domain + " at the routers.",
                             "Add a node with 'statemesh zone invite', and take a backup with 'statemesh zone backup FILE'."));

@@ -15,7 +15,7 @@ public record Port(int number, boolean isUdp) {
         return new Port(number, true);
     }
 
-    boolean isFree() {
+    public boolean isFree() {
         if (!isUdp) {
             return Ports.isFree(number);
         }

@@ -56,12 +56,18 @@ public record ZoneCreation(
         return new ZoneCreation(name, domain, address, behindNat, machineName, Optional.of(chosen), changes);
     }
 
-    /** Throws if {@link #run} would refuse this machine. It changes nothing. */
-    public void check(ZoneFolder folder, MachineSetup setup) throws IOException {
+    /** Throws if {@link #run} would refuse this machine or these options. It changes nothing. */
+    public void check(ZoneFolder folder, MachineSetup setup, BillingChoice billing) throws IOException {
         if (ControlMachine.isIn(folder)) {
-            requireSame(ControlMachine.read(folder));
+            ControlMachine machine = ControlMachine.read(folder);
+            machine.requireFinishedOr(ControlRecord.Phase.CREATING);
+            requireSame(machine);
+            SettingChanges.apply(machine.settings(), changes);
         } else {
             setup.check(new ControlMachine(folder, plan()));
+        }
+        if (changes.containsKey("chain")) {
+            billing.plan(folder, !ControlMachine.isIn(folder), BillingChoice.ZoneChain.SHARED);
         }
     }
 

@@ -8,13 +8,16 @@ import net.statemesh.api.node.ZoneAddresses;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.chain.RegistryAccount;
 import net.statemesh.client.TowerRegistry;
+import net.statemesh.cluster.ClusterErrors;
 import net.statemesh.directory.GatewayEndpoint;
 import net.statemesh.directory.RegionErrors;
 import net.statemesh.directory.Registration;
 import net.statemesh.gateway.GatewayKeys;
 import net.statemesh.gateway.linux.Tunnel;
+import net.statemesh.launcher.billing.BillingChoice;
 import net.statemesh.launcher.control.ControlMachine;
 import net.statemesh.launcher.control.MachineSetup;
+import net.statemesh.launcher.control.Port;
 import net.statemesh.launcher.control.ZoneCreation;
 import net.statemesh.launcher.folder.RegionRecord;
 import net.statemesh.launcher.folder.ZoneFolder;
@@ -36,7 +39,8 @@ public final class RegionOptions {
     private final RegistryAccount.KeyOption key = new RegistryAccount.KeyOption();
 
     /** Checks the machine and the registry, and only then registers the zone. Returns the creation with the zone's range. */
-    public ZoneCreation register(Session session, ZoneFolder folder, ZoneCreation wanted, MachineSetup setup)
+    public ZoneCreation register(
+            Session session, ZoneFolder folder, ZoneCreation wanted, MachineSetup setup, BillingChoice billing)
             throws IOException {
         if (region == null) {
             return wanted;
@@ -73,7 +77,10 @@ public final class RegionOptions {
                 .ifPresent(other -> requireReplaceable(wanted, existing, other));
         registration.publish(wanted.name(), endpoint);
         ZoneCreation creation = wanted.withRange(range);
-        creation.check(folder, setup);
+        creation.check(folder, setup, billing);
+        if (RegionRecord.in(folder).isEmpty()) {
+            requireFreePorts();
+        }
         account.check(registration.calls());
         keys.store(RegionRecord.home(folder));
         account.send(registration.calls());
@@ -81,6 +88,17 @@ public final class RegionOptions {
         session.console()
                 .done("registered zone " + wanted.name() + " in region " + region + " with the range " + range);
         return creation;
+    }
+
+    private static void requireFreePorts() {
+        for (Port port : List.of(Port.tcp(GatewayEndpoint.DEFAULT_PORT), Port.udp(GatewayEndpoint.DEFAULT_PORT))) {
+            if (!port.isFree()) {
+                throw RegionErrors.error(
+                        ClusterErrors.PORT_IN_USE,
+                        "The gateway needs " + port + ", which another process uses.",
+                        "find the process with 'ss -tulpn' and stop it");
+            }
+        }
     }
 
     /** A gateway can be set up again at its address, and can move within the zone once its machine has been removed. */

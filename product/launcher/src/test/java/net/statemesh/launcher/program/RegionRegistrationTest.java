@@ -24,6 +24,7 @@ import net.statemesh.client.ChainState;
 import net.statemesh.directory.GatewayEndpoint;
 import net.statemesh.directory.ZoneRegistry;
 import net.statemesh.gateway.GatewayKeys;
+import net.statemesh.launcher.billing.BillingChoice;
 import net.statemesh.launcher.control.ControlMachine;
 import net.statemesh.launcher.control.MachineSetup;
 import net.statemesh.launcher.control.TestMachines;
@@ -143,7 +144,8 @@ class RegionRegistrationTest {
                             Optional.empty(),
                             Optional.empty(),
                             Map.of("chain", rpc)),
-                    new MachineSetup(TestMachines.plane(root, Instant.now()), Optional.empty(), false));
+                    new MachineSetup(TestMachines.plane(root, Instant.now()), Optional.empty(), false),
+                    BillingChoice.UNCHANGED);
             return 0;
         }
     }
