@@ -45,6 +45,7 @@ class RegionCommandsTest {
         "deploy web --image x --region r --zone z,cannot be combined",
         "deploy web --image x --region r --cpu two,is not a quantity",
         "peers allow shop.eu-2,ZONE/PROJECT",
+        "peers allow eu-2/shop --share-domain,applies to a zone",
         "peers allow eu-2/*,ZONE/PROJECT"
     })
     void aMistakeIsExplained(String command, String message) {

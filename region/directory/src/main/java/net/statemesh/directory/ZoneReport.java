@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Base64;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import net.statemesh.api.price.Prices;
@@ -18,6 +19,7 @@ import net.statemesh.mesh.membership.ZoneKey;
  *
  * @param serving whether its API server and its router respond
  * @param prices as {@link Prices#text}; empty if the zone does not bill
+ * @param peers the zones to which it has a working tunnel
  */
 public record ZoneReport(
         String zone,
@@ -26,7 +28,8 @@ public record ZoneReport(
         long issuedEpochSeconds,
         boolean serving,
         Capacity capacity,
-        String prices) {
+        String prices,
+        List<String> peers) {
     public static final String PATH = "/v1/report";
     static final int MAX_BYTES = 64 << 10;
     /** A report counts only for this long, which also is the tolerated difference between clocks. */
@@ -47,6 +50,8 @@ public record ZoneReport(
         Objects.requireNonNull(range, "range");
         Objects.requireNonNull(capacity, "capacity");
         prices = Prices.parse("prices", prices).text();
+        peers = List.copyOf(Objects.requireNonNullElse(peers, List.of()));
+        peers.forEach(peer -> RegionErrors.requireName("peer", peer));
     }
 
     public Prices priceList() {

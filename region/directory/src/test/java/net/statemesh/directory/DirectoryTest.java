@@ -32,6 +32,17 @@ class DirectoryTest {
     private static final Ipv4Range RANGE = Ipv4Range.of("10.128.0.0/14");
 
     @Test
+    void aFailoverPairIsOneThatBothZonesReport() {
+        ZonePairs pairs = new ZonePairs(
+                List.of(withPeers("a", "a", "b"), withPeers("b", "c"), withPeers("c", "b", "d"), withPeers("d", "c")));
+        List<String> ranked = List.of("a", "b", "c", "d");
+
+        assertThat(pairs.first(ranked, List.of())).contains(List.of("b", "c"));
+        assertThat(pairs.first(ranked, List.of("d"))).contains(List.of("c", "d"));
+        assertThat(pairs.first(ranked, List.of("a"))).isEmpty();
+    }
+
+    @Test
     void aZoneIsLiveOnlyWhileItReports() throws IOException {
         AtomicReference<byte[]> body =
                 new AtomicReference<>(report("a", "", 1_000).signedBy(KEY));
@@ -101,7 +112,8 @@ class DirectoryTest {
                                 time,
                                 true,
                                 report("a", "").capacity(),
-                                "")
+                                "",
+                                List.of())
                         .signedBy(KEY));
 
         assertThat(view.status()).isEqualTo(status);
@@ -172,6 +184,22 @@ class DirectoryTest {
                 NOW.getEpochSecond(),
                 true,
                 new Capacity(free.size(), free.size(), Size.ZERO, Size.ZERO, free),
-                prices);
+                prices,
+                List.of());
+    }
+
+    private static ZoneView withPeers(String zone, String... peers) {
+        return verify(
+                zone,
+                new ZoneReport(
+                                zone,
+                                "europe",
+                                RANGE,
+                                NOW.getEpochSecond(),
+                                true,
+                                report(zone, "").capacity(),
+                                "",
+                                List.of(peers))
+                        .signedBy(KEY));
     }
 }

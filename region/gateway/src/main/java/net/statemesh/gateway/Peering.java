@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
@@ -14,6 +15,7 @@ import net.statemesh.directory.BoundedHttp;
 import net.statemesh.directory.ZoneEntry;
 import net.statemesh.gateway.kube.ZoneWriter;
 import net.statemesh.gateway.linux.Tunnel;
+import net.statemesh.gateway.plan.BoundedOffer;
 import net.statemesh.gateway.plan.FailoverPlan;
 import net.statemesh.gateway.plan.Forwarding;
 import net.statemesh.gateway.plan.LocalZone;
@@ -39,6 +41,7 @@ final class Peering implements AutoCloseable {
     private final Runnable changed;
     private final BoundedHttp http = new BoundedHttp();
     private final Map<Peer, PeerSession> sessions = new ConcurrentHashMap<>();
+    private final Map<String, Set<String>> omitted = new HashMap<>();
     private volatile GatewayState state;
     private volatile Map<String, DocumentServer.Document> offers = Map.of();
     private @Nullable LocalZone offered;
@@ -55,6 +58,15 @@ final class Peering implements AutoCloseable {
 
     GatewayState state() {
         return state;
+    }
+
+    /** Returns the zones that respond through their tunnel. */
+    List<String> connected() {
+        return sessions.values().stream()
+                .flatMap(session -> session.current().currentOffer().stream())
+                .map(Offer::zone)
+                .sorted()
+                .toList();
     }
 
     Optional<DocumentServer.Document> offerFor(String tunnelAddress) {
@@ -79,7 +91,7 @@ final class Peering implements AutoCloseable {
             offers = peers.stream()
                     .collect(Collectors.toMap(
                             peer -> RegionAddresses.tunnel(peer.range()).toString(),
-                            peer -> new DocumentServer.Document(MeshJson.write(local.offerTo(peer.name())))));
+                            peer -> offer(local, peer.name())));
             offered = local;
         }
         Map<String, Offer> received = new HashMap<>();
@@ -88,6 +100,19 @@ final class Peering implements AutoCloseable {
         Map<String, Map<String, PeerStatus>> statuses = new HashMap<>(links.statuses());
         statuses.put(SystemNames.NAMESPACE, report(zones));
         return new ZoneWriter.Wanted(links.links(), statuses, failover.hosts());
+    }
+
+    private DocumentServer.Document offer(LocalZone local, String peer) {
+        BoundedOffer bounded = BoundedOffer.of(local.offerTo(peer), Offer.MAX_BYTES);
+        Set<String> projects = bounded.omittedProjects();
+        if (!projects.equals(omitted.put(peer, projects)) && !projects.isEmpty()) {
+            LOG.warn(
+                    "event=projects-not-offered zone={} projects=\"{}\" limitBytes={}",
+                    peer,
+                    projects,
+                    Offer.MAX_BYTES);
+        }
+        return new DocumentServer.Document(MeshJson.write(bounded.offer()));
     }
 
     private Map<String, RemoteZone> remoteZones(PeerSelection selection) {

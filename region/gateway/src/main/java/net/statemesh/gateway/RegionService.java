@@ -147,7 +147,7 @@ public final class RegionService implements AutoCloseable {
                 routerServes,
                 routers.stream().limit(Offer.MAX_EDGE_VALUES).toList(),
                 nameServers.stream().limit(Offer.MAX_EDGE_VALUES).toList(),
-                watch.proofs());
+                watch.proofs().stream().limit(Offer.MAX_EDGE_VALUES).toList());
     }
 
     private Duration write() throws InterruptedException {
@@ -167,7 +167,8 @@ public final class RegionService implements AutoCloseable {
                             Instant.now().getEpochSecond(),
                             routerServes && watch.isConnected(),
                             ZoneFigures.capacity(watch),
-                            ZoneFigures.prices(watch))
+                            ZoneFigures.prices(watch),
+                            peering.connected())
                     .signedBy(reportKey)));
         }
         return REPORT_INTERVAL;

@@ -62,10 +62,12 @@ class RegionTrafficTest {
         b = parts.keep(new LabZone(lab, folder, "b", 2));
         a.seeRegistry(a.entry, b.entry);
         b.seeRegistry(a.entry, b.entry);
-        shop = a.project("shop", "b/stock");
-        neighbour = a.project("neighbour", "");
-        stock = b.project("stock", "a/shop");
-        namesake = b.project("shop", "");
+        shop = a.project("shop");
+        neighbour = a.project("neighbour");
+        stock = b.project("stock");
+        namesake = b.project("shop");
+        a.failOver("shop", b, "stock");
+        b.failOver("stock", a, "shop");
         internet = capture(lab.internet().router(), "internet", "-i lan -U -w " + a.folder + "/internet.pcap ip")
                 .resolveSibling("internet.pcap");
         arrivals = capture(b.node, "arrivals", "-i any -l -A udp dst port 9");
@@ -163,6 +165,15 @@ class RegionTrafficTest {
 
     @Test
     @Order(7)
+    void aProjectWithAReusedNameGetsNoRequestsOfTheRegionalName() throws Exception {
+        b.recreateProject("stock");
+
+        callUntilDnsNames(a.publicAddress);
+        assertThat(a.regionalHost().orElseThrow().relays()).isEmpty();
+    }
+
+    @Test
+    @Order(8)
     void aRevocationStopsOpenFlowsEvenIfTheOtherZoneIgnoresIt() throws Exception {
         assertOnlyAllowedPacketsArrived();
         a.killControl();
@@ -176,7 +187,7 @@ class RegionTrafficTest {
     }
 
     @Test
-    @Order(8)
+    @Order(9)
     void aZoneOfAnotherRegionIsRefusedAlthoughEveryoneAllowsIt() throws Exception {
         b.seeRegistry(new ZoneEntry("a", "india", true, a.entry.ranges(), a.entry.gateway()), b.entry);
         b.awaitStatus(ZONE, "it is not a zone of region europe");
@@ -188,7 +199,7 @@ class RegionTrafficTest {
     }
 
     @Test
-    @Order(9)
+    @Order(10)
     void aZoneThatAnnouncesForeignAddressesOrNamesIsRefusedAndReported() throws Exception {
         Path response = a.folder.resolve("response");
         announce(response, "a", stock.address());
@@ -205,7 +216,7 @@ class RegionTrafficTest {
     }
 
     @Test
-    @Order(10)
+    @Order(11)
     void theLinkBetweenTheZonesHasCarriedOnlyWireGuard() throws Exception {
         String between = "(host %s or host 198.51.100.11) and (host %s or host 198.51.100.21)"
                 .formatted(a.publicAddress, b.publicAddress);

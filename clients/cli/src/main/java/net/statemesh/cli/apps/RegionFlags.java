@@ -74,8 +74,7 @@ final class RegionFlags {
                 amount("--memory", Objects.requireNonNullElse(flags.memory, USUAL_MEMORY), Quantities::bytes));
         boolean paired = Boolean.TRUE.equals(failover);
         RegionChoice choice = new RegionChoice(session, Objects.requireNonNull(region), project, name);
-        List<String> zones =
-                choice.choose(paired ? 2 : 1, replica, Math.max(0, Objects.requireNonNullElse(flags.replicas, 1)));
+        List<String> zones = choice.choose(paired, replica, Math.max(0, Objects.requireNonNullElse(flags.replicas, 1)));
         Optional<String> url = paired ? Optional.of(choice.regionalUrl(zones)) : Optional.empty();
         List<Deployment.Outcome> outcomes = new ArrayList<>();
         ArrayNode documents = JsonNodeFactory.instance.arrayNode();

@@ -16,6 +16,7 @@ import net.statemesh.directory.RegionErrors;
 import net.statemesh.machine.DnsNames;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code peers allow} and {@code peers revoke}. */
@@ -33,6 +34,12 @@ final class ChangePeer implements Callable<Integer> {
             paramLabel = "ZONE[/PROJECT]",
             description = "A zone, which only the administrator can change, or a project in it.")
     private String peer = "";
+
+    @Option(
+            names = "--share-domain",
+            description =
+                    "Allow the zone to be a name server of the regional domain and to obtain certificates for it. With 'revoke', withdraw only that.")
+    private boolean shareDomain;
 
     @Mixin
     private final ProjectOption project = new ProjectOption();
@@ -55,6 +62,12 @@ final class ChangePeer implements Callable<Integer> {
                     "The peer '" + peer + "' is not accepted.",
                     "name a zone as ZONE, or a project in it as ZONE/PROJECT");
         }
+        if (shareDomain && remote.isPresent()) {
+            throw RegionErrors.error(
+                    RegionErrors.INVALID,
+                    "--share-domain applies to a zone, but '" + peer + "' is a project.",
+                    "leave out --share-domain");
+        }
         String namespace = remote.isPresent() ? project.name(session) : SystemNames.NAMESPACE;
         try (ApiClient api = zone.apply(session).api()) {
             String home = ZoneMembership.read(api).zone();
@@ -71,12 +84,13 @@ final class ChangePeer implements Callable<Integer> {
                     .done(self
                             + (allow ? " allows " : changed ? " no longer allows " : " did not allow ")
                             + peer
+                            + (shareDomain ? " to share the regional domain" : "")
                             + (changed ? "" : ", so nothing has changed"));
             if (allow) {
                 session.console()
                         .progress("  The other side needs: statemesh peers allow " + self + " --zone " + other
                                 + remote.map(each -> " --project " + each.project())
-                                        .orElse(""));
+                                        .orElse(shareDomain ? " --share-domain" : ""));
             }
         }
         return 0;
@@ -87,10 +101,11 @@ final class ChangePeer implements Callable<Integer> {
         String path = ZoneMembership.peersPath(namespace);
         Optional<JsonNode> present = api.find(path);
         JsonNode peers = present.orElse(JsonNodeFactory.instance.missingNode()).path("data");
-        if (peers.has(key) == allow) {
+        boolean granted = shareDomain ? peers.path(key).asText().equals(RegionNames.SHARE_DOMAIN) : peers.has(key);
+        if (granted == allow) {
             return false;
         }
-        if (allow && peers.size() >= RegionNames.MAX_PEERS) {
+        if (!peers.has(key) && peers.size() >= RegionNames.MAX_PEERS) {
             throw RegionErrors.error(
                     RegionErrors.INVALID,
                     "The limit of " + RegionNames.MAX_PEERS + " peers has been reached.",
@@ -105,7 +120,11 @@ final class ChangePeer implements Callable<Integer> {
             api.apply(path, empty, false);
         }
         ObjectNode patch = JsonNodeFactory.instance.objectNode();
-        patch.putObject("data").put(key, allow ? "" : null);
+        if (shareDomain) {
+            patch.putObject("data").put(key, allow ? RegionNames.SHARE_DOMAIN : "");
+        } else {
+            patch.putObject("data").put(key, allow ? "" : null);
+        }
         api.mergePatch(path, patch);
         return true;
     }

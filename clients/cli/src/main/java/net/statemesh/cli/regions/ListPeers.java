@@ -37,7 +37,7 @@ final class ListPeers implements Callable<Integer> {
     @Mixin
     private final OutputOption output = new OutputOption();
 
-    record Row(String peer, String state, String reason) {}
+    record Row(String peer, String state, String reason, boolean sharesDomain) {}
 
     ListPeers(Session session) {
         this.session = session;
@@ -65,12 +65,14 @@ final class ListPeers implements Callable<Integer> {
                                         .toLowerCase(Locale.ROOT),
                                 statuses.path(key)
                                         .path("reason")
-                                        .asText("the region service has not accepted this entry yet"))));
+                                        .asText("the region service has not accepted this entry yet"),
+                                map.path("data").path(key).asText().equals(RegionNames.SHARE_DOMAIN))));
             }
             new Listing<Row>(
                             List.of(
                                     Column.of("PEER", Row::peer),
                                     Column.of("STATE", Row::state),
+                                    Column.of("DOMAIN", row -> row.sharesDomain ? "shared" : "-"),
                                     Column.of("REASON", Row::reason)),
                             Row::peer,
                             JSON::valueToTree)

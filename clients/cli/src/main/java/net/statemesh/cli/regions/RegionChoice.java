@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.regions;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
@@ -10,7 +11,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import net.statemesh.api.error.StateMeshException;
+import net.statemesh.api.region.FailoverProject;
 import net.statemesh.api.region.RegionNames;
 import net.statemesh.api.region.ZoneProject;
 import net.statemesh.cli.Session;
@@ -20,6 +23,7 @@ import net.statemesh.cli.client.ApiPaths;
 import net.statemesh.cli.projects.ProjectLookup;
 import net.statemesh.directory.Capacity;
 import net.statemesh.directory.RegionErrors;
+import net.statemesh.directory.ZonePairs;
 import net.statemesh.directory.ZoneRanking;
 import net.statemesh.directory.ZoneView;
 
@@ -33,6 +37,7 @@ public final class RegionChoice {
     private final Map<String, ZoneMembership> reachable = new HashMap<>();
     private final Map<String, String> obstacles = new TreeMap<>();
     private final List<String> running = new ArrayList<>();
+    private final List<String> partners = new ArrayList<>();
     private final List<String> uncertain = new ArrayList<>();
 
     public RegionChoice(Session session, String region, String project, String application) {
@@ -43,20 +48,30 @@ public final class RegionChoice {
         known = KnownZones.forFlag(session, "--region");
     }
 
-    /** Returns at least {@code count} zones, and prints the reason for each zone of the region. It changes nothing. */
-    public List<String> choose(int count, Capacity.Size replica, int replicas) {
+    /** Returns at least one zone, or two for failover, and prints the reason for each zone of the region. It changes nothing. */
+    public List<String> choose(boolean failover, Capacity.Size replica, int replicas) {
         List<ZoneView> zones =
                 ZoneListing.survey(new RegistryOption().read(session).requireRegion(region));
         zones.stream().filter(zone -> zone.entry().live()).forEach(zone -> inspect(zone.name()));
-        List<String> chosen = new ArrayList<>(running);
-        List<String> reasons = new ArrayList<>();
-        for (ZoneRanking.Candidate zone : ZoneRanking.rank(zones, replica, replicas, obstacles)) {
-            if (zone.eligible() && chosen.size() < count && !chosen.contains(zone.zone())) {
-                chosen.add(zone.zone());
-            }
-            reasons.add("Zone " + zone.zone() + (chosen.contains(zone.zone()) ? " is chosen: " : " is not chosen: ")
-                    + (running.contains(zone.zone()) ? application + " already runs there" : zone.reason()) + ".");
+        List<ZoneRanking.Candidate> ranked = ZoneRanking.rank(zones, replica, replicas, obstacles);
+        List<String> candidates = Stream.concat(
+                        running.stream(),
+                        ranked.stream().filter(ZoneRanking.Candidate::eligible).map(ZoneRanking.Candidate::zone))
+                .distinct()
+                .toList();
+        int count = failover ? 2 : 1;
+        Optional<List<String>> connected = Optional.empty();
+        if (failover) {
+            candidates = keepingPartner(candidates);
+            connected = new ZonePairs(zones).first(candidates, running);
         }
+        List<String> chosen = connected.orElse(
+                candidates.stream().limit(Math.max(count, running.size())).toList());
+        List<String> reasons = ranked.stream()
+                .map(zone -> "Zone " + zone.zone()
+                        + (chosen.contains(zone.zone()) ? " is chosen: " : " is not chosen: ")
+                        + (running.contains(zone.zone()) ? application + " already runs there" : zone.reason()) + ".")
+                .toList();
         if (chosen.size() < count) {
             throw new StateMeshException(
                     RegionErrors.NO_FIT,
@@ -68,7 +83,28 @@ public final class RegionChoice {
         reasons.forEach(reason -> session.console().progress("  " + reason));
         uncertain.forEach(zone -> session.console()
                 .progress("  warning: if " + application + " also runs in zone " + zone + ", it is not updated there"));
+        if (failover && connected.isEmpty()) {
+            session.console()
+                    .progress("  warning: failover works only after the administrators have connected "
+                            + String.join(" and ", chosen) + " with 'statemesh peers allow'");
+        }
         return chosen;
+    }
+
+    /** Another partner would change the regional host name, so an outage must not cause that. */
+    private List<String> keepingPartner(List<String> candidates) {
+        for (String partner : partners) {
+            if (!candidates.contains(partner)) {
+                throw RegionErrors.error(
+                        RegionErrors.NO_FIT,
+                        application + " fails over to zone " + partner + ", which cannot run it now.",
+                        "to update only the available zone, leave out --failover",
+                        "to choose a new partner and get a new regional URL, deploy with --no-failover first");
+            }
+        }
+        return candidates.stream()
+                .filter(zone -> partners.isEmpty() || partners.contains(zone) || running.contains(zone))
+                .toList();
     }
 
     public Session in(String zone) {
@@ -88,8 +124,7 @@ public final class RegionChoice {
                             + ".",
                     "deploy it to two such zones with --zone, and then repeat this command");
         }
-        String label = new ZoneProject(zones.getFirst(), project)
-                .regionalLabel(application, new ZoneProject(zones.getLast(), project));
+        String label = projectIn(zones.getFirst()).regionalLabel(application, projectIn(zones.getLast()));
         return ("https://" + label + "." + region + "." + pair.getFirst().domain() + ":"
                         + pair.getFirst().httpsPort())
                 .replaceFirst(":443$", "");
@@ -101,10 +136,17 @@ public final class RegionChoice {
         patch.withObject("/metadata/annotations")
                 .put(
                         RegionNames.FAILOVER,
-                        partner.map(other -> new ZoneProject(other, project).toString())
-                                .orElse(null));
+                        partner.map(other -> projectIn(other).toString()).orElse(null));
         try (ApiClient api = in(zone).api()) {
             api.mergePatch(ApiPaths.application(project, application), patch);
+        }
+    }
+
+    private FailoverProject projectIn(String zone) {
+        try (ApiClient api = in(zone).api()) {
+            return new FailoverProject(
+                    new ZoneProject(zone, project),
+                    api.get(ApiPaths.project(project)).at("/metadata/uid").asText());
         }
     }
 
@@ -115,8 +157,14 @@ public final class RegionChoice {
         }
         try (ApiClient api = in(zone).api()) {
             reachable.put(zone, ZoneMembership.read(api));
-            if (api.find(ApiPaths.application(project, application)).isPresent()) {
+            Optional<JsonNode> present = api.find(ApiPaths.application(project, application));
+            if (present.isPresent()) {
                 running.add(zone);
+                FailoverProject.parse(present.get()
+                                .at("/metadata/annotations")
+                                .path(RegionNames.FAILOVER)
+                                .asText())
+                        .ifPresent(partner -> partners.add(partner.name().zone()));
             } else {
                 ProjectLookup.require(api, project);
             }

@@ -44,6 +44,10 @@ final class ZoneListing {
                     Column.of("CPU-HOUR", zone -> price(zone, Meter.CPU)),
                     Column.of("GIB-HOUR", zone -> price(zone, Meter.MEMORY)),
                     Column.wide(
+                            "PEERS",
+                            zone -> cell(
+                                    zone, report -> report.peers().isEmpty() ? "-" : String.join(",", report.peers()))),
+                    Column.wide(
                             "RANGE",
                             zone -> zone.entry().ranges().stream()
                                     .findFirst()
@@ -82,6 +86,7 @@ final class ZoneListing {
         zone.report().ifPresent(report -> {
             document.set(
                     "capacity", JSON.<ObjectNode>valueToTree(report.capacity()).without("largestFree"));
+            report.peers().forEach(document.putArray("peers")::add);
             ObjectNode prices = document.putObject("prices");
             report.priceList().nanos().keySet().stream()
                     .sorted()

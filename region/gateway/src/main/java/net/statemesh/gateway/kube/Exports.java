@@ -30,6 +30,8 @@ import net.statemesh.api.application.Absent;
 import net.statemesh.api.application.Application;
 import net.statemesh.api.application.Entrypoint;
 import net.statemesh.api.node.NodeLife;
+import net.statemesh.api.project.Project;
+import net.statemesh.api.region.FailoverProject;
 import net.statemesh.api.region.RegionNames;
 import net.statemesh.api.region.ZoneProject;
 import net.statemesh.api.run.Run;
@@ -67,26 +69,31 @@ public final class Exports {
 
     public LocalZone read(String zone, String domain, Offer.Edge edge) {
         Set<String> zones = new TreeSet<>();
+        Set<String> domainPeers = new TreeSet<>();
         Map<String, Offer.Export> projects = new TreeMap<>();
         Map<String, Map<ZoneProject, String>> pinned = new HashMap<>();
         for (ConfigMap map : watch.peers.getStore().list()) {
             String namespace = map.getMetadata().getNamespace();
             if (namespace.equals(SystemNames.NAMESPACE)) {
                 map.getData().keySet().stream().filter(DnsNames::isLabel).forEach(zones::add);
+                zones.stream()
+                        .filter(peer ->
+                                RegionNames.SHARE_DOMAIN.equals(map.getData().get(peer)))
+                        .forEach(domainPeers::add);
             } else {
                 projects.put(namespace, export(namespace, map));
                 pinned.put(namespace, PeerStatuses.pinned(map));
             }
         }
         List<Offer.Failover> failover = watch.applications.getStore().list().stream()
-                .flatMap(application -> failover(application).stream())
+                .flatMap(application -> failover(zone, application).stream())
                 .sorted(Comparator.comparing(Offer.Failover::project).thenComparing(Offer.Failover::application))
                 .collect(Collectors.groupingBy(Offer.Failover::project, TreeMap::new, Collectors.toList()))
                 .values()
                 .stream()
                 .flatMap(own -> own.stream().limit(RegionNames.MAX_FAILOVER_APPLICATIONS))
                 .toList();
-        return new LocalZone(zone, domain, zones, List.copyOf(projects.values()), pinned, failover, edge);
+        return new LocalZone(zone, domain, zones, domainPeers, List.copyOf(projects.values()), pinned, failover, edge);
     }
 
     private Offer.Export export(String project, ConfigMap map) {
@@ -159,12 +166,22 @@ public final class Exports {
         }
     }
 
-    private Optional<Offer.Failover> failover(Application application) {
+    private Optional<Offer.Failover> failover(String zone, Application application) {
         ObjectMeta metadata = application.getMetadata();
-        return ZoneProject.parse(metadata.getAnnotations().getOrDefault(RegionNames.FAILOVER, ""))
-                .filter(_ -> application.getSpec() != null && DnsNames.isLabel(metadata.getName()))
-                .map(partner ->
-                        new Offer.Failover(metadata.getNamespace(), metadata.getName(), partner, targets(application)));
+        Project project = watch.projects.getStore().getByKey(metadata.getNamespace());
+        if (project == null || application.getSpec() == null || !DnsNames.isLabel(metadata.getName())) {
+            return Optional.empty();
+        }
+        FailoverProject self = new FailoverProject(
+                new ZoneProject(zone, metadata.getNamespace()),
+                project.getMetadata().getUid());
+        return FailoverProject.parse(metadata.getAnnotations().getOrDefault(RegionNames.FAILOVER, ""))
+                .map(partner -> new Offer.Failover(
+                        metadata.getNamespace(),
+                        metadata.getName(),
+                        partner.name(),
+                        self.regionalLabel(metadata.getName(), partner),
+                        targets(application)));
     }
 
     private List<Offer.Target> targets(Application application) {

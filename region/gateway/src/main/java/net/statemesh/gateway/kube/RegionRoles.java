@@ -42,7 +42,8 @@ public final class RegionRoles {
                         .withRules(
                                 watch("", "nodes", "pods", "services").build(),
                                 watch(DISCOVERY, "endpointslices").build(),
-                                watch(ApiGroup.GROUP, "applications").build(),
+                                watch(ApiGroup.GROUP, "applications", "projects")
+                                        .build(),
                                 configMap(RegionNames.PEERS)
                                         .addToVerbs("update")
                                         .build(),

@@ -24,6 +24,7 @@ import net.statemesh.api.ZoneSettings;
 import net.statemesh.api.application.Application;
 import net.statemesh.api.domain.CertificateSecrets;
 import net.statemesh.api.price.PriceList;
+import net.statemesh.api.project.Project;
 import net.statemesh.api.region.RegionNames;
 import net.statemesh.api.region.RegionalHosts;
 
@@ -40,6 +41,7 @@ public final class ZoneWatch implements AutoCloseable {
     final SharedIndexInformer<Service> services;
     final SharedIndexInformer<EndpointSlice> slices;
     final SharedIndexInformer<Application> applications;
+    final SharedIndexInformer<Project> projects;
 
     private final List<SharedIndexInformer<?>> all = new ArrayList<>();
     private final Runnable changed;
@@ -57,6 +59,7 @@ public final class ZoneWatch implements AutoCloseable {
         pods = follow(client.pods().inAnyNamespace());
         services = follow(client.services().inAnyNamespace());
         slices = follow(client.discovery().v1().endpointSlices().inAnyNamespace());
+        projects = follow(client.resources(Project.class));
         applications = follow(client.resources(Application.class).inAnyNamespace());
     }
 

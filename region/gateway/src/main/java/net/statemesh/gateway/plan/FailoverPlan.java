@@ -38,18 +38,24 @@ public record FailoverPlan(RegionalHosts hosts, RelayPorts ports) {
                             addresses(local, own, responding),
                             relays.getOrDefault(host, List.of())));
         }
+        // A name server or an ACME challenge gives its zone control of every name in the domain.
+        List<RemoteZone> trusted = local.domainPeers().stream()
+                .sorted()
+                .flatMap(name -> Stream.ofNullable(zones.get(name)))
+                .toList();
         // A zone that is lost remains a name server, because resolvers cache that list for a long time.
         List<String> nameServers = Stream.concat(
                         Stream.of(local.edge()),
-                        zones.values().stream()
-                                .flatMap(zone -> zone.offer().stream())
-                                .map(Offer::edge))
+                        trusted.stream().flatMap(zone -> zone.offer().stream()).map(Offer::edge))
                 .flatMap(edge -> edge.nameServers().stream())
                 .distinct()
                 .sorted()
                 .toList();
         List<String> proofs = Stream.concat(
-                        Stream.of(local.edge()), responding.values().stream().map(Offer::edge))
+                        Stream.of(local.edge()),
+                        trusted.stream()
+                                .flatMap(zone -> zone.currentOffer().stream())
+                                .map(Offer::edge))
                 .flatMap(edge -> edge.proofs().stream())
                 .distinct()
                 .toList();
@@ -57,8 +63,7 @@ public record FailoverPlan(RegionalHosts hosts, RelayPorts ports) {
     }
 
     private static String host(LocalZone local, Offer.Failover own) {
-        return new ZoneProject(local.name(), own.project()).regionalLabel(own.application(), own.partner()) + "."
-                + local.domain();
+        return own.label() + "." + local.domain();
     }
 
     /** Both applications must name each other's project. */
@@ -68,7 +73,7 @@ public record FailoverPlan(RegionalHosts hosts, RelayPorts ports) {
         return Stream.ofNullable(responding.get(own.partner().zone()))
                 .flatMap(offer -> offer.failover().stream())
                 .filter(other -> other.project().equals(own.partner().project())
-                        && other.application().equals(own.application())
+                        && other.label().equals(own.label())
                         && other.partner().equals(self))
                 .findFirst()
                 .map(Offer.Failover::targets)

@@ -11,12 +11,14 @@ import net.statemesh.api.region.ZoneProject;
  *
  * @param domain {@code REGION.DOMAIN}
  * @param allowedZones those that the administrator allows
+ * @param domainPeers those of them with which the administrator shares the domain
  * @param pinned for each local project, the identities of the remote projects that it has been connected to
  */
 public record LocalZone(
         String name,
         String domain,
         Set<String> allowedZones,
+        Set<String> domainPeers,
         List<Offer.Export> projects,
         Map<String, Map<ZoneProject, String>> pinned,
         List<Offer.Failover> failover,

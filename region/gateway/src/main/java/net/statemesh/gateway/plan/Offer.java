@@ -78,10 +78,13 @@ public record Offer(String zone, List<Export> projects, List<Failover> failover,
         }
     }
 
-    /** An application with zone failover, and the TCP ports of its ready replicas. */
-    public record Failover(String project, String application, ZoneProject partner, List<Target> targets) {
+    /** An application with zone failover, the first label of its regional host name, and the TCP ports of its ready replicas. */
+    public record Failover(
+            String project, String application, ZoneProject partner, String label, List<Target> targets) {
         public Failover {
-            require(DnsNames.isLabel(project) && DnsNames.isLabel(application), "application");
+            require(
+                    DnsNames.isLabel(project) && DnsNames.isLabel(application) && DnsNames.isLabel(label),
+                    "application");
             Objects.requireNonNull(partner, "partner");
             targets = limited(targets, MAX_TARGETS, "targets");
         }

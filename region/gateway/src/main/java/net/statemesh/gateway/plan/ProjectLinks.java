@@ -2,9 +2,9 @@
 package net.statemesh.gateway.plan;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import net.statemesh.api.region.ZoneProject;
 import net.statemesh.gateway.plan.PeerStatus.State;
@@ -12,22 +12,26 @@ import org.jspecify.annotations.Nullable;
 
 /** Finds the pairs of projects that allow each other. */
 public final class ProjectLinks {
-    /** These keep imports from filling the nodes' maps and the zone's Service range. */
-    static final int MAX_IMPORTED_PODS = 32_768;
-
-    static final int MAX_IMPORTED_SERVICES = 2_048;
-
     /** All pods of the two projects may exchange traffic, as far as their network policies allow. */
     public record Link(Offer.Export local, String zone, Offer.Export remote) {}
 
-    private record Request(Offer.Export project, ZoneProject peer, String pinned) {}
+    private record Request(Offer.Export project, ZoneProject peer, String pinned) {
+        /** Returns the remote project, if it allows this one. */
+        Optional<Offer.Export> remote(String home, @Nullable RemoteZone zone) {
+            ZoneProject self = new ZoneProject(home, project.project());
+            return Optional.ofNullable(zone).flatMap(RemoteZone::offer).stream()
+                    .flatMap(offer -> offer.projects().stream())
+                    .filter(each -> each.project().equals(peer.project())
+                            && each.allows().contains(self))
+                    .findFirst();
+        }
+    }
 
     private final List<Link> links = new ArrayList<>();
     private final Map<String, Map<String, PeerStatus>> statuses = new TreeMap<>();
-    private int pods;
-    private int services;
+    private ImportSize imported = ImportSize.ZERO;
 
-    /** {@code zones} has an entry for each zone that the administrator allows. Existing links take precedence at the limits. */
+    /** {@code zones} has an entry for each zone that the administrator allows. At the limits, the largest remote projects are refused. */
     public ProjectLinks(LocalZone local, Map<String, RemoteZone> zones) {
         local.projects().stream()
                 .flatMap(project -> project.allows().stream()
@@ -37,7 +41,14 @@ public final class ProjectLinks {
                                 local.pinned()
                                         .getOrDefault(project.project(), Map.of())
                                         .getOrDefault(peer, ""))))
-                .sorted(Comparator.comparing(request -> request.pinned.isEmpty()))
+                .map(request -> Map.entry(
+                        request,
+                        request.remote(local.name(), zones.get(request.peer.zone()))
+                                .map(ImportSize::of)
+                                .orElse(ImportSize.ZERO)
+                                .share()))
+                .sorted(Map.Entry.comparingByValue())
+                .map(Map.Entry::getKey)
                 .forEachOrdered(request -> statuses.computeIfAbsent(request.project.project(), _ -> new TreeMap<>())
                         .put(request.peer.key(), connect(local.name(), request, zones.get(request.peer.zone()))));
     }
@@ -65,14 +76,12 @@ public final class ProjectLinks {
                     "zone " + peer.zone() + ": " + zone.status().reason(),
                     request.pinned);
         }
-        ZoneProject self = new ZoneProject(home, request.project.project());
-        Offer.Export remote = zone.offer().orElseThrow().projects().stream()
-                .filter(each ->
-                        each.project().equals(peer.project()) && each.allows().contains(self))
-                .findFirst()
-                .orElse(null);
+        Offer.Export remote = request.remote(home, zone).orElse(null);
         if (remote == null) {
-            return new PeerStatus(State.WAITING, "it has not allowed " + self, request.pinned);
+            return new PeerStatus(
+                    State.WAITING,
+                    "it has not allowed " + new ZoneProject(home, request.project.project()),
+                    request.pinned);
         }
         if (!request.pinned.isEmpty() && !request.pinned.equals(remote.id())) {
             return new PeerStatus(
@@ -80,13 +89,12 @@ public final class ProjectLinks {
                     "it was created again and may have a new owner; revoke it and allow it again",
                     request.pinned);
         }
-        if (pods + remote.pods().size() > MAX_IMPORTED_PODS
-                || services + remote.services().size() > MAX_IMPORTED_SERVICES) {
+        ImportSize total = imported.plus(ImportSize.of(remote));
+        if (total.share() > 1) {
             return new PeerStatus(
                     State.REFUSED, "this zone has reached its limit of remote pods or Services", request.pinned);
         }
-        pods += remote.pods().size();
-        services += remote.services().size();
+        imported = total;
         links.add(new Link(request.project, peer.zone(), remote));
         return new PeerStatus(zone.status().state(), zone.status().reason(), remote.id());
     }

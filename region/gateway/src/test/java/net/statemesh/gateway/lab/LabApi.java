@@ -80,7 +80,7 @@ final class LabApi implements AutoCloseable {
                 .withConfig(access(folder, "admin", port))
                 .build());
         Definitions.all().stream()
-                .filter(kind -> kind.getMetadata().getName().startsWith("applications."))
+                .filter(kind -> kind.getMetadata().getName().matches("(applications|projects)[.].*"))
                 .forEach(kind -> client.resource(kind).create());
         Stream.of(SystemNames.NAMESPACE, CertificateSecrets.NAMESPACE).forEach(this::namespace);
         client.resource(new ZoneSettings(zone, LabZone.DOMAIN, 443, 80, "registry:5000").toConfigMap())

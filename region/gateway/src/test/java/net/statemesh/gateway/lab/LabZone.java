@@ -6,6 +6,8 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -18,7 +20,9 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import net.statemesh.api.SystemNames;
+import net.statemesh.api.application.Application;
 import net.statemesh.api.node.ZoneAddresses;
+import net.statemesh.api.project.Project;
 import net.statemesh.api.region.RegionNames;
 import net.statemesh.api.region.RegionalHosts;
 import net.statemesh.directory.GatewayEndpoint;
@@ -170,12 +174,13 @@ public final class LabZone implements AutoCloseable {
     }
 
     /** Creates a project with the default network policy, and an application {@code web} with one ready pod and a Service. */
-    public LabPod project(String project, String failoverPartner) throws Exception {
+    public LabPod project(String project) throws Exception {
         await(
                 "the node's network",
                 () -> node.sh("curl -s --noproxy '*' -m 20 " + addresses.nodeAddress(0) + ":10275/readyz || true")
                         .equals("ok"));
         api.namespace(project);
+        createProject(project);
         String uid = api.client
                 .resourceList("""
                 apiVersion: networking.k8s.io/v1
@@ -185,7 +190,7 @@ public final class LabZone implements AutoCloseable {
                 ---
                 apiVersion: statemesh.net/v1alpha1
                 kind: Application
-                metadata: {name: web, annotations: {statemesh.net/failover: '%s'}}
+                metadata: {name: web}
                 spec: {containers: [{name: main, image: none}], entrypoints: [{port: 8080}]}
                 ---
                 apiVersion: v1
@@ -197,7 +202,7 @@ public final class LabZone implements AutoCloseable {
                 kind: Pod
                 metadata: {name: web, labels: {statemesh.net/application: web}}
                 spec: {nodeName: node, automountServiceAccountToken: false, containers: [{name: main, image: none}]}
-                """.formatted(failoverPartner))
+                """)
                 .inNamespace(project)
                 .create()
                 .getLast()
@@ -235,6 +240,38 @@ public final class LabZone implements AutoCloseable {
                         .endStatus()
                         .build());
         return pod;
+    }
+
+    /** Replaces the Project object, as if someone else had taken its name. */
+    public void recreateProject(String project) {
+        api.client.resources(Project.class).withName(project).delete();
+        createProject(project);
+    }
+
+    private void createProject(String project) {
+        api.client
+                .resource("apiVersion: statemesh.net/v1alpha1\nkind: Project\nmetadata: {name: %s}\nspec: {}"
+                        .formatted(project))
+                .create();
+    }
+
+    /** Names the failover partner of a project's application. */
+    public void failOver(String project, LabZone other, String partner) {
+        String uid = other.api
+                .client
+                .resources(Project.class)
+                .withName(partner)
+                .require()
+                .getMetadata()
+                .getUid();
+        api.client
+                .resources(Application.class)
+                .inNamespace(project)
+                .withName("web")
+                .patch(
+                        PatchContext.of(PatchType.JSON_MERGE),
+                        "{\"metadata\": {\"annotations\": {\"%s\": \"%s/%s/%s\"}}}"
+                                .formatted(RegionNames.FAILOVER, other.name, partner, uid));
     }
 
     /** Replaces the peers of a project, or with the system namespace those of the zone. */

@@ -10,7 +10,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import net.statemesh.api.region.FailoverProject;
 import net.statemesh.api.region.RegionalHosts;
 import net.statemesh.api.region.ZoneProject;
 import net.statemesh.directory.GatewayEndpoint;
@@ -123,10 +125,48 @@ class PlanTest {
 
     @Test
     void aRegionalNameBelongsToOnePairOfProjects() {
-        assertThat(SHOP.regionalLabel("web", STOCK))
-                .isEqualTo(STOCK.regionalLabel("web", SHOP))
-                .isNotEqualTo(SHOP.regionalLabel("web", new ZoneProject("b", "shop")));
-        assertThat(SHOP.regionalLabel("w".repeat(57), STOCK)).matches(DnsNames::isLabel);
+        FailoverProject shop = FailoverProject.parse("a/shop/1").orElseThrow();
+        FailoverProject stock = new FailoverProject(STOCK, "2");
+
+        assertThat(shop.regionalLabel("web", stock))
+                .isEqualTo(stock.regionalLabel("web", shop))
+                .isNotEqualTo(new FailoverProject(STOCK, "3").regionalLabel("web", shop))
+                .isNotEqualTo(new FailoverProject(new ZoneProject("c", "stock"), "2").regionalLabel("web", shop));
+        assertThat(shop.regionalLabel("w".repeat(57), stock)).matches(DnsNames::isLabel);
+        assertThat(FailoverProject.parse("b/stock")).isEmpty();
+    }
+
+    @Test
+    void onlyAZoneThatSharesTheDomainAddsNameServersAndChallenges() {
+        Map<String, RemoteZone> zones = connected(new Offer(
+                "b", List.of(), List.of(), new Offer.Edge(true, List.of(), List.of("192.0.2.53"), List.of("proof"))));
+
+        assertThat(hosts(local(""), zones))
+                .extracting(RegionalHosts::nameServers, RegionalHosts::proofs)
+                .containsOnly(List.of());
+        assertThat(hosts(local("", "b"), zones))
+                .extracting(RegionalHosts::nameServers, RegionalHosts::proofs)
+                .containsExactly(List.of("192.0.2.53"), List.of("proof"));
+    }
+
+    @Test
+    void aProjectThatWouldFillTheNodesServiceMapsIsRefused() {
+        ProjectLinks links = new ProjectLinks(
+                local(""), connected(new Offer("b", List.of(large("stock")), List.of(), edge("192.0.2.2"))));
+
+        assertThat(links.links()).isEmpty();
+        assertThat(links.statuses().get("shop").get("b.stock").reason()).contains("limit");
+    }
+
+    @Test
+    void aLargeProjectDoesNotKeepTheOthersOutOfAnOffer() {
+        Offer small = offer(SHOP, "10.132.4.2");
+        Offer whole =
+                new Offer("b", List.of(large("big"), small.projects().getFirst()), small.failover(), small.edge());
+
+        assertThat(BoundedOffer.of(whole, MeshJson.write(whole).length - 1))
+                .isEqualTo(new BoundedOffer(small, Set.of("big")));
+        assertThat(BoundedOffer.of(whole, Offer.MAX_BYTES).offer()).isEqualTo(whole);
     }
 
     @Test
@@ -144,10 +184,34 @@ class PlanTest {
     }
 
     private static RegionalHosts.Host host(Map<String, RemoteZone> zones) {
-        return FailoverPlan.of(local(""), zones, Ipv4Range.of("10.128.0.1"), RelayPorts.NONE)
-                .hosts()
-                .hosts()
-                .get(SHOP.regionalLabel("web", STOCK) + ".europe.test");
+        return hosts(local(""), zones).hosts().get("web-1.europe.test");
+    }
+
+    private static RegionalHosts hosts(LocalZone local, Map<String, RemoteZone> zones) {
+        return FailoverPlan.of(local, zones, Ipv4Range.of("10.128.0.1"), RelayPorts.NONE)
+                .hosts();
+    }
+
+    private static Map<String, RemoteZone> connected(Offer offer) {
+        return Map.of("b", new RemoteZone(PeerStatus.of(State.CONNECTED, ""), Optional.of(offer)));
+    }
+
+    private static Offer.Export large(String project) {
+        List<Ipv4Range> pods = IntStream.range(2, 42)
+                .mapToObj(host -> Ipv4Range.of("10.132.4." + host))
+                .toList();
+        List<Offer.Port> ports = IntStream.rangeClosed(1, Offer.MAX_PORTS)
+                .mapToObj(port -> new Offer.Port("p" + port, "TCP", port))
+                .toList();
+        return new Offer.Export(
+                project,
+                "id",
+                List.of(SHOP),
+                pods,
+                IntStream.range(0, Offer.MAX_SERVICES)
+                        .mapToObj(number ->
+                                new Offer.Service("s" + number, ports, List.of(new Offer.Backend(ports, pods))))
+                        .toList());
     }
 
     private static PeerSelection select(Peer newcomer) {
@@ -160,11 +224,12 @@ class PlanTest {
                 List.of(B));
     }
 
-    private static LocalZone local(String pinned) {
+    private static LocalZone local(String pinned, String... domainPeers) {
         return new LocalZone(
                 "a",
                 "europe.test",
                 Set.of("b"),
+                Set.of(domainPeers),
                 export("shop", STOCK, "10.128.4.2"),
                 Map.of("shop", Map.of(STOCK, pinned)),
                 failover("shop", STOCK, "10.128.4.2"),
@@ -185,8 +250,8 @@ class PlanTest {
     }
 
     private static List<Offer.Failover> failover(String project, ZoneProject partner, String address) {
-        return List.of(
-                new Offer.Failover(project, "web", partner, List.of(new Offer.Target(Ipv4Range.of(address), 8080))));
+        return List.of(new Offer.Failover(
+                project, "web", partner, "web-1", List.of(new Offer.Target(Ipv4Range.of(address), 8080))));
     }
 
     private static Offer.Edge edge(String router) {

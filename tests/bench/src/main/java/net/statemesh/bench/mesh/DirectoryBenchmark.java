@@ -83,7 +83,8 @@ public final class DirectoryBenchmark implements Benchmark {
                 Instant.now().getEpochSecond(),
                 true,
                 new Capacity(50, 50, node, node, Collections.nCopies(50, node)),
-                Prices.DEFAULT.text());
+                Prices.DEFAULT.text(),
+                List.of());
         StatusPages.Page page =
                 new StatusPages.Page(200, "application/json", new String(report.signedBy(key), StandardCharsets.UTF_8));
         int port = servers.keep(StatusPages.start(

@@ -41,6 +41,8 @@ public final class RegionBenchmark implements Benchmark {
                 LabZone b = new LabZone(lab, folder.path(), "b", 2)) {
             LabPod client = connect(a, b);
             LabPod server = connect(b, a);
+            a.failOver("shop", b, "shop");
+            b.failOver("shop", a, "shop");
             a.await("the link", () -> client.calls(server.address(), 2));
             compare(
                     out,
@@ -70,7 +72,7 @@ public final class RegionBenchmark implements Benchmark {
 
     private static LabPod connect(LabZone zone, LabZone other) throws Exception {
         zone.seeRegistry(zone.entry, other.entry);
-        LabPod pod = zone.project("shop", other.name + "/shop");
+        LabPod pod = zone.project("shop");
         zone.allow(SystemNames.NAMESPACE, other.name);
         zone.allow("shop", other.name + ".shop");
         return pod;

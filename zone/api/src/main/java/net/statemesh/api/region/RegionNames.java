@@ -14,10 +14,13 @@ public final class RegionNames {
     /** The ConfigMap whose keys are the allowed peers: zones in the system namespace, and {@link ZoneProject#key} in a project. */
     public static final String PEERS = "statemesh-peers";
 
+    /** The value of an allowed zone that may also be a name server of the regional domain, and obtain certificates for it. */
+    public static final String SHARE_DOMAIN = "share-domain";
+
     /** On that ConfigMap: a JSON object with the state of each peer. */
     public static final String PEER_STATUS = ApiGroup.GROUP + "/peer-status";
 
-    /** On an application: the {@link ZoneProject} whose application of the same name shares its regional host name. */
+    /** On an application: the {@link FailoverProject} whose application of the same name shares its regional host name. */
     public static final String FAILOVER = ApiGroup.GROUP + "/failover";
 
     /** On imported objects, and on remote pods as network policies see them: the zone that they come from. */

@@ -1,0 +1,48 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.api.region;
+
+import java.math.BigInteger;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import net.statemesh.api.Hostnames;
+import net.statemesh.machine.DnsNames;
+
+/**
+ * One of the two projects behind a regional host name, written as {@code ZONE/PROJECT/UID}.
+ *
+ * @param uid that of the Project, so that a stranger who later gets the same project name does not get the host name
+ */
+public record FailoverProject(ZoneProject name, String uid) {
+    private static final int DIGEST_CHARS = 13;
+
+    public static Optional<FailoverProject> parse(String text) {
+        int last = text.lastIndexOf('/');
+        String uid = text.substring(last + 1);
+        return last < 0 || !DnsNames.isLabel(uid)
+                ? Optional.empty()
+                : ZoneProject.parse(text.substring(0, last)).map(name -> new FailoverProject(name, uid));
+    }
+
+    /** Returns the first label of a regional host name. It follows from both projects, so a third one cannot claim it. */
+    public String regionalLabel(String application, FailoverProject partner) {
+        String owners = Stream.of(toString(), partner.toString()).sorted().collect(Collectors.joining(" "));
+        try {
+            byte[] digest = MessageDigest.getInstance("SHA-256")
+                    .digest((application + " " + owners).getBytes(StandardCharsets.UTF_8));
+            String digits = new BigInteger(1, digest).toString(Character.MAX_RADIX);
+            int kept = Math.min(application.length(), Hostnames.MAX_LABEL_LENGTH - 1 - DIGEST_CHARS);
+            return application.substring(0, kept) + "-" + digits.substring(digits.length() - DIGEST_CHARS);
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every Java platform has SHA-256", e);
+        }
+    }
+
+    @Override
+    public String toString() {
+        return name + "/" + uid;
+    }
+}
