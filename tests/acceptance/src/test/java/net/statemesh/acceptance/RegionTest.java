@@ -7,9 +7,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -21,13 +23,14 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Two zones of {@code up --zones 2}. Each test builds on the earlier ones. */
+/** Two zones of {@code up --zones 2}, with towers, billing and a bridge. Each test builds on the earlier ones. */
 @Tag("acceptance")
 @Timeout(900)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class RegionTest {
     private static final String PAGE = "regional page";
+    private static final long DOLLAR = 1_000_000;
 
     private PlayedInternet internet;
     private EmbeddedZone zone;
@@ -44,8 +47,11 @@ class RegionTest {
         internet = new PlayedInternet(folder);
         zone = new EmbeddedZone();
         root = internet.startAuthority(zone.httpPort());
-        JsonNode started = zone.up(Stream.concat(Stream.of("--zones=2", "--bare"), Stream.of(internet.options()))
+        JsonNode started = zone.up(Stream.concat(
+                        Stream.of("--zones=2", "--bare", "--billing", "--bridge"),
+                        Stream.of(internet.options()).filter(option -> !option.equals("--no-elections")))
                 .toArray(String[]::new));
+        zone.addOwner();
         first = zone.admin();
         second = new Actor(
                 zone.home(), Path.of(started.at("/zones/1/kubeconfig").asText()).getParent());
@@ -77,16 +83,39 @@ class RegionTest {
 
     @Test
     @Order(2)
+    void oneWalletPaysInBothZones() {
+        String file = zone.home().resolve("wallet.key").toString();
+        String wallet = first.ok("chain", "keys", "new", file, "--unencrypted").strip();
+        first.ok("wallet", "send", wallet, "50");
+
+        Map<Actor, Integer> dollars = Map.of(first, 20, second, 25);
+        dollars.forEach((actor, amount) -> actor.ok("wallet", "deposit", amount.toString(), "--key", file));
+
+        dollars.forEach((actor, amount) -> {
+            ZoneSubject.await().untilAsserted(() -> {
+                JsonNode balance = actor.statemesh("wallet", "balance", wallet, "-o", "json")
+                        .json();
+                assertThat(balance.path("availableMicros").asLong()).isEqualTo(amount * DOLLAR);
+                assertThat(balance.path("tokenMicros").asLong()).isEqualTo(5 * DOLLAR);
+            });
+            assertThat(actor.ok("bill", "link", "--key", file)).doesNotContain("the zone pays");
+        });
+        first.ok("bridge", "deposit", "3", "--billing");
+    }
+
+    @Test
+    @Order(3)
     void aDeployChoosesZonesAndSaysWhy() {
         assertThat(first.statemesh("deploy", "web", "--path", site, "--region", "local", "--cpu", "999")
                         .err())
                 .contains("SM-REGION-004", "Zone local-2 is not chosen: only 0 of 1 replicas fit");
 
-        Shell.Result deployed =
-                first.statemesh("deploy", "web", "--path", site, "--region", "local", "--failover", "--no-wait");
+        Shell.Result deployed = first.statemesh(
+                "deploy", "web", "--path", site, "--region", "local", "--failover", "--cpu", "500m", "--no-wait");
         host = URI.create(deployed.succeeded().strip()).getHost();
 
-        assertThat(deployed.err()).contains("Zone local-1 is chosen", "Zone local-2 is chosen");
+        assertThat(deployed.err())
+                .contains("Zone local-1 is chosen", "Zone local-2 is chosen", "failover works only after");
         ZoneSubject.await()
                 .untilAsserted(() -> assertThat(first.ok("apps", "list", "--all-zones"))
                         .containsPattern("local-1 .* 1/1")
@@ -94,9 +123,8 @@ class RegionTest {
     }
 
     @Test
-    @Order(3)
+    @Order(4)
     void applicationsCallEachOtherOnceAdministratorsAndProjectsAllowIt() {
-        zone.addOwner();
         assertThat(zone.statemesh("peers", "allow", "local-2").exitCode()).isEqualTo(4);
         first.ok("peers", "allow", "local-2");
         first.ok("peers", "allow", "local-1", "--zone", "local-2");
@@ -120,7 +148,7 @@ class RegionTest {
     }
 
     @Test
-    @Order(4)
+    @Order(5)
     void noCallFailsWhileTheRegionServiceTheChainAndAMasterAreKilled() {
         Map<Actor, String> callers = Map.of(first, "local-2", second, "local-1");
         callers.forEach((actor, other) -> inPod(
@@ -144,7 +172,7 @@ class RegionTest {
     }
 
     @Test
-    @Order(5)
+    @Order(6)
     void aRevocationRemovesTheNames() {
         second.ok("peers", "revoke", "local-1/default");
 
@@ -163,10 +191,12 @@ class RegionTest {
 
     /** The CA asks only the first zone's name server, which must also publish the second zone's challenge. */
     @Test
-    @Order(6)
+    @Order(7)
     void theRegionalNameGetsAPublicCertificate() {
         awaitPage(secondPort, second.folder() + "/ca.crt");
 
+        first.ok("peers", "allow", "local-2", "--share-domain");
+        assertThat(first.ok("peers", "list")).containsPattern("local-2 +connected +shared");
         second.kubectl(
                         "create",
                         "secret",
@@ -181,7 +211,53 @@ class RegionTest {
     }
 
     @Test
-    @Order(7)
+    @Order(8)
+    void aDeployGoesOnlyToTheNamedZone() {
+        assertThat(first.statemesh("deploy", "solo", "--path", site, "--zone", "local-3")
+                        .err())
+                .contains("SM-REGION-001");
+
+        assertThat(first.ok("deploy", "solo", "--path", site, "--zone", "local-2"))
+                .contains(".local-2.");
+
+        assertThat(first.ok("apps", "list", "--all-zones", "-o", "name").lines())
+                .containsExactly("local-1/web", "local-2/solo", "local-2/web");
+        assertThat(second.ok("apps", "list")).containsPattern("solo .* 1/1");
+    }
+
+    @Test
+    @Order(9)
+    void eachZoneBillsItsTrafficInTheClassRegion() {
+        for (Actor actor : List.of(first, second)) {
+            JsonNode counted =
+                    actor.statemesh("apps", "usage", "web", "-o", "json").json().findPath("networkBytes");
+            assertThat(counted.at("/region/sent").asLong()).isPositive();
+            assertThat(counted.at("/region/received").asLong()).isPositive();
+            assertThat(counted.at("/internet/sent").asLong(-1)).isZero();
+            afterAPeriod()
+                    .untilAsserted(
+                            () -> assertThat(actor.ok("bill", "-o", "csv")).contains("\"web\",\"node-1\",region"));
+            afterAPeriod()
+                    .untilAsserted(() -> assertThat(actor.statemesh("bill", "verify", "-o", "json")
+                                    .json()
+                                    .at("/wallets/0/verifiedMicros")
+                                    .asLong())
+                            .isPositive());
+        }
+    }
+
+    @Test
+    @Order(10)
+    void oneChainElectsTheNodesOfBothZones() {
+        for (Actor actor : List.of(first, second)) {
+            afterAPeriod()
+                    .untilAsserted(() ->
+                            assertThat(actor.statemesh("towers").err()).containsPattern(" 1 of \\d+ seats taken"));
+        }
+    }
+
+    @Test
+    @Order(11)
     void dnsAndRoutersFollowTheHealthyZone() {
         String ownRouter = "10." + zone.names().substring("sm-".length()) + ".0.1";
         String authority = zone.folder() + "/ca.crt";
@@ -199,6 +275,17 @@ class RegionTest {
         Shell.Result listed = first.statemesh("apps", "list", "--all-zones");
         assertThat(listed.out()).contains("local-1");
         assertThat(listed.err()).contains("SM-REGION-006", "local-2");
+        assertThat(first.statemesh("deploy", "web", "--region", "local", "--failover")
+                        .err())
+                .contains("fails over to zone local-2");
+    }
+
+    /** Billing periods and epochs last a minute. */
+    private static ConditionFactory afterAPeriod() {
+        return ZoneSubject.await()
+                .atMost(Duration.ofMinutes(4))
+                .pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofSeconds(5));
     }
 
     private List<String> resolved() {
