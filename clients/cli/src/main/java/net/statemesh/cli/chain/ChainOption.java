@@ -40,7 +40,7 @@ public final class ChainOption {
         if (!variable.isEmpty()) {
             return variable;
         }
-        if (session.context().isLoggedIn() || TowerOptions.isOperatorMachine(session)) {
+        if (session.context().isLoggedIn() || TowerOptions.isOperatorMachine(session) || usesSharedChain(session)) {
             TowerOptions.Place place = TowerOptions.usual(session);
             if (!place.rpc().isEmpty()) {
                 return place.read(new TowerRegistry(place.rpc()), "--rpc URL")
@@ -56,6 +56,12 @@ public final class ChainOption {
             }
         }
         return ofZone(session.context().zoneFolder());
+    }
+
+    /** A control machine without a chain node finds the address in the zone's settings. */
+    private static boolean usesSharedChain(Session session) {
+        Path folder = session.context().zoneFolder();
+        return Files.exists(folder.resolve("control.json")) && Files.notExists(folder.resolve("chain.json"));
     }
 
     private static String ofZone(Path folder) {
