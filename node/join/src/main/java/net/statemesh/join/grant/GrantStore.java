@@ -11,11 +11,16 @@ import io.fabric8.kubernetes.client.dsl.NonNamespaceOperation;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import java.net.HttpURLConnection;
 import java.util.BitSet;
+import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import net.statemesh.api.node.NodeGrant;
 import net.statemesh.api.node.ZoneAddresses;
 import net.statemesh.join.EnrollmentErrors;
 import net.statemesh.mesh.membership.Grant;
+import net.statemesh.mesh.membership.Membership;
 import net.statemesh.mesh.membership.WireGuardKey;
 
 /** Reads and writes the entries of machines. Several control machines may use it at the same time. */
@@ -80,6 +85,19 @@ public final class GrantStore {
                     grant.endpoint(),
                     grant.gateway())));
         });
+    }
+
+    /** Returns the certificate groups of the grants that are revoked now. */
+    public Set<String> revokedGroups() {
+        Set<String> groups = new HashSet<>();
+        new GrantWatch(membership -> groups.addAll(revokedGroups(membership))).list(this);
+        return groups;
+    }
+
+    public static Set<String> revokedGroups(Membership membership) {
+        return membership.revoked().stream()
+                .map(id -> NodeGrant.ID_GROUP_PREFIX + id)
+                .collect(Collectors.toSet());
     }
 
     /** Removes a control machine from the mesh. */

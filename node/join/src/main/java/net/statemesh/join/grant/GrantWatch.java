@@ -37,13 +37,19 @@ final class GrantWatch implements Watcher<ConfigMap> {
 
     /** Returns when the watch cannot be resumed. */
     void follow(GrantStore store) throws InterruptedException {
+        String version = list(store);
+        try (Watch _ = store.entries().withResourceVersion(version).watch(this)) {
+            closed.await();
+        }
+    }
+
+    /** Publishes the present membership, and returns its version. */
+    String list(GrantStore store) {
         ConfigMapList list = store.entries().list();
         String version = list.getMetadata().getResourceVersion();
         list.getItems().forEach(item -> add(new MachineEntry(item)));
         publish(version);
-        try (Watch _ = store.entries().withResourceVersion(version).watch(this)) {
-            closed.await();
-        }
+        return version;
     }
 
     @Override

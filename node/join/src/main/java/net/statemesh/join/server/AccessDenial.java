@@ -8,7 +8,10 @@ public record AccessDenial(String apiVersion, String kind, Status status) {
     static final AccessDenial REVOKED = new AccessDenial(
             "authorization.k8s.io/v1",
             "SubjectAccessReview",
-            new Status(false, true, "the node was revoked or has left the zone"));
+            new Status(
+                    false,
+                    true,
+                    "the node was revoked or has left the zone, or this API server has not loaded the revocations yet"));
 
     /** A denial also overrules the Node and RBAC authorizers. */
     public record Status(boolean allowed, boolean denied, String reason) {}

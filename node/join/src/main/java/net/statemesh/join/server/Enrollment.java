@@ -66,9 +66,7 @@ public final class Enrollment {
     public Daemon followGrants(Consumer<Set<String>> revokedGroups) {
         return MeshGrants.watch(store, membership -> {
             memberKeys = membership.grants().stream().map(Grant::identityKey).collect(Collectors.toSet());
-            revokedGroups.accept(membership.revoked().stream()
-                    .map(id -> NodeGrant.ID_GROUP_PREFIX + id)
-                    .collect(Collectors.toSet()));
+            revokedGroups.accept(GrantStore.revokedGroups(membership));
         });
     }
 

@@ -71,6 +71,7 @@ record ApiServerComponent(ControlMachine machine) implements ControlComponent {
 
     @Override
     public Service configure() throws IOException {
+        new Revocations(machine).ensure();
         return machine.kubernetes()
                 .apiServer(
                         ControlMachine.API_PORT,

@@ -87,6 +87,7 @@ public record ControlPlane(
                     KubernetesServers.API_SERVER,
                     () -> before.save(ZoneObjects.install(administrator, before, components(before), change)));
             ControlMachine machine = ControlMachine.read(before.folder());
+            progress.retry(KubernetesServers.API_SERVER, () -> new Revocations(machine).load(administrator));
             for (List<ControlComponent> stage : laterStages(machine)) {
                 start(machine, stage, administrator);
             }

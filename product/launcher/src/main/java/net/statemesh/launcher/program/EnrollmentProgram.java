@@ -8,7 +8,6 @@ import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.net.URI;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Clock;
@@ -20,7 +19,6 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import net.statemesh.api.SystemNames;
 import net.statemesh.api.ZoneSettings;
-import net.statemesh.cluster.kubernetes.AuthorizationFile;
 import net.statemesh.cluster.service.Service;
 import net.statemesh.daemon.Daemon;
 import net.statemesh.identity.CertificateAuthority;
@@ -29,7 +27,6 @@ import net.statemesh.identity.Usage;
 import net.statemesh.join.grant.GrantRoles;
 import net.statemesh.join.grant.NodeAdministration;
 import net.statemesh.join.protocol.ZoneProfile;
-import net.statemesh.join.server.AccessDenial;
 import net.statemesh.join.server.Enrollment;
 import net.statemesh.join.server.EnrollmentServer;
 import net.statemesh.launcher.control.ControlComponent;
@@ -38,6 +35,7 @@ import net.statemesh.launcher.control.ControlMember;
 import net.statemesh.launcher.control.ControlMembers;
 import net.statemesh.launcher.control.OwnChain;
 import net.statemesh.launcher.control.Port;
+import net.statemesh.launcher.control.Revocations;
 import net.statemesh.launcher.folder.ZoneFolder;
 import net.statemesh.launcher.host.Host;
 import net.statemesh.launcher.mesh.ControlMesh;
@@ -107,14 +105,12 @@ final class EnrollmentProgram implements Program {
 
     /** Keeps the stored revocations until the grants have been read. */
     private static Duration deny(ControlMachine machine, Optional<Set<String>> groups) throws IOException {
+        Revocations revocations = new Revocations(machine);
+        revocations.ensure();
         if (groups.isPresent()) {
-            authorizers(machine).deny(groups.get());
+            revocations.file().deny(groups.get());
         }
         return REVOCATION_INTERVAL;
-    }
-
-    private static AuthorizationFile authorizers(ControlMachine machine) {
-        return new AuthorizationFile(machine.home("kubernetes"));
     }
 
     private static ZoneProfile profile(KubernetesClient client, ControlMachine machine, ZoneKey meshKey) {
@@ -144,11 +140,7 @@ final class EnrollmentProgram implements Program {
         @Override
         public Service configure() throws IOException {
             Path kubeconfig = machine.kubeconfig(NAME);
-            authorizers(machine)
-                    .useWebhook(
-                            URI.create("https://127.0.0.1:" + ZoneProfile.ENROLLMENT_PORT + AccessDenial.PATH),
-                            machine.address(),
-                            machine.folder().certificate(ZonePki.ZONE_CA));
+
             return Host.product(
                             NAME,
                             "enrollment service",
@@ -158,7 +150,7 @@ final class EnrollmentProgram implements Program {
                             "--kubeconfig",
                             kubeconfig.toString())
                     .reading(kubeconfig)
-                    .confinedTo(authorizers(machine).folder());
+                    .confinedTo(new Revocations(machine).file().folder());
         }
 
         @Override

@@ -12,6 +12,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import net.statemesh.cluster.kubernetes.AuthorizationFile;
 import net.statemesh.cluster.service.Service;
 import net.statemesh.launcher.billing.BillingChoice;
 import net.statemesh.launcher.pki.ZonePki;
@@ -92,6 +94,24 @@ class ControlPlaneTest {
 
         Files.delete(machine.folder().certificate(ZonePki.ZONE_CA));
         assertThatThrownBy(() -> plane.issueCertificates(machine)).hasMessageContaining("keys of the zone are missing");
+    }
+
+    @Test
+    void apiServerDeniesAllNodesWhileTheRevocationsAreUnknown() throws IOException {
+        ApiServerComponent server = new ApiServerComponent(machine);
+        AuthorizationFile authorizers = new Revocations(machine).file();
+        Path file = authorizers.folder().resolve("authorizers.yaml");
+        server.configure();
+        assertThat(file).content().contains("g in [\"system:nodes\"]", "failurePolicy: Deny");
+        assertThat(file.resolveSibling("webhook.kubeconfig")).exists();
+
+        authorizers.deny(Set.of("stolen"));
+        server.configure();
+        assertThat(file).content().contains("g in [\"stolen\"]");
+
+        Files.delete(file);
+        server.configure();
+        assertThat(file).content().contains("g in [\"system:nodes\"]");
     }
 
     @Test

@@ -23,23 +23,23 @@ public record AuthorizationFile(Path home) {
     /** Keeps each expression well below the size that CEL accepts. */
     private static final int GROUPS_PER_WEBHOOK = 500;
 
+    private static final String ALL_NODES = "system:nodes";
+
     /** The only folder that a writer needs. */
     public Path folder() {
         return home.resolve("authorization");
     }
 
-    /** Creates the file unless it exists, so that revocations apply from the API server's first request. */
-    Path ensure() throws IOException {
-        Files.createDirectories(folder());
+    /** Creates the file unless it exists. The revocations are unknown then, so a new file denies all nodes until {@link #deny} is called. */
+    public Path ensure() throws IOException {
         if (Files.notExists(file())) {
-            deny(Set.of());
+            deny(Set.of(ALL_NODES));
         }
         return file();
     }
 
-    /** Sets where the webhook listens, and the name in its certificate. */
+    /** Sets where the webhook listens, and the name in its certificate. The API server does not start without this. */
     public void useWebhook(URI url, String serverName, Path authority) throws IOException {
-        ensure();
         write(kubeconfig(), """
                 apiVersion: v1
                 kind: Config
@@ -86,8 +86,9 @@ public record AuthorizationFile(Path home) {
         return folder().resolve("webhook.kubeconfig");
     }
 
-    private static void write(Path file, String text) throws IOException {
+    private void write(Path file, String text) throws IOException {
         if (Files.notExists(file) || !Files.readString(file).equals(text)) {
+            Files.createDirectories(folder());
             AtomicFile.write(file, text.getBytes(UTF_8), AtomicFile.OWNER_ONLY);
         }
     }
