@@ -7,6 +7,10 @@ import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.Node;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.net.URI;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
@@ -19,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -33,6 +38,7 @@ import net.statemesh.evm.type.Word;
 import net.statemesh.identity.CertificateAuthority;
 import net.statemesh.identity.Identity;
 import net.statemesh.identity.Subject;
+import net.statemesh.join.client.ApiBalancer;
 import net.statemesh.join.client.EnrollmentClient;
 import net.statemesh.join.client.NodeFolder;
 import net.statemesh.join.grant.GrantRoles;
@@ -45,6 +51,7 @@ import net.statemesh.join.protocol.InvitationToken;
 import net.statemesh.join.protocol.Messages;
 import net.statemesh.join.protocol.NodeAssignment;
 import net.statemesh.join.protocol.SignedRequest;
+import net.statemesh.join.protocol.ZoneProfile;
 import net.statemesh.machine.FreePorts;
 import net.statemesh.machine.Ipv4Range;
 import net.statemesh.mesh.membership.Endpoint;
@@ -241,6 +248,8 @@ class EnrollmentTest {
 
             zone.nodes.revoke("revoked", "it was stolen");
 
+            assertThat(new GrantStore(zone.administrator).revokedGroups()).contains("statemesh:grant:" + grant.id());
+
             await().atMost(Duration.ofMinutes(1))
                     .until(() -> seen.getLast().revoked().contains(grant.id()));
             assertThat(seen.getLast().grants()).extracting(Grant::name).doesNotContain("revoked");
@@ -328,6 +337,25 @@ class EnrollmentTest {
                                         "cannot use its API server"));
         servers.addAll(zone.servers);
         assertThat(client(servers).check(check)).isEqualTo(TestZone.PROFILE);
+    }
+
+    @Test
+    void aHandshakeThatTheServerCutsOffIsRepeated() throws Exception {
+        Messages.Check check = new Messages.Check("slow", invite("slow"), "");
+        InetAddress loopback = InetAddress.getLoopbackAddress();
+        try (ServerSocket impatient = new ServerSocket(0, 1, loopback);
+                ApiBalancer proxy =
+                        new ApiBalancer(0, List.of(new InetSocketAddress(loopback, impatient.getLocalPort())))) {
+            EnrollmentClient client = client(List.of(URI.create("https://127.0.0.1:" + proxy.port())));
+            CompletableFuture<ZoneProfile> result =
+                    CompletableFuture.supplyAsync(() -> client.check(check), Thread::startVirtualThread);
+            try (Socket _ = impatient.accept()) {
+                proxy.use(List.of(
+                        new InetSocketAddress(loopback, zone.servers.getFirst().getPort())));
+            }
+
+            assertThat(result.get()).isEqualTo(TestZone.PROFILE);
+        }
     }
 
     @Test

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
 import java.net.Proxy;
+import java.net.SocketException;
 import java.net.URI;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertificateExpiredException;
@@ -18,6 +19,7 @@ import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLHandshakeException;
@@ -40,6 +42,7 @@ public final class EnrollmentClient {
 
     private static final int CONNECT_TIMEOUT_MILLIS = 10_000;
     private static final int READ_TIMEOUT_MILLIS = 60_000;
+    private static final int MAX_ATTEMPTS = 4;
     private static final String SET_CLOCK =
             "synchronize this machine's clock, then run the command again: timedatectl set-ntp true";
 
@@ -89,13 +92,14 @@ public final class EnrollmentClient {
         boolean outsideValidity = false;
         for (URI server : servers) {
             try {
-                return EnrollmentJson.read(post(server.resolve(path), EnrollmentJson.write(request)), type);
+                return EnrollmentJson.read(
+                        postUntilAnswered(server.resolve(path), EnrollmentJson.write(request)), type);
             } catch (IOException e) {
                 Throwable cause = rootCause(e);
                 outsideValidity |= cause instanceof CertificateExpiredException
                         || cause instanceof CertificateNotYetValidException;
                 evidence.add("TCP port " + server.getPort() + " of " + server.getHost() + ": "
-                        + (e instanceof SSLHandshakeException && !(cause instanceof EOFException)
+                        + (e instanceof SSLHandshakeException && !wasClosedByServer(e)
                                 ? "the server was not verified with the zone's CA: "
                                 : "")
                         + cause.getMessage());
@@ -116,6 +120,30 @@ public final class EnrollmentClient {
                 List.of(
                         "allow connections to that port in the firewalls of both machines, then run the command again",
                         "on a control machine: statemesh host status"));
+    }
+
+    /**
+     * The server closes a connection whose request takes too long, as the first TLS handshake of a slow machine can. The next handshake
+     * finds the cryptography loaded, and every operation can be repeated.
+     */
+    private String postUntilAnswered(URI url, String request) throws IOException {
+        for (int attempt = 1; ; attempt++) {
+            try {
+                return post(url, request);
+            } catch (IOException e) {
+                if (attempt == MAX_ATTEMPTS || !wasClosedByServer(e)) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    /** The subclasses of SocketException report that no connection was established. */
+    private static boolean wasClosedByServer(IOException failure) {
+        Throwable cause = rootCause(failure);
+        return cause instanceof EOFException
+                || cause.getClass() == SocketException.class
+                || Stream.of(cause.getSuppressed()).anyMatch(SocketException.class::isInstance);
     }
 
     private String post(URI url, String request) throws IOException {

@@ -77,8 +77,7 @@ public final class EnrolledJoin {
             Files.deleteIfExists(EnrolledLeave.DRAINED);
             NodeComponents components = new NodeComponents(folder, state, settings);
             services.start(components.mesh(), components.node(), components.containerd());
-            steps.doing("mesh", "connecting to the control machines");
-            new MeshControl(new MeshFolder(Places.MESH)).awaitConnected(steps.atMost(MESH_TIMEOUT));
+            awaitMesh();
             steps.done("mesh", "connected as " + state.grant().address());
             services.start(components.network(), components.kubelet(kubelet, machine), components.storage());
             awaitReady();
@@ -133,6 +132,20 @@ public final class EnrolledJoin {
             steps.warn("enrolled", "the grant differs from this machine's offer; a change needs a new invitation");
         }
         return state;
+    }
+
+    /** The short timeout reveals a blocked port. It excludes the start of the process, which can take minutes on a slow machine. */
+    private void awaitMesh() throws InterruptedException {
+        MeshControl mesh = new MeshControl(new MeshFolder(Places.MESH));
+        steps.await(
+                "mesh",
+                () -> {
+                    services.requireAlive(NodeServices.MESH);
+                    return mesh.responds() ? Optional.empty() : Optional.of("its service has not started yet");
+                },
+                NodeServices.logCommand(NodeServices.MESH));
+        steps.doing("mesh", "connecting to the control machines");
+        mesh.awaitConnected(steps.atMost(MESH_TIMEOUT));
     }
 
     private void awaitReady() throws InterruptedException {

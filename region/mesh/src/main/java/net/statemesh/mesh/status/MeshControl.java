@@ -26,6 +26,15 @@ public record MeshControl(MeshFolder folder) {
         return request(new ControlSocket.Request("", false));
     }
 
+    public boolean responds() {
+        try {
+            MeshStatus _ = status();
+            return true;
+        } catch (StateMeshException _) {
+            return false;
+        }
+    }
+
     /** Waits until the process has started and {@link MeshStatus#connected} is true. */
     public void awaitConnected(Duration timeout) {
         MeshStatus status = poll(timeout, MeshStatus::connected);
