@@ -66,6 +66,7 @@ record ControlChain(ControlMachine machine) implements ControlComponent {
                                     List.of(KeyFile.readOrMake(key).address()),
                                     List.of(KeyFile.readOrMake(folder.accountKey())
                                             .address()))
+                            .withMulticall()
                             .startingAt(Protocol.LATEST)));
         }
         JsonFile.write(folder.chainJson(), ChainRecord.of(List.of(VALIDATOR)).withElections(true));
@@ -94,7 +95,8 @@ record ControlChain(ControlMachine machine) implements ControlComponent {
                                 retention.blocksKept())
                         .toJson());
         return Host.product(name(), "StateMesh zone: chain node", ValidatorProgram.NAME, "--config", config.toString())
-                .withEnvironment("ROCKSDB_SHAREDLIB_DIR", home.toString())
+                // Native libraries are unpacked there, and /tmp may forbid execution.
+                .withEnvironment("JDK_JAVA_OPTIONS", "\"-Djava.io.tmpdir=" + home + "\"")
                 .reading(config)
                 .confinedTo(home);
     }
