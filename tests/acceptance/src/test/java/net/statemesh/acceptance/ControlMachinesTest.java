@@ -20,7 +20,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 @Isolated("three control machines and two nodes need both CPUs of a small machine")
 class ControlMachinesTest {
     private static final String CREATE =
-            "statemesh zone create --name z --domain example.test --address 192.0.2.1 --dns-port 53 --no-billing"
+            "statemesh zone create --name z --domain example.test --address 192.0.2.1 --dns-port 53"
                     + BareMachines.BINARIES;
     private static final String JOIN =
             "statemesh zone join /srv/join.age" + BareMachines.BINARIES + " --address 192.0.2.";
@@ -53,7 +53,10 @@ class ControlMachinesTest {
         mistakesAreNamedAndChangeNothing();
         createResumesAfterAPowerCut();
         nodeJoinNamesAWrongClockAndResumesAfterAPowerCut();
+        upgradeRestartsOnlyWhatHasChanged();
+        revocationOutlastsTheLossOfItsFile();
         expiredCertificatesAreRenewedAtBoot();
+        restoreBringsBackTheLedgerAndTheRevocation();
         blockedJoinKeepsTheQuorumAndResumes();
     }
 
@@ -99,6 +102,9 @@ class ControlMachinesTest {
         machines.refuses(2, JOIN + "2 --timeout 15s", "TCP port 2380 of 192.0.2.2");
         machines.run(1, "kubectl create configmap still-writable");
         machines.run(2, "nft delete table ip test; " + JOIN + 2);
+        assertThat(requestAsNode(2)).isEqualTo("403");
+        assertThat(machines.run(2, "statemesh zone backup /srv/second.age 2>&1"))
+                .contains("will not contain the ledger");
     }
 
     private void nodeJoinNamesAWrongClockAndResumesAfterAPowerCut() throws IOException {
@@ -111,13 +117,62 @@ class ControlMachinesTest {
         machines.eventually(5, "cat /run/join.log; grep -q enrolled /run/join.log");
         machines.powerOff(5);
         machines.powerOn(5, "node-5", "node-5");
-        machines.run(5, NODE_JOIN);
+        machines.run(5, NODE_JOIN + "; cp -r /etc/statemesh/node /srv/node");
         machines.powerOff(5);
+    }
+
+    private void upgradeRestartsOnlyWhatHasChanged() {
+        String process = "systemctl show --value --property=InvocationID statemesh-";
+        String etcd = machines.run(1, process + "etcd");
+        String master = machines.run(1, process + "zone-master");
+        machines.run(1, "sed -i 's/$/-next/' /usr/lib/statemesh/version");
+
+        machines.run(1, "statemesh zone upgrade --backup /srv/upgrade.age" + BareMachines.BINARIES);
+
+        assertThat(machines.run(1, process + "etcd")).isEqualTo(etcd);
+        assertThat(machines.run(1, process + "zone-master")).isNotEqualTo(master);
+        assertThat(requestAsNode(1)).isEqualTo("200");
+    }
+
+    private void revocationOutlastsTheLossOfItsFile() {
+        machines.run(
+                1, "statemesh node revoke node-5 --yes; systemctl stop statemesh-kube-apiserver statemesh-enrollment");
+        machines.run(
+                1, "cd /var/lib/statemesh/zone/kubernetes/authorization; rm *; systemctl start statemesh-enrollment");
+        machines.eventually(1, "test -e /var/lib/statemesh/zone/kubernetes/authorization/authorizers.yaml");
+        machines.run(1, "systemctl stop statemesh-enrollment; systemctl start statemesh-kube-apiserver");
+        machines.eventually(1, "kubectl get --raw /readyz");
+
+        // Kubernetes reports a denial by an unreachable webhook as an internal error.
+        assertThat(requestAsNode(1)).isEqualTo("500");
+    }
+
+    private void restoreBringsBackTheLedgerAndTheRevocation() throws IOException {
+        machines.eventually(1, "statemesh bill credit 5 --reason Trial --id trial");
+        machines.run(1, "statemesh zone backup /srv/zone.age");
+        machines.powerOff(1);
+        machines.powerOn(1, "control-1", "replacement");
+
+        machines.run(1, RESTORE);
+
+        assertThat(requestAsNode(1)).isEqualTo("403");
+        assertThat(machines.attempt(1, "statemesh bill -o json")
+                        .json()
+                        .findPath("creditMicros")
+                        .asLong())
+                .isEqualTo(5_000_000);
+    }
+
+    /** Returns the HTTP status with which a machine's API server responds to the certificate of node-5. */
+    private String requestAsNode(int control) {
+        return machines.run(
+                control,
+                "cd /srv/node; curl -sS -o /dev/null -w '%{http_code}' --cacert ca.crt --cert client.crt --key tls.key https://127.0.0.1:6443/api/v1/services");
     }
 
     private void createThreeControlMachinesAndTwoNodes() throws IOException {
         machines.powerOn(1, "control-1", "first");
-        machines.run(1, CREATE);
+        machines.run(1, CREATE + " --no-billing");
         machines.run(1, SECRET + "; statemesh zone backup /srv/join.age --no-images");
         for (int control : List.of(2, 3)) {
             machines.powerOn(control, "control-" + control, "control-" + control);

@@ -8,6 +8,8 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import net.statemesh.api.SystemNames;
+import net.statemesh.api.billing.BillingNames;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.api.volume.VolumeNames;
 import net.statemesh.cluster.etcd.EtcdClient;
@@ -19,6 +21,7 @@ import net.statemesh.launcher.control.ControlRecord;
 import net.statemesh.launcher.control.OwnChain;
 import net.statemesh.launcher.control.UnpackedBackup;
 import net.statemesh.launcher.down.Folders;
+import net.statemesh.launcher.folder.BillingRecord;
 import net.statemesh.launcher.folder.JsonFile;
 import net.statemesh.launcher.folder.ZoneFolder;
 import net.statemesh.launcher.pki.ZonePki;
@@ -55,6 +58,7 @@ public final class ControlBackup {
             LedgerDatabase.onControlMachine(machine.folder()).dump(this::report);
             report("taking a snapshot of etcd");
             EtcdClient etcd = machine.etcd().localClient();
+            warnOfMissingLedger(machine, etcd);
             BackupManifest manifest = new BackupManifest(
                     BackupManifest.CONTROL_FORMAT,
                     machine.settings().name(),
@@ -83,6 +87,14 @@ public final class ControlBackup {
                     e);
         } finally {
             Folders.deleteTree(work);
+        }
+    }
+
+    private void warnOfMissingLedger(ControlMachine machine, EtcdClient etcd) throws IOException {
+        if (!BillingRecord.isIn(machine.folder())
+                && etcd.keysBelow("/registry/configmaps/" + SystemNames.NAMESPACE + "/")
+                        .contains(BillingNames.CONFIG_MAP)) {
+            report("warning: it will not contain the ledger; take backups on the control machine that runs billing");
         }
     }
 
