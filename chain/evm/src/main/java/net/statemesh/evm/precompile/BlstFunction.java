@@ -28,7 +28,7 @@ final class BlstFunction {
         this.signature = signature;
     }
 
-    /** Links on first use, because loading blst slows the start of a node and unpacks a file that stays if the node is killed. */
+    /** Links on first use, because linking is slow and most chains never call these functions. */
     @SuppressWarnings("restricted") // callers give the signatures of the header
     private MethodHandle linked() {
         MethodHandle known = handle;

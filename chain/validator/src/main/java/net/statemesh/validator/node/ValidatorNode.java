@@ -72,6 +72,7 @@ public final class ValidatorNode implements AutoCloseable {
         this.parts = parts;
         this.settings = settings;
         checks = new SenderChecks(settings.network().genesis().chainId(), false, recovery);
+        BlstLibrary.load();
         store = parts.keep(RocksStore.open(settings.folder().resolve(STORE)));
         pool = new TransactionPool(PoolLimits.DEFAULT, Accounts.of(store));
         NodeKey key = NodeKey.in(settings.folder());
