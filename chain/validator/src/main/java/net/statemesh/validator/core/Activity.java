@@ -17,7 +17,11 @@ final class Activity {
     /** How much later than an empty block a decision may come before the pause counts as downtime. */
     private static final long LATE_MILLIS = 10_000;
 
+    /** The time after which every running validator has certainly had an event confirmed. */
+    private static final long CONCLUSIVE_MILLIS = 300_000;
+
     private final EpochRecord epoch;
+    private final long conclusiveMillis;
     private final long longestPauseMillis;
     private final Map<Long, Long> latestMillis = new HashMap<>();
     private final Map<Long, Integer> activeFrames = new HashMap<>();
@@ -27,6 +31,7 @@ final class Activity {
 
     Activity(EpochRecord epoch, ChainRules rules) {
         this.epoch = epoch;
+        conclusiveMillis = Math.min(CONCLUSIVE_MILLIS, rules.epochMillis());
         longestPauseMillis = rules.emptyBlockMillis() + LATE_MILLIS;
         reachedMillis = epoch.startMillis();
     }
@@ -72,10 +77,18 @@ final class Activity {
         return frames;
     }
 
+    /**
+     * An epoch that a double-signer cuts short reports no activity, so it moves no weight and leaves its reward to the next one. Otherwise, a few
+     * cheap validators could end one epoch after another, and halve the weight of the slowest honest third each time.
+     */
     List<Performance> performances(List<Long> cheaters) {
+        boolean isCutShort =
+                epoch.protocolVersion() != Protocol.V1 && !cheaters.isEmpty() && runningMillis < conclusiveMillis;
         return epoch.validators().stream()
                 .map(each -> new Performance(
-                        each.id(), activeFrames.getOrDefault(each.id(), 0), cheaters.contains(each.id())))
+                        each.id(),
+                        isCutShort ? 0 : activeFrames.getOrDefault(each.id(), 0),
+                        cheaters.contains(each.id())))
                 .toList();
     }
 }
