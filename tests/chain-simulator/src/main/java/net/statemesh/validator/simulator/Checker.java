@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import net.statemesh.evm.type.Word;
 import net.statemesh.ledger.Ledger;
+import net.statemesh.ledger.block.Receipt;
 import net.statemesh.ledger.execution.ExecutedBlock;
 import net.statemesh.ledger.store.Reading;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +30,9 @@ final class Checker {
             violated("machine " + host + " appended block " + number + " behind " + (expected - 1));
         } else if (number == agreed.size()) {
             agreed.add(block.hash());
+            if (!block.receipts().stream().allMatch(Receipt::isSuccess)) {
+                violated("a transaction or system call failed in block " + number);
+            }
             transactions += (int) block.transactions().stream()
                     .filter(each -> !each.isSystem())
                     .count();

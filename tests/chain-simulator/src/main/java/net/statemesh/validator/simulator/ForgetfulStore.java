@@ -23,7 +23,11 @@ final class ForgetfulStore implements KeyValueStore {
 
     private InMemoryStore now;
     private InMemoryStore durable;
-    private final List<Writes> atRisk = new ArrayList<>();
+
+    /** The writes that {@code durable} lacks. They are applied only at a power cut, which saves most of that work. */
+    private final List<Writes> journal = new ArrayList<>();
+
+    private int syncedWrites;
     private int writesToLive = Integer.MAX_VALUE;
     private boolean isLastWriteDone;
 
@@ -43,7 +47,8 @@ final class ForgetfulStore implements KeyValueStore {
     }
 
     void restore(InMemoryStore backup) {
-        atRisk.clear();
+        journal.clear();
+        syncedWrites = 0;
         durable = backup.copy();
         now = backup.copy();
     }
@@ -58,9 +63,10 @@ final class ForgetfulStore implements KeyValueStore {
         if (!isPowerCut) {
             return;
         }
-        int kept = random.nextInt(atRisk.size() + 1);
-        atRisk.subList(0, kept).forEach(writes -> durable.write(writes, Durability.POWER));
-        atRisk.clear();
+        int kept = syncedWrites + random.nextInt(journal.size() - syncedWrites + 1);
+        journal.subList(0, kept).forEach(writes -> durable.write(writes, Durability.POWER));
+        journal.clear();
+        syncedWrites = 0;
         now = durable.copy();
     }
 
@@ -71,10 +77,9 @@ final class ForgetfulStore implements KeyValueStore {
             throw new Died();
         }
         now.write(writes, durability);
-        atRisk.add(writes);
+        journal.add(writes);
         if (durability == Durability.POWER) {
-            atRisk.forEach(each -> durable.write(each, durability));
-            atRisk.clear();
+            syncedWrites = journal.size();
         }
         if (isLast) {
             throw new Died();

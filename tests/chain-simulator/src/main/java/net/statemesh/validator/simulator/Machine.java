@@ -2,6 +2,7 @@
 package net.statemesh.validator.simulator;
 
 import java.util.List;
+import net.statemesh.contracts.StakingCalls.ElectedValidator;
 import net.statemesh.evm.interpreter.CodeCache;
 import net.statemesh.evm.precompile.EthereumPrecompiles;
 import net.statemesh.evm.precompile.Precompiles;
@@ -221,6 +222,15 @@ final class Machine {
     int epoch() {
         ChainCore running = core;
         return running == null ? 0 : running.epoch().number();
+    }
+
+    List<ElectedValidator> elected() {
+        ChainCore running = core;
+        return running == null ? List.of() : running.epoch().validators();
+    }
+
+    boolean seesElected(Address validator) {
+        return elected().stream().anyMatch(each -> each.signer().equals(validator));
     }
 
     int protocolVersion() {

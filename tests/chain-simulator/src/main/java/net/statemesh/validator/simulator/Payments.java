@@ -66,7 +66,7 @@ final class Payments {
                     0,
                     Word.ZERO,
                     MAX_FEE,
-                    300_000,
+                    World.BLOCK_GAS,
                     Optional.of(SystemContracts.STAKING.address()),
                     DevNetwork.coins(1_000),
                     Bytes.wrap(Keys.join(

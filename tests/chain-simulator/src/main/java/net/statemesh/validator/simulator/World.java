@@ -2,6 +2,7 @@
 package net.statemesh.validator.simulator;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -11,6 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import net.statemesh.contracts.StakingCalls;
+import net.statemesh.contracts.StakingCalls.ElectedValidator;
 import net.statemesh.contracts.StakingCalls.Founder;
 import net.statemesh.evm.crypto.SigningKey;
 import net.statemesh.evm.type.Address;
@@ -30,6 +32,9 @@ import net.statemesh.validator.genesis.NetworkDescription;
 
 /** One world: some seconds in which things go wrong, then some in which nothing does. */
 public final class World {
+    /** Enough to create a validator, and so little that some decisions need several blocks. */
+    static final long BLOCK_GAS = 350_000;
+
     private static final long START_MILLIS = 1_800_000_000_000L;
     private static final long TURMOIL_MILLIS = 9_000;
     private static final long CALM_MILLIS = 9_000;
@@ -38,13 +43,7 @@ public final class World {
     private static final int MIN_VALIDATORS = 4;
     private static final int MAX_VALIDATORS = 7;
     private static final ChainRules RULES = new ChainRules(
-            4_000,
-            1_000_000_000L,
-            300_000, // so small that some decisions need several blocks
-            1_000,
-            100_000_000,
-            Word.of(1_000_000_000),
-            DevNetwork.coins(1));
+            4_000, 1_000_000_000L, BLOCK_GAS, 1_000, 100_000_000, Word.of(1_000_000_000), DevNetwork.coins(1));
 
     /** What a chain begins with, by its shape: the same in every world. */
     private static final Map<Shape, Beginning> BEGINNINGS = new ConcurrentHashMap<>();
@@ -202,16 +201,50 @@ public final class World {
         long before = checker.blocks();
         int paidBefore = checker.transactions();
         agenda.runUntil(TURMOIL_MILLIS + CALM_MILLIS);
-        checkProgress(before, paidBefore);
+        // Silent validators lose weight, which can leave the twins with a third. The chain may then halt, but all other
+        // checks apply.
+        boolean mayHalt = twinsHaveAThird();
+        if (!mayHalt) {
+            checkProgress(before, paidBefore);
+        }
+        checkNoHonestValidatorIsSlashed();
+        Machine honest = machines.get(validators - 1);
         String violation = checker.violation();
         return new Ending(
                 violation == null ? "" : violation,
                 validators + " validators, " + (machines.size() - validators) + " twins, " + checker.blocks()
                         + " blocks, " + checker.transactions() + " payments, epoch "
-                        + machines.getLast().epoch() + ", " + deaths + " deaths, " + cuts + " cuts"
-                        + operators.summary() + ", protocol version "
-                        + machines.getLast().protocolVersion(),
+                        + honest.epoch() + ", " + deaths + " deaths, " + cuts + " cuts"
+                        + operators.summary() + (mayHalt ? ", twins with a third of the weight" : "")
+                        + (honest.seesElected(Payments.ABSENT_SIGNER.address()) ? ", 1 absent signer elected" : "")
+                        + ", protocol version "
+                        + honest.protocolVersion(),
                 agenda.fingerprint() ^ checker.blocks());
+    }
+
+    private boolean twinsHaveAThird() {
+        List<ElectedValidator> elected = machines.stream()
+                .filter(each -> !each.isTwin)
+                .max(Comparator.comparingInt(Machine::epoch))
+                .orElseThrow()
+                .elected();
+        long twins = elected.stream()
+                .filter(validator -> machines.stream()
+                        .anyMatch(each -> each.isTwin && each.signer.address().equals(validator.signer())))
+                .mapToLong(ElectedValidator::weight)
+                .sum();
+        return twins > 0
+                && 3 * twins
+                        >= elected.stream().mapToLong(ElectedValidator::weight).sum();
+    }
+
+    /** Slashing removes a validator at once. Nothing else can, because deactivation takes more epochs than a world has. */
+    private void checkNoHonestValidatorIsSlashed() {
+        for (Machine machine : machines) {
+            if (!machine.isTwin && !machine.seesElected(machine.signer.address())) {
+                checker.violated("the honest validator on machine " + machine.host + " is no longer elected");
+            }
+        }
     }
 
     private void checkProgress(long before, int paidBefore) {
