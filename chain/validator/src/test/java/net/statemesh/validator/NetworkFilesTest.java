@@ -42,11 +42,17 @@ class NetworkFilesTest {
                 "targetGasPerSecond | 0 | /rules/targetGasPerSecond is 0; it must be from 1000",
                 "blockGasLimit | 20000 | /rules/blockGasLimit is 20000",
                 "epochMillis | 0 | /rules/epochMillis is 0",
-                "epochMillis | 4000.5 | /rules/epochMillis: ",
+                "epochMillis | 4000.5 | /rules/epochMillis: 4000.5 is not a whole number",
                 "epochMillis | 4000, \"epochMillis\": 5000 | Duplicate field",
                 "minBaseFee | null | /rules/minBaseFee is null",
                 "startSeconds | 1800000000000 | /startSeconds is 1800000000000",
                 "signer | \"0x12z\" | /founders/0/signer: ",
+                "owner | \"0x5aAeb6053F3E94C9b9A09f33669435E7Ef1BeAe0\" | /founders/0/owner has a wrong EIP-55 checksum",
+                "balances | {\"0000000000000000000000000000000000000007\": \"1\", | 0007 is listed twice",
+                "balances | {\"0x7\": \"1\", | an address has 40 hexadecimal digits",
+                "stakeWei | \"1e18\" | an amount is a whole number of wei",
+                "epochMillis | 4000, \"epochs\": 1 | /rules/epochs: the field is unknown; accepted: blockGasLimit, ",
+                "faucet | {}, \"other\": { | /faucet/balance: the field is missing",
                 "maxValidators | 1 | the number of /founders is 2",
                 "protocolVersion | 3 | /protocolVersion is 3; this release supports 1 to 2"
             })
@@ -57,6 +63,15 @@ class NetworkFilesTest {
         assertThatExceptionOfType(StateMeshException.class)
                 .isThrownBy(() -> NetworkFile.readChecked(file))
                 .satisfies(refusal -> assertThat(refusal.evidence().getFirst()).contains(words));
+    }
+
+    @Test
+    void addressFromAWalletIsAccepted() throws IOException {
+        String address = "0x5aAeb6053F3E94C9b9A09f33669435E7Ef1BeAed";
+        Files.writeString(
+                file, NetworkFile.toJson(NETWORK).replace(FOUNDERS.getFirst().toString(), address));
+
+        assertThat(NetworkFile.readChecked(file).balances()).containsKey(Address.ofHex(address));
     }
 
     @Test

@@ -81,18 +81,20 @@ public final class NetworkFile {
 
     /** Reads the file of an existing chain; the error names what is wrong in it. */
     public static NetworkDescription read(Path file) {
-        return read(file, JSON.reader());
+        return describe(file, parse(file, JSON.reader()), JSON.reader());
     }
 
-    /** Reads a file from which a store is to be created. It also rejects duplicate fields, fractions and rules that cannot work. */
+    /** Reads a file from which a store is to be created. It also rejects duplicate fields, fractions, mistyped addresses and rules that cannot work. */
     public static NetworkDescription readChecked(Path file) {
-        return checked(
-                file,
-                read(
-                        file,
-                        JSON.reader()
-                                .with(JsonParser.Feature.STRICT_DUPLICATE_DETECTION)
-                                .without(DeserializationFeature.ACCEPT_FLOAT_AS_INT)));
+        ObjectReader strict = JSON.reader()
+                .with(JsonParser.Feature.STRICT_DUPLICATE_DETECTION)
+                .without(DeserializationFeature.ACCEPT_FLOAT_AS_INT);
+        ObjectNode fields = parse(file, strict);
+        List<String> mistakes = EditingMistakes.inAddresses("", fields);
+        if (!mistakes.isEmpty()) {
+            throw wrong(file, mistakes);
+        }
+        return checked(file, describe(file, fields, strict));
     }
 
     /** Returns the network if its rules can work. */
@@ -104,38 +106,41 @@ public final class NetworkFile {
         return network;
     }
 
-    private static NetworkDescription read(Path file, ObjectReader reader) {
+    private static ObjectNode parse(Path file, ObjectReader reader) {
         try {
-            if (!(reader.readTree(Files.readAllBytes(file)) instanceof ObjectNode fields)) {
-                throw wrong(file, "it is not a JSON object");
+            if (reader.readTree(Files.readAllBytes(file)) instanceof ObjectNode fields) {
+                return fields;
             }
-            requireInRange(file, "", fields);
-            fields.putIfAbsent("towers", fields.nullNode()); // version 1 had none
-            fields.putIfAbsent("protocolVersion", fields.numberNode(Protocol.V1));
-            fields.putIfAbsent("recoveries", fields.arrayNode());
-            fields.putIfAbsent("code", fields.objectNode());
-            int version = fields.path("protocolVersion").asInt();
-            if (version < Protocol.V1 || version > Protocol.LATEST) {
-                throw wrong(
-                        file,
-                        "/protocolVersion is " + fields.path("protocolVersion") + "; this release supports 1 to "
-                                + Protocol.LATEST);
-            }
-            return reader.treeToValue(fields, NetworkDescription.class);
-        } catch (JsonMappingException e) {
-            String pointer = e.getPath().stream()
-                    .map(step -> "/" + (step.getFieldName() == null ? step.getIndex() : step.getFieldName()))
-                    .collect(Collectors.joining());
+            throw wrong(file, "it is not a JSON object");
+        } catch (JacksonException e) {
             throw wrong(
                     file,
-                    pointer + ": "
-                            + (e.getCause() instanceof IllegalArgumentException cause
-                                    ? cause.getMessage()
-                                    : e.getOriginalMessage()));
+                    (e.getLocation() == null ? "" : "line " + e.getLocation().getLineNr() + ": ")
+                            + e.getOriginalMessage());
+        } catch (IOException e) {
+            throw wrong(file, Files.notExists(file) ? "the file does not exist" : e.toString());
+        }
+    }
+
+    private static NetworkDescription describe(Path file, ObjectNode fields, ObjectReader reader) {
+        requireInRange(file, "", fields);
+        fields.putIfAbsent("towers", fields.nullNode()); // version 1 had none
+        fields.putIfAbsent("protocolVersion", fields.numberNode(Protocol.V1));
+        fields.putIfAbsent("recoveries", fields.arrayNode());
+        fields.putIfAbsent("code", fields.objectNode());
+        int version = fields.path("protocolVersion").asInt();
+        if (version < Protocol.V1 || version > Protocol.LATEST) {
+            throw wrong(
+                    file,
+                    "/protocolVersion is " + fields.path("protocolVersion") + "; this release supports 1 to "
+                            + Protocol.LATEST);
+        }
+        try {
+            return reader.treeToValue(fields, NetworkDescription.class);
+        } catch (JsonMappingException e) {
+            throw wrong(file, EditingMistakes.explain(e, fields));
         } catch (JacksonException e) {
             throw wrong(file, e.getOriginalMessage());
-        } catch (IOException e) {
-            throw wrong(file, e.toString());
         }
     }
 
@@ -197,6 +202,13 @@ public final class NetworkFile {
         }
     }
 
+    private static Address address(String text) {
+        if (!text.matches("(0x)?\\p{XDigit}{40}")) {
+            throw new IllegalArgumentException("'" + text + "' is not accepted; an address has 40 hexadecimal digits");
+        }
+        return Address.ofHex(text);
+    }
+
     private static final class AddressText extends StdDeserializer<Address> {
         AddressText() {
             super(Address.class);
@@ -204,13 +216,7 @@ public final class NetworkFile {
 
         @Override
         public Address deserialize(JsonParser in, DeserializationContext context) throws IOException {
-            String text = in.getText();
-            try {
-                return Address.ofHex(text);
-            } catch (IllegalArgumentException e) {
-                return (Address)
-                        context.handleWeirdStringValue(Address.class, text, "an address has 40 hexadecimal digits");
-            }
+            return address(in.getText());
         }
     }
 
@@ -227,12 +233,8 @@ public final class NetworkFile {
 
     private static final class AddressKey extends KeyDeserializer {
         @Override
-        public Object deserializeKey(String key, DeserializationContext context) throws IOException {
-            try {
-                return Address.ofHex(key);
-            } catch (IllegalArgumentException e) {
-                return context.handleWeirdKey(Address.class, key, "an address has 40 hexadecimal digits");
-            }
+        public Object deserializeKey(String key, DeserializationContext context) {
+            return address(key);
         }
     }
 
@@ -258,8 +260,8 @@ public final class NetworkFile {
             try {
                 return Word.of(new BigInteger(text));
             } catch (IllegalArgumentException e) {
-                return (Word) context.handleWeirdStringValue(
-                        Word.class, text, "an amount is a whole number of wei, from 0 to 2^256 - 1");
+                throw new IllegalArgumentException(
+                        "'" + text + "' is not accepted; an amount is a whole number of wei, from 0 to 2^256 - 1", e);
             }
         }
     }
@@ -272,10 +274,10 @@ public final class NetworkFile {
         @Override
         public Bytes deserialize(JsonParser in, DeserializationContext context) throws IOException {
             String text = in.getText();
-            return text.length() % 2 == 0 && text.matches("0x\\p{XDigit}+")
-                    ? Bytes.ofHex(text)
-                    : (Bytes) context.handleWeirdStringValue(
-                            Bytes.class, text, "code is 0x followed by pairs of hexadecimal digits");
+            if (text.length() % 2 != 0 || !text.matches("0x\\p{XDigit}+")) {
+                throw new IllegalArgumentException("code is 0x followed by pairs of hexadecimal digits");
+            }
+            return Bytes.ofHex(text);
         }
     }
 }

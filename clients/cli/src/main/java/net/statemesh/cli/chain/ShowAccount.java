@@ -13,6 +13,7 @@ import net.statemesh.cli.output.Facts;
 import net.statemesh.cli.output.OutputOption;
 import net.statemesh.client.Amounts;
 import net.statemesh.client.ChainClient;
+import net.statemesh.contracts.AddressChecksum;
 import net.statemesh.evm.type.Address;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -69,6 +70,13 @@ final class ShowAccount implements Callable<Integer> {
     }
 
     static Address parse(String address) {
+        if (AddressChecksum.isWrong(address)) {
+            throw new StateMeshException(
+                    ChainErrors.BAD_VALUE,
+                    "The address '" + address + "' has a wrong checksum, so it is probably mistyped.",
+                    List.of(),
+                    List.of("copy the address again"));
+        }
         return Address.ofHex(checked(address));
     }
 

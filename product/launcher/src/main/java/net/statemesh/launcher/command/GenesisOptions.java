@@ -10,6 +10,7 @@ import java.util.Map;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.client.Amounts;
 import net.statemesh.client.ChainClientErrors;
+import net.statemesh.contracts.AddressChecksum;
 import net.statemesh.contracts.StakingCalls.Founder;
 import net.statemesh.evm.type.Address;
 import net.statemesh.evm.type.Word;
@@ -102,6 +103,9 @@ final class GenesisOptions {
     private static Address address(String option, String text) {
         if (!text.matches("0x[0-9a-fA-F]{40}")) {
             throw invalid(option, text, "an address, which is 0x and 40 hexadecimal digits");
+        }
+        if (AddressChecksum.isWrong(text)) {
+            throw invalid(option, text, "an address with a valid EIP-55 checksum; this one is probably mistyped");
         }
         return Address.ofHex(text);
     }
