@@ -2,15 +2,15 @@
 pragma solidity 0.8.37;
 
 import {Pausable} from "@openzeppelin/contracts/utils/Pausable.sol";
-import {RateLimiter} from "@openzeppelin/contracts/utils/RateLimiter.sol";
 import {ECDSA} from "@openzeppelin/contracts/utils/cryptography/ECDSA.sol";
 import {EIP712} from "@openzeppelin/contracts/utils/cryptography/EIP712.sol";
+import {Windows} from "./Windows.sol";
 
 /// @notice The attesters, guardians and limits of one end of a bridge.
 /// @dev Resuming and reconfiguring need a quorum and a guardian. Otherwise stolen attester keys could undo a pause and lift the caps.
 /// A comment "guard:" names the incident test that must fail without that line.
 abstract contract Committee is EIP712, Pausable {
-    using RateLimiter for RateLimiter.RefillingBucket;
+    using Windows for Windows.Window;
 
     /// @notice Amounts are micro-dollars. No value means "unlimited".
     struct Limits {
@@ -39,13 +39,14 @@ abstract contract Committee is EIP712, Pausable {
     uint8 public threshold;
     /// @notice It rises with every pause and decision, which voids all earlier approvals.
     uint64 public nonce;
+    uint64 public configuredBlock;
     bytes32 public policyHash;
     mapping(address => bool) public isAttester;
     mapping(address => bool) public isGuardian;
     address[] private members;
     Limits internal limits;
-    RateLimiter.RefillingBucket internal hourly;
-    RateLimiter.RefillingBucket internal daily;
+    Windows.Window private hourly;
+    Windows.Window private daily;
 
     event Configured(Policy policy);
 
@@ -65,6 +66,7 @@ abstract contract Committee is EIP712, Pausable {
 
     constructor(Policy memory policy) EIP712("StateMesh Bridge", "1") {
         configure(policy);
+        consumeCaps(0); // The installer pays for the new storage, instead of the first transfer.
     }
 
     function pause() external onlyGuardian {
@@ -95,6 +97,15 @@ abstract contract Committee is EIP712, Pausable {
         }
     }
 
+    function consumeCaps(uint64 amount) internal {
+        hourly.consume(1 hours, limits.hourly, amount);
+        daily.consume(1 days, limits.daily, amount);
+    }
+
+    function capsLeft() internal view returns (uint256 hourlyLeft, uint256 dailyLeft) {
+        return (hourly.available(1 hours, limits.hourly), daily.available(1 days, limits.daily));
+    }
+
     function configure(Policy memory policy) private {
         uint256 count = policy.attesters.length;
         require(3 * uint256(policy.threshold) >= 2 * count, UnsafeThreshold()); // guard: Harmony
@@ -117,6 +128,7 @@ abstract contract Committee is EIP712, Pausable {
         }
         threshold = policy.threshold; // guard: Ronin2024
         policyHash = keccak256(abi.encode(policy));
+        configuredBlock = uint64(block.number);
         setLimits(policy.limits);
         emit Configured(policy);
     }
@@ -129,11 +141,7 @@ abstract contract Committee is EIP712, Pausable {
 
     function setLimits(Limits memory next) private {
         require(0 < next.minimum && next.minimum <= next.large && next.large <= next.perTransfer && next.delaySeconds > 0, InvalidLimits());
-        require(next.perTransfer <= next.hourly && next.hourly <= next.daily && next.daily <= uint64(type(int64).max), InvalidLimits());
+        require(next.perTransfer <= next.hourly && next.hourly <= next.daily && next.daily <= Windows.MAX_CAP, InvalidLimits());
         limits = next;
-        hourly.sync(0);
-        hourly.updateSettings(1 hours, next.hourly);
-        daily.sync(0);
-        daily.updateSettings(1 days, next.daily);
     }
 }

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 pragma solidity 0.8.37;
 
-import {RateLimiter} from "@openzeppelin/contracts/utils/RateLimiter.sol";
 import {ReentrancyGuardTransient} from "@openzeppelin/contracts/utils/ReentrancyGuardTransient.sol";
 import {BitMaps} from "@openzeppelin/contracts/utils/structs/BitMaps.sol";
 import {Committee} from "./Committee.sol";
@@ -9,7 +8,6 @@ import {Committee} from "./Committee.sol";
 /// @notice One end of a bridge. It numbers outgoing transfers, and pays each incoming one once. Messages carry amounts, never calls.
 abstract contract Gateway is Committee, ReentrancyGuardTransient {
     using BitMaps for BitMaps.BitMap;
-    using RateLimiter for RateLimiter.RefillingBucket;
 
     struct Transfer {
         uint64 id;
@@ -43,10 +41,11 @@ abstract contract Gateway is Committee, ReentrancyGuardTransient {
     BitMaps.BitMap private completed;
     /// @dev The key is the whole message, so that a forged one cannot start the delay of a genuine one.
     mapping(bytes32 message => uint256 time) private delays;
+    mapping(uint64 id => bytes32 hash) private outgoing;
 
     event Sent(uint64 indexed id, address indexed sender, address recipient, uint64 amount, bytes32 zone);
-    event Delayed(uint64 indexed id, address recipient, uint64 amount, uint256 readyAt);
-    event Completed(uint64 indexed id, address recipient, uint64 amount);
+    event Delayed(uint64 indexed id, address recipient, uint64 amount, bytes32 zone, uint256 readyAt);
+    event Completed(uint64 indexed id, address recipient, uint64 amount, bytes32 zone);
 
     error CannotConnect();
     error NotConnected();
@@ -79,22 +78,26 @@ abstract contract Gateway is Committee, ReentrancyGuardTransient {
         if (transfer.amount > limits.large) {
             if (delays[message] == 0) {
                 delays[message] = block.timestamp + limits.delaySeconds;
-                emit Delayed(transfer.id, transfer.recipient, transfer.amount, delays[message]);
+                emit Delayed(transfer.id, transfer.recipient, transfer.amount, transfer.zone, delays[message]);
                 return;
             }
             require(block.timestamp >= delays[message], StillDelayed(delays[message]));
         }
-        hourly.consume(0, transfer.amount);
-        daily.consume(0, transfer.amount);
+        consumeCaps(transfer.amount);
         completed.set(transfer.id);
         received += transfer.amount;
-        emit Completed(transfer.id, transfer.recipient, transfer.amount);
+        emit Completed(transfer.id, transfer.recipient, transfer.amount, transfer.zone);
         pay(transfer);
     }
 
     /// @return zero unless the transfer's delay has started
     function readyAt(Transfer calldata transfer) external view returns (uint256) {
         return delays[hashOf(transfer)];
+    }
+
+    /// @notice Whether this end has sent exactly this transfer. Watchers check each payment of the other end with it.
+    function hasSent(Transfer calldata transfer) external view returns (bool) {
+        return outgoing[transfer.id] == keccak256(abi.encode(transfer));
     }
 
     /// @notice The lowest incoming ID from the given one on that has not been paid.
@@ -106,7 +109,8 @@ abstract contract Gateway is Committee, ReentrancyGuardTransient {
     }
 
     function status() external view returns (Status memory) {
-        return Status(remote, paused(), isBacked(), threshold, sentCount, sent, received, hourly.available(0), daily.available(0), policyHash);
+        (uint256 hourlyLeft, uint256 dailyLeft) = capsLeft();
+        return Status(remote, paused(), isBacked(), threshold, sentCount, sent, received, hourlyLeft, dailyLeft, policyHash);
     }
 
     function send(uint256 targetChain, address sender, address recipient, uint64 amount, bytes32 zone) internal whenNotPaused {
@@ -115,6 +119,7 @@ abstract contract Gateway is Committee, ReentrancyGuardTransient {
         require(recipient != address(0) && recipient != remote && recipient != address(this), InvalidRecipient(recipient));
         require(amount >= limits.minimum && amount <= limits.perTransfer, AmountOutOfRange(limits.minimum, limits.perTransfer));
         sent += amount;
+        outgoing[sentCount] = keccak256(abi.encode(sentCount, recipient, amount, zone));
         emit Sent(sentCount++, sender, recipient, amount, zone);
     }
 

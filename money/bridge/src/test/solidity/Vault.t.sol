@@ -2,10 +2,10 @@
 pragma solidity 0.8.37;
 
 import {Pausable} from "@openzeppelin/contracts/utils/Pausable.sol";
-import {RateLimiter} from "@openzeppelin/contracts/utils/RateLimiter.sol";
+import {Windows} from "../../main/solidity/Windows.sol";
 import {Committee, Fixture, Gateway, QuirkyToken, Vault} from "./Fixture.sol";
 
-/// @notice The first tests are named after public bridge incidents. The KelpDAO incident is off chain, and is in AttesterTest.
+/// @notice The first tests are named after public bridge incidents. The KelpDAO incident is off chain, and is in KelpDaoTest.
 contract VaultTest is Fixture {
     address private constant MINTER = address(0xb1);
 
@@ -119,13 +119,48 @@ contract VaultTest is Fixture {
     function test_capsSlowTransfersDown() public {
         complete(0, 500, QUORUM);
         complete(1, 500, QUORUM);
-        rejects(RateLimiter.RateLimitExceeded.selector, 2, 2, QUORUM);
+        rejects(Windows.CapExceeded.selector, 2, 2, QUORUM);
         vm.warp(block.timestamp + 1 hours);
+        rejects(Windows.CapExceeded.selector, 2, 2, QUORUM);
+        vm.warp(block.timestamp + 20 minutes);
         complete(2, 500, QUORUM);
-        rejects(RateLimiter.RateLimitExceeded.selector, 3, 500, QUORUM);
-        vm.warp(block.timestamp + 1 days);
+        rejects(Windows.CapExceeded.selector, 3, 500, QUORUM);
+        vm.warp(block.timestamp + 32 hours);
         complete(3, 500, QUORUM);
         rejects(Gateway.MoreThanLocked.selector, 4, 2, QUORUM);
+    }
+
+    function testFuzz_capsHoldInEveryWindow(uint256 seed) public {
+        uint256[24] memory times;
+        uint256[24] memory amounts;
+        for (uint64 i = 0; i < times.length; i++) {
+            seed = uint256(keccak256(abi.encode(seed)));
+            vm.warp(block.timestamp + between(seed >> 8, 0, seed % 4 == 0 ? 24 hours : 40 minutes));
+            times[i] = block.timestamp;
+            vault.deposit(HOME, USER, 500, 0);
+            Gateway.Transfer memory next = transfer(i, uint64(between(seed >> 64, 100, 500)));
+            try vault.complete(next, attest(next, QUORUM)) {
+                amounts[i] = next.amount;
+            } catch {
+                uint256 hour = paidWithin(times, amounts, 80 minutes) + next.amount;
+                require(hour > 1000 || paidWithin(times, amounts, 32 hours) + next.amount > 1500, "rejected within the caps");
+            }
+            atMost("hour", paidWithin(times, amounts, 1 hours), 1000);
+            atMost("day", paidWithin(times, amounts, 1 days), 1500);
+        }
+    }
+
+    function test_aNewPolicyKeepsWhatTheCapsHaveCounted() public {
+        complete(0, 500, QUORUM);
+        complete(1, 400, QUORUM);
+        Committee.Policy memory next = policy(0, 6, 4);
+        next.limits.perTransfer = next.limits.hourly = 600;
+        reconfigure(next);
+        equal("hour", vault.status().hourlyLeft, 0);
+        equal("day", vault.status().dailyLeft, 600);
+        next.limits.daily = 2 ** 56;
+        vm.expectPartialRevert(Committee.InvalidLimits.selector);
+        this.newVault(next, address(token));
     }
 
     function test_aLargeTransferWaitsAndNeedsCurrentAttesters() public {
@@ -177,6 +212,12 @@ contract VaultTest is Fixture {
         rejects(QuirkyToken.Blacklisted.selector, 0, 5, QUORUM);
         token.configure(0, address(0));
         complete(0, 5, QUORUM);
+    }
+
+    function paidWithin(uint256[24] memory times, uint256[24] memory amounts, uint256 window) private view returns (uint256 sum) {
+        for (uint256 i = 0; i < times.length; i++) {
+            if (block.timestamp - times[i] <= window) sum += amounts[i];
+        }
     }
 
     function transfer(uint64 id, uint64 amount) private pure returns (Gateway.Transfer memory) {

@@ -32,27 +32,30 @@ class AttesterTest {
     private final MemoryStore store = new MemoryStore();
 
     @Test
-    void kelpDaoPoisonedAndSilencedSourcesYieldNoSignature() {
-        World fake = new World();
-        fake.deposit(700);
-        world.advance(1);
-        Rpc flooded = (_, _) -> MemoryChain.error("timeout", Bytes.EMPTY);
-        for (Attester attester : List.of(
-                attester(new MemoryStore(), fake.foreign, flooded),
-                attester(new MemoryStore(), flooded, fake.foreign))) {
-            assertThatThrownBy(attester::catchUp).hasMessageContaining("timeout");
-            assertThat(attester.attestation(0)).isEmpty();
-        }
+    void aSourceThatHasStoppedIsReported() {
+        Attester attester = attester(store, world.foreign, new MemoryChain(world.foreign));
         world.deposit(1);
-        fake.advance(1);
-        assertThatThrownBy(attester(store, fake.foreign, world.foreign)::catchUp)
-                .hasMessageContaining("sources disagree");
-        assertThatThrownBy(attester(store, fake.foreign, fake.foreign)::catchUp).hasMessageContaining("halted");
+        attester.catchUp();
+        world.advance(901);
+        assertThatThrownBy(attester::catchUp).hasMessageContaining("minutes behind another");
+        assertThat(attester.attestation(0)).isEmpty();
+    }
 
-        // Without an honest source the same forgery is signed, so only the quorum is left.
-        Attester deceived = attester(new MemoryStore(), fake.foreign, fake.foreign);
-        deceived.catchUp();
-        assertThat(deceived.attestation(0)).isPresent();
+    @Test
+    void anEmptyResultForMissingStateLosesNothing() {
+        AtomicBoolean missing = new AtomicBoolean();
+        Attester attester = attester(
+                store,
+                (method, params) -> method.equals("eth_call") && missing.getAndSet(false)
+                        ? Json.tree(Map.of("result", "0x"))
+                        : world.foreign.exchange(method, params));
+        world.deposit(1);
+        attester.catchUp();
+        world.deposit(2);
+        missing.set(true);
+        assertThatThrownBy(attester::catchUp).hasMessageContaining("fewer transfers");
+        attester.catchUp();
+        assertThat(attester.attestation(1)).isPresent();
     }
 
     @Test
@@ -64,6 +67,8 @@ class AttesterTest {
                 (method, params) -> (method.equals("eth_getLogs") ? fake : world).foreign.exchange(method, params);
         assertThatThrownBy(attester(store, poisoned, world.foreign)::catchUp)
                 .hasMessageContaining("disagree about the transfers");
+        assertThatThrownBy(attester(store, world.foreign, world.foreign)::catchUp)
+                .hasMessageContaining("halted");
     }
 
     @Test

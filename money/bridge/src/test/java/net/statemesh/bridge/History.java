@@ -15,6 +15,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import net.statemesh.bridge.attest.Attester;
+import net.statemesh.bridge.attest.Watcher;
 import net.statemesh.bridge.relay.Delivery;
 import net.statemesh.bridge.relay.Relayer;
 import net.statemesh.bridge.route.Attestation;
@@ -30,7 +31,7 @@ import net.statemesh.payments.evm.Chain;
 import net.statemesh.payments.evm.Rpc;
 import net.statemesh.payments.evm.Transactor;
 
-/** The real contracts, attesters and relayer under reorganizations, stalled finality and crashes. Two attesters collude. */
+/** The real contracts, attesters, relayer and watcher under reorganizations, stalled finality and crashes. Two attesters collude. */
 final class History {
     private static final int STEPS = 16;
     private static final int HONEST = 4;
@@ -42,10 +43,12 @@ final class History {
 
     private final World world = new World();
     private final Bridge bridge = world.bridge;
+    private final Watcher watcher = World.watcher(bridge);
     private final SplittableRandom random;
     private final Consumer<String> events;
     private final Map<Seat, MemoryStore> stores = new HashMap<>();
     private final Map<Seat, Attester> attesters = new HashMap<>();
+    private final Map<Direction, Relayer> relayers = new HashMap<>();
     private boolean faulty = true;
     private long finalDeposits;
     private long pendingDeposits;
@@ -64,7 +67,7 @@ final class History {
                 case 1, 2 -> withdraw();
                 case 3, 4, 5 -> finalizeForeign();
                 case 6 -> reorganize();
-                case 7 -> world.advance(random.nextInt(2_000));
+                case 7 -> watchAfter(random.nextInt(2_000));
                 case 8 -> work(Direction.WITHDRAWAL);
                 default -> work(Direction.DEPOSIT);
             }
@@ -77,6 +80,12 @@ final class History {
         }
         assertThat(isSettled()).isTrue();
         assertThat(world.minted()).isEqualTo(abroad(ROUTE.foreign().gateway())).isEqualTo(finalDeposits - withdrawals);
+    }
+
+    /** No forgery succeeds, so the watcher must find nothing. */
+    private void watchAfter(long seconds) {
+        world.advance(seconds);
+        watcher.check();
     }
 
     private boolean isSettled() {
@@ -130,12 +139,18 @@ final class History {
                 attesters.remove(seat);
             }
         }
+        if (crashes(relayers.computeIfAbsent(direction, this::relayer)::relayAll)) {
+            relayers.remove(direction);
+        }
+        checkSupply();
+    }
+
+    private Relayer relayer(Direction direction) {
         Bridge seen = new Bridge(ROUTE, new Chain(mortal(world.home)), new Chain(mortal(world.foreign)));
-        crashes(new Relayer(
+        return new Relayer(
                 new Delivery(seen, this::collect),
                 direction,
-                Transactor.exclusive(seen.target(direction).chain(), World.GUARDIAN))::relayAll);
-        checkSupply();
+                Transactor.exclusive(seen.target(direction).chain(), World.GUARDIAN));
     }
 
     private void checkSupply() {

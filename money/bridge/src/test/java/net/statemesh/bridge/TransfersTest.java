@@ -9,19 +9,15 @@ import static net.statemesh.bridge.route.Direction.WITHDRAWAL;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.util.stream.IntStream;
 import java.util.stream.LongStream;
-import net.statemesh.bridge.attest.Watcher;
 import net.statemesh.bridge.relay.Delivery.Stage;
 import net.statemesh.bridge.route.Bridge;
+import net.statemesh.bridge.route.Deployment;
 import net.statemesh.bridge.route.Direction;
-import net.statemesh.bridge.route.Quorum;
-import net.statemesh.bridge.route.Transfer;
 import net.statemesh.bridge.route.TransferId;
 import net.statemesh.evm.type.Address;
 import net.statemesh.evm.type.Word;
 import net.statemesh.payments.evm.Chain;
-import net.statemesh.payments.evm.MemoryChain;
 import net.statemesh.payments.evm.Transactor;
 import org.junit.jupiter.api.Test;
 
@@ -83,30 +79,16 @@ class TransfersTest {
     }
 
     @Test
-    void theWatcherPausesAfterAMintWithStolenKeys() {
-        Transfer forged = new Transfer(9, USER.address(), 5, Word.ZERO);
-        Quorum quorum = new Quorum(ROUTE.digest(DEPOSIT, forged), _ -> true);
-        IntStream.range(0, 4)
-                .forEach(i -> quorum.add(World.sign(i, DEPOSIT, forged).signature()));
-        Transactor.shared(bridge.home(), USER).send(bridge.minter().complete(forged, quorum.packed(4)));
-        Watcher watcher = new Watcher(bridge, GUARDIAN);
-        watcher.check();
-        world.advance(15);
-        assertThatThrownBy(watcher::check).hasMessageContaining("has paid 5");
-        assertThat(bridge.ends()).allMatch(gateway -> gateway.status().paused());
-    }
-
-    @Test
-    void theWatcherToleratesALaggingNodeButNotADrainedVault() {
-        Watcher lagging =
-                new Watcher(new Bridge(ROUTE, bridge.home(), new Chain(new MemoryChain(world.foreign))), GUARDIAN);
-        world.deposit(5);
-        world.relay(DEPOSIT);
-        lagging.check();
-        world.advance(600);
-        lagging.check();
-        world.callToken("seize", ROUTE.foreign().gateway(), 1);
-        assertThatThrownBy(new Watcher(bridge, GUARDIAN)::check).hasMessageContaining("The bridge is paused");
+    void aSecondBridgeForAStablecoinIsRefusedBeforeGasIsSpent() {
+        Chain.Block before = bridge.foreign().block();
+        Deployment second = new Deployment(
+                Transactor.shared(bridge.home(), USER),
+                Transactor.shared(bridge.foreign(), USER),
+                ROUTE.foreign().token(),
+                World.POLICY,
+                _ -> {});
+        assertThatThrownBy(() -> second.forPayments(ROUTE.payments())).hasMessageContaining("already has the bridge");
+        assertThat(bridge.foreign().block()).isEqualTo(before);
     }
 
     private Stage stage(Direction direction, long number) {

@@ -7,6 +7,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import net.statemesh.bridge.attest.Attester;
 import net.statemesh.bridge.attest.TransferStore;
+import net.statemesh.bridge.attest.Watcher;
 import net.statemesh.bridge.relay.Delivery;
 import net.statemesh.bridge.relay.Relayer;
 import net.statemesh.bridge.route.Attestation;
@@ -91,6 +92,10 @@ final class World {
 
     static Attester attester(int index, Direction direction, TransferStore store, Rpc... sources) {
         return new Attester(ROUTE, direction, Stream.of(sources).map(Chain::new).toList(), store, KEYS.get(index), 100);
+    }
+
+    static Watcher watcher(Bridge bridge) {
+        return new Watcher(bridge, GUARDIAN, 10, 10);
     }
 
     static Attestation sign(int index, Direction direction, Transfer transfer) {

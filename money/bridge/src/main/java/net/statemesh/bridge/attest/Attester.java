@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.bridge.attest;
 
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -26,6 +27,9 @@ import net.statemesh.payments.evm.Chain;
 public final class Attester {
     /** Progress without a transfer is saved only this often. */
     private static final long CHECKPOINT_BLOCKS = 1_000;
+
+    /** Healthy Ethereum nodes can differ by an epoch, which is 6.4 minutes. */
+    private static final Duration MAX_LAG = Duration.ofMinutes(15);
 
     private final Route route;
     private final Direction direction;
@@ -70,10 +74,18 @@ public final class Attester {
     /** Verifies and stores all transfers through the lowest finalized block of the sources. */
     public void catchUp() {
         requireRunning();
-        long head = sources.stream()
-                .mapToLong(source -> source.chain().finalized().block().number())
-                .min()
-                .orElseThrow();
+        List<Chain.Block> heads = sources.stream()
+                .map(source -> source.chain().finalized().block())
+                .sorted(Comparator.comparingLong(Chain.Block::number))
+                .toList();
+        advanceTo(heads.getFirst().number());
+        if (heads.getLast().timeSeconds() - heads.getFirst().timeSeconds() > MAX_LAG.toSeconds()) {
+            throw waiting("a source is still at the finalized block "
+                    + heads.getFirst().number() + ", more than " + MAX_LAG.toMinutes() + " minutes behind another");
+        }
+    }
+
+    private void advanceTo(long head) {
         if (head < progress.block()) {
             throw waiting("a source's finalized block fell from " + progress.block() + " to " + head);
         }
@@ -88,6 +100,9 @@ public final class Attester {
         long count = agreed(
                 "the number of transfers in block " + head,
                 source -> source.atBlock(head).sentCount());
+        if (count < progress.count()) {
+            throw waiting("its sources report fewer transfers in block " + head + " than it has stored");
+        }
         boolean hasNew = count > progress.count();
         if (hasNew) {
             requireSound(head);

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.bridge.BridgeErrors;
 import net.statemesh.bridge.route.Bridge;
@@ -17,7 +18,7 @@ import net.statemesh.payments.PaymentErrors;
 import net.statemesh.payments.evm.Chain;
 import net.statemesh.payments.evm.Transactor;
 
-/** Pauses both ends if one has paid more than the other has sent, or if a token's balances do not back an end. */
+/** Pauses both ends if one accepts more or other transfers than the other has sent, or if a token's balances do not back an end. */
 public final class Watcher {
     /** How far the clock of one chain may be ahead of the other's. */
     private static final long CLOCK_SKEW_SECONDS = 15;
@@ -27,23 +28,27 @@ public final class Watcher {
     private final Bridge bridge;
     private final SigningKey guardian;
     private final Map<Direction, Suspicion> suspicions = new HashMap<>();
+    private final List<Supplier<Optional<String>>> checks;
 
-    public Watcher(Bridge bridge, SigningKey guardian) {
+    /** The numbers are the most blocks that one request for logs may cover on each chain. */
+    public Watcher(Bridge bridge, SigningKey guardian, long homeLogBlocks, long foreignLogBlocks) {
         this.bridge = bridge;
         this.guardian = guardian;
+        checks = List.of(
+                () -> mismatch(Direction.WITHDRAWAL),
+                () -> mismatch(Direction.DEPOSIT),
+                new PaymentAudit(bridge, Direction.WITHDRAWAL, foreignLogBlocks)::forgery,
+                new PaymentAudit(bridge, Direction.DEPOSIT, homeLogBlocks)::forgery);
     }
 
     /** Throws {@link BridgeErrors#MISMATCH} for as long as a mismatch lasts. */
     public void check() {
-        for (Direction direction : Direction.values()) {
-            Optional<String> mismatch = mismatch(direction);
-            if (mismatch.isPresent()) {
-                List<String> failures = pause(bridge, chain -> Transactor.exclusive(chain, guardian));
-                throw PaymentErrors.error(
-                        BridgeErrors.MISMATCH,
-                        mismatch.get() + " "
-                                + (failures.isEmpty() ? "The bridge is paused." : String.join(" ", failures)));
-            }
+        Optional<String> finding = firstFinding();
+        if (finding.isPresent()) {
+            List<String> failures = pause(bridge, chain -> Transactor.exclusive(chain, guardian));
+            throw PaymentErrors.error(
+                    BridgeErrors.MISMATCH,
+                    finding.get() + " " + (failures.isEmpty() ? "The bridge is paused." : String.join(" ", failures)));
         }
         for (Gateway gateway : bridge.ends()) {
             if (!gateway.contract().view("isGuardian", guardian.address()).asBoolean()
@@ -73,7 +78,30 @@ public final class Watcher {
         return failures;
     }
 
+    /** A check that fails must not keep the others from running. */
+    private Optional<String> firstFinding() {
+        List<RuntimeException> failures = new ArrayList<>();
+        for (Supplier<Optional<String>> check : checks) {
+            try {
+                Optional<String> finding = check.get();
+                if (finding.isPresent()) {
+                    return finding;
+                }
+            } catch (RuntimeException e) {
+                failures.add(e);
+            }
+        }
+        if (!failures.isEmpty()) {
+            throw failures.getFirst();
+        }
+        return Optional.empty();
+    }
+
     /** A source node that lags would look like a theft, so it must first have passed the time of the payment. */
+    static boolean hasPassed(Chain.Block sourceHead, long paymentSeconds) {
+        return sourceHead.timeSeconds() >= paymentSeconds + CLOCK_SKEW_SECONDS;
+    }
+
     private Optional<String> mismatch(Direction direction) {
         Gateway target = bridge.target(direction);
         Gateway.Status status = target.status();
@@ -90,7 +118,7 @@ public final class Watcher {
         long sent = source.atBlock(head.number()).status().sentMicros();
         if (Math.min(seen.receivedMicros(), status.receivedMicros()) <= sent) {
             suspicions.remove(direction);
-        } else if (head.timeSeconds() >= seen.timeSeconds() + CLOCK_SKEW_SECONDS) {
+        } else if (hasPassed(head, seen.timeSeconds())) {
             return Optional.of("Chain " + target.end().chainId() + " has paid " + status.receivedMicros()
                     + " micro-dollars, but only " + sent + " were sent to it.");
         }

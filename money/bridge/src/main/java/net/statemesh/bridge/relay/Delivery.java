@@ -116,8 +116,8 @@ public record Delivery(Bridge bridge, Attesters attesters) {
             if (transfer.amountMicros() > Math.min(status.hourlyLeftMicros(), status.dailyLeftMicros())) {
                 return new State(
                         Stage.CAPPED,
-                        "waiting for the " + (transfer.amountMicros() > status.dailyLeftMicros() ? "daily" : "hourly")
-                                + " cap to refill");
+                        "waiting until the " + (transfer.amountMicros() > status.dailyLeftMicros() ? "daily" : "hourly")
+                                + " cap allows it");
             }
             return new State(
                     Stage.BLOCKED,

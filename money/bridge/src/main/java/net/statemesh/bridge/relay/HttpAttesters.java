@@ -12,9 +12,11 @@ import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import net.statemesh.bridge.route.Attestation;
 import net.statemesh.bridge.route.Policy;
@@ -27,6 +29,7 @@ import net.statemesh.payments.evm.Json;
 /** The attesters' HTTP API. Requests run in parallel with limits on time and size, so a slow or hostile attester cannot hold up a quorum. */
 public final class HttpAttesters implements Attesters, AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
+    private static final long POLL_MILLIS = 500;
     private static final int MAX_RESPONSE_BYTES = 8_192;
 
     /** The response of {@code /readyz}, and of failed requests. */
@@ -43,8 +46,9 @@ public final class HttpAttesters implements Attesters, AutoCloseable {
     @Override
     public void collect(TransferId id, Predicate<Attestation> isEnough) {
         BlockingQueue<Optional<Attestation>> responses = new ArrayBlockingQueue<>(members.size());
-        members.forEach(member -> Thread.startVirtualThread(() ->
-                responses.add(request(member, "/v1/transfers/" + id, HttpRequest.newBuilder(), Attestation.class))));
+        CountDownLatch unanswered = new CountDownLatch(members.size());
+        AtomicBoolean wanted = new AtomicBoolean(true);
+        members.forEach(member -> Thread.startVirtualThread(() -> responses.add(poll(member, id, unanswered, wanted))));
         try {
             for (int i = 0; i < members.size(); i++) {
                 if (responses.take().filter(isEnough).isPresent()) {
@@ -53,13 +57,36 @@ public final class HttpAttesters implements Attesters, AutoCloseable {
             }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
+        } finally {
+            wanted.set(false);
         }
     }
 
-    /** Empty if the attester is healthy. */
+    /** Asks again while another attester's first request is open, so that a silent attester delays no signature until the timeout. */
+    private Optional<Attestation> poll(
+            Policy.Member member, TransferId id, CountDownLatch unanswered, AtomicBoolean wanted) {
+        Optional<Attestation> response = attestation(member, id);
+        unanswered.countDown();
+        try {
+            while (response.isEmpty() && !unanswered.await(POLL_MILLIS, TimeUnit.MILLISECONDS) && wanted.get()) {
+                response = attestation(member, id);
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+        return response;
+    }
+
+    private Optional<Attestation> attestation(Policy.Member member, TransferId id) {
+        return request(member, "/v1/transfers/" + id, HttpRequest.newBuilder(), Attestation.class);
+    }
+
+    /** Empty if the attester is healthy. The text is safe to print. */
     public List<String> problems(Policy.Member member) {
         return request(member, "/readyz", HttpRequest.newBuilder(), Health.class)
-                .map(Health::problems)
+                .map(health -> health.problems().stream()
+                        .map(text -> text.replaceAll("\\P{Print}", "?"))
+                        .toList())
                 .orElse(List.of("It does not respond."));
     }
 

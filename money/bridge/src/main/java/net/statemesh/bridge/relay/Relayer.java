@@ -24,6 +24,8 @@ public final class Relayer {
     private final Transactor account;
     private final Set<Long> postponed = new HashSet<>();
     private long retryAt;
+    /** The transfers below this ID were paid in finalized blocks, so the target is not asked about them again. */
+    private long settled;
 
     public Relayer(Delivery delivery, Direction direction, Transactor account) {
         this.delivery = delivery;
@@ -34,10 +36,13 @@ public final class Relayer {
     public void relayAll() {
         Gateway target = delivery.bridge().target(direction);
         long count = delivery.bridge().source(direction).finalized().sentCount();
+        if (count <= settled) {
+            return;
+        }
         if (!postponed.isEmpty() && target.chain().block().timeSeconds() >= retryAt) {
             postponed.clear();
         }
-        for (long number = next(target, 0); number < count; number = next(target, number + 1)) {
+        for (long number = next(target, settled); number < count; number = next(target, number + 1)) {
             TransferId id = new TransferId(direction, number);
             Delivery.State state = delivery.inspectFinal(id);
             switch (state.stage()) {
@@ -49,6 +54,10 @@ public final class Relayer {
                     return;
                 }
             }
+        }
+        Gateway finalized = target.finalized();
+        if (settled > 0 || finalized.chain().hasCode(target.end().gateway())) {
+            settled = finalized.nextIncomplete(settled);
         }
     }
 

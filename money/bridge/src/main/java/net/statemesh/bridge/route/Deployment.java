@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.bridge.route;
 
+import java.util.List;
 import java.util.function.Consumer;
 import net.statemesh.bridge.BridgeErrors;
 import net.statemesh.contracts.Abi;
@@ -9,6 +10,7 @@ import net.statemesh.evm.type.Word;
 import net.statemesh.payments.PaymentErrors;
 import net.statemesh.payments.contract.PaymentsContract;
 import net.statemesh.payments.contract.Token;
+import net.statemesh.payments.evm.Call;
 import net.statemesh.payments.evm.Contract;
 import net.statemesh.payments.evm.Transactor;
 import net.statemesh.payments.evm.TypedData;
@@ -34,6 +36,16 @@ public record Deployment(Transactor home, Transactor foreign, Address token, Pol
             throw PaymentErrors.error(
                     BridgeErrors.BAD_ROUTE, "Only " + installer + " can give this stablecoin a bridge.", "--key FILE");
         }
+        Address existing = coin.view("bridge").asAddress();
+        Address vault = Transactor.addressOf(vaultCreation(), payments.toWord());
+        if (!List.of(Address.ZERO, Transactor.addressOf(minterCreation(payments), vault.toWord()))
+                .contains(existing)) {
+            throw PaymentErrors.error(
+                    BridgeErrors.BAD_ROUTE,
+                    "The stablecoin of " + payments + " already has the bridge " + existing
+                            + ", which it cannot change.",
+                    "deploy a new stablecoin with --symbol");
+        }
         return connect(vault(payments.toWord()), payments);
     }
 
@@ -47,19 +59,13 @@ public record Deployment(Transactor home, Transactor foreign, Address token, Pol
             throw PaymentErrors.error(BridgeErrors.BAD_ROUTE, "Chain " + chainId + " has no token at " + token + ".");
         }
         progress.accept("Deploying the vault on chain " + chainId + ".");
-        return foreign.deploy(
-                Gateway.VAULT.creation(
-                        ARGUMENTS, foreign.address(), home.chain().id(), policy.struct(), token),
-                salt);
+        return foreign.deploy(vaultCreation(), salt);
     }
 
     /** The vault is connected last, because it accepts deposits from then on. */
     private Route connect(Address vault, Address payments) {
         progress.accept("Deploying the minter and connecting the contracts.");
-        Address minter = home.deploy(
-                Gateway.MINTER.creation(
-                        ARGUMENTS, home.address(), foreign.chain().id(), policy.struct(), payments),
-                vault.toWord());
+        Address minter = home.deploy(minterCreation(payments), vault.toWord());
         Contract coin = coin(payments);
         Route route = new Route(
                 Route.VERSION,
@@ -72,6 +78,15 @@ public record Deployment(Transactor home, Transactor foreign, Address token, Pol
         setOnce(home, bridge.minter().contract(), "remote", "connect", vault);
         setOnce(foreign, bridge.vault().contract(), "remote", "connect", minter);
         return bridge.verified().route();
+    }
+
+    private Call vaultCreation() {
+        return Gateway.VAULT.creation(ARGUMENTS, foreign.address(), home.chain().id(), policy.struct(), token);
+    }
+
+    private Call minterCreation(Address payments) {
+        return Gateway.MINTER.creation(
+                ARGUMENTS, home.address(), foreign.chain().id(), policy.struct(), payments);
     }
 
     private Contract coin(Address payments) {

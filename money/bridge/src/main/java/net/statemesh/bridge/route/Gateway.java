@@ -3,8 +3,10 @@ package net.statemesh.bridge.route;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.math.BigInteger;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
+import net.statemesh.client.ChainClient;
 import net.statemesh.contracts.Abi;
 import net.statemesh.contracts.AbiValues;
 import net.statemesh.evm.type.Address;
@@ -23,6 +25,29 @@ public record Gateway(Route.End end, Contract contract) {
     static final Artifact MINTER = Artifact.load(Gateway.class, "Minter");
     private static final String SENT =
             Abi.hash("Sent(uint64,address,address,uint64,bytes32)").toString();
+    private static final List<String> ACCEPTED = List.of(
+            Abi.hash("Completed(uint64,address,uint64,bytes32)").toString(),
+            Abi.hash("Delayed(uint64,address,uint64,bytes32,uint256)").toString());
+
+    /**
+     * A transfer that this end has paid or delayed.
+     *
+     * @param message the contract's struct, because a forged ID need not fit into a {@link Transfer}
+     */
+    public record Accepted(List<Object> message, long block, Word transaction) {
+        static Accepted ofLog(JsonNode log) {
+            ByteBuffer data =
+                    ByteBuffer.wrap(Bytes.ofHex(log.path("data").asText()).shared());
+            return new Accepted(
+                    List.of(
+                            ChainClient.number(log.path("topics").path(1)),
+                            Address.of(Word.read(data)),
+                            Word.read(data).toBigInteger(),
+                            Word.read(data)),
+                    ChainClient.number(log.path("blockNumber")).longValueExact(),
+                    Word.ofHex(log.path("transactionHash").asText()));
+        }
+    }
 
     /**
      * The state in one block.
@@ -97,17 +122,19 @@ public record Gateway(Route.End end, Contract contract) {
 
     /** The transfers that were sent in a range of blocks, including both ends. */
     public List<Transfer> sent(long fromBlock, long toBlock) {
-        return transfersIn(chain().request(
-                        "eth_getLogs",
-                        Map.of(
-                                "address",
-                                end.gateway().toString(),
-                                "fromBlock",
-                                Hex.quantity(fromBlock),
-                                "toBlock",
-                                Hex.quantity(toBlock),
-                                "topics",
-                                List.of(List.of(SENT)))));
+        return transfersIn(logs(List.of(SENT), fromBlock, toBlock));
+    }
+
+    public List<Accepted> accepted(long fromBlock, long toBlock) {
+        return logs(ACCEPTED, fromBlock, toBlock)
+                .valueStream()
+                .map(Accepted::ofLog)
+                .toList();
+    }
+
+    /** Whether this end has sent what the other end has accepted. */
+    public boolean hasSent(Accepted accepted) {
+        return contract.view("hasSent", accepted.message()).asBoolean();
     }
 
     /** The transfers of this gateway among any logs. */
@@ -120,6 +147,20 @@ public record Gateway(Route.End end, Contract contract) {
                         && !log.path("removed").asBoolean())
                 .map(Transfer::ofLog)
                 .toList();
+    }
+
+    private JsonNode logs(List<String> events, long fromBlock, long toBlock) {
+        return chain().request(
+                        "eth_getLogs",
+                        Map.of(
+                                "address",
+                                end.gateway().toString(),
+                                "fromBlock",
+                                Hex.quantity(fromBlock),
+                                "toBlock",
+                                Hex.quantity(toBlock),
+                                "topics",
+                                List.of(events)));
     }
 
     private Gateway on(Chain chain) {

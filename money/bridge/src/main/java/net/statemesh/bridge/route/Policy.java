@@ -11,6 +11,7 @@ import net.statemesh.evm.type.Word;
 public record Policy(List<Member> attesters, int threshold, List<Address> guardians, Limits limits) {
     static final String TYPE = "(address[],bytes32[],uint8,address[],(uint64,uint64,uint64,uint32,uint64,uint64))";
     private static final int MAX_MEMBERS = 32;
+    private static final long MAX_CAP_MICROS = (1L << 56) - 1;
 
     /**
      * An attester.
@@ -45,6 +46,9 @@ public record Policy(List<Member> attesters, int threshold, List<Address> guardi
                             && perTransferMicros <= hourlyMicros
                             && hourlyMicros <= dailyMicros,
                     "the amounts must satisfy 0 < minimumMicros <= largeMicros <= perTransferMicros <= hourlyMicros <= dailyMicros");
+            check(
+                    dailyMicros <= MAX_CAP_MICROS,
+                    "dailyMicros is " + dailyMicros + ", but it must be at most " + MAX_CAP_MICROS);
             check(delaySeconds > 0, "delaySeconds is " + delaySeconds + ", but it must be positive");
         }
     }

@@ -22,6 +22,10 @@ public record Route(int version, End home, End foreign, Address payments, Policy
         if (version != VERSION) {
             throw new IllegalArgumentException("version is " + version + ", but this release reads version " + VERSION);
         }
+        if (home.chainId < 1 || foreign.chainId < 1 || home.chainId == foreign.chainId) {
+            throw new IllegalArgumentException("home.chainId is " + home.chainId + " and foreign.chainId is "
+                    + foreign.chainId + ", but they must be positive and differ");
+        }
     }
 
     public End source(Direction direction) {

@@ -28,7 +28,7 @@ public record Sending(Bridge bridge, SigningKey sender) {
     public JsonNode deposit(Address recipient, long micros, Word zone) {
         Gateway vault = bridge.vault();
         BigInteger units = units(micros);
-        check(vault, recipient, micros, units);
+        check(Direction.DEPOSIT, recipient, micros, units);
         if (!zone.isZero()
                 && !new Contract(bridge.home(), bridge.route().payments(), PaymentsContract.ARTIFACT)
                         .view("accepts", zone, micros)
@@ -44,7 +44,7 @@ public record Sending(Bridge bridge, SigningKey sender) {
     /** Signs a call that burns tokens. Any account can send it, and it works once for each salt. */
     public Call withdrawal(Address recipient, long micros, Word salt) {
         Gateway minter = bridge.minter();
-        check(minter, recipient, micros, BigInteger.valueOf(micros));
+        check(Direction.WITHDRAWAL, recipient, micros, BigInteger.valueOf(micros));
         Gateway.Status status = minter.status();
         if (micros > status.receivedMicros() - status.sentMicros()) {
             throw rejected("the vault backs only " + dollars(status.receivedMicros() - status.sentMicros()));
@@ -85,7 +85,7 @@ public record Sending(Bridge bridge, SigningKey sender) {
         }
     }
 
-    private void check(Gateway source, Address recipient, long micros, BigInteger units) {
+    private void check(Direction direction, Address recipient, long micros, BigInteger units) {
         Route route = bridge.verified().route();
         for (Gateway gateway : bridge.ends()) {
             Gateway.Status status = gateway.status();
@@ -106,6 +106,13 @@ public record Sending(Bridge bridge, SigningKey sender) {
         if (micros < limits.minimumMicros() || micros > limits.perTransferMicros()) {
             throw rejected("the amount is " + dollars(micros) + " and must be from " + dollars(limits.minimumMicros())
                     + " to " + dollars(limits.perTransferMicros()));
+        }
+        Gateway source = bridge.source(direction);
+        long id = source.sentCount();
+        if (bridge.target(direction).nextIncomplete(id) != id && source.sentCount() == id) {
+            throw rejected(
+                    "chain " + route.target(direction).chainId() + " has already paid " + new TransferId(direction, id)
+                            + ", which would be this transfer's ID; either your node lags or that payment was forged");
         }
         if (source.token().balance(sender.address()).compareTo(units) < 0) {
             throw rejected(sender.address() + " holds less than " + dollars(micros) + " on chain "

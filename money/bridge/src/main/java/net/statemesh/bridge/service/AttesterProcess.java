@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.BiFunction;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.bridge.BridgeErrors;
 import net.statemesh.bridge.attest.Attester;
@@ -33,17 +33,19 @@ import net.statemesh.payments.evm.Transactor;
 
 /** Runs a loop for each role that the configuration has a key for. */
 public final class AttesterProcess implements AutoCloseable {
-    private static final Duration POLL = Duration.ofMillis(500);
+    static final Duration POLL = Duration.ofMillis(500);
     private static final Duration WATCH = Duration.ofSeconds(5);
 
     private final Parts parts = new Parts();
-    private final Map<String, String> problems = new ConcurrentSkipListMap<>();
+    private final Problems problems = new Problems(System::nanoTime);
     private final AttesterConfig config;
     private final Route route;
     private final List<Chain> home;
     private final List<Chain> foreign;
+    private final BiFunction<Direction, List<Chain>, List<Chain>> attesterSources;
 
-    private AttesterProcess(AttesterConfig config) {
+    private AttesterProcess(AttesterConfig config, BiFunction<Direction, List<Chain>, List<Chain>> attesterSources) {
+        this.attesterSources = attesterSources;
         this.config = config;
         route = Json.read(Path.of(config.route()), Route.class);
         home = config.home().connect();
@@ -52,7 +54,13 @@ public final class AttesterProcess implements AutoCloseable {
 
     /** Returns once it listens, even if no chain is reachable. */
     public static AttesterProcess start(AttesterConfig config) {
-        AttesterProcess process = new AttesterProcess(config);
+        return start(config, (_, own) -> own);
+    }
+
+    /** {@code attesterSources} can replace the sources that the attester of a direction reads. */
+    static AttesterProcess start(
+            AttesterConfig config, BiFunction<Direction, List<Chain>, List<Chain>> attesterSources) {
+        AttesterProcess process = new AttesterProcess(config, attesterSources);
         try {
             process.startRoles();
             return process;
@@ -86,11 +94,7 @@ public final class AttesterProcess implements AutoCloseable {
         server.setExecutor(Thread::startVirtualThread);
         server.createContext(
                 "/",
-                new AttesterApi(
-                        attesters,
-                        () -> problems.values().stream().distinct().toList(),
-                        bridge.minter().contract(),
-                        sponsor));
+                new AttesterApi(attesters, problems::current, bridge.minter().contract(), sponsor));
         server.start();
         parts.<AutoCloseable>keep(() -> server.stop(0));
     }
@@ -113,7 +117,8 @@ public final class AttesterProcess implements AutoCloseable {
             throws IOException {
         TransferStore store =
                 parts.keep(new FileTransferStore(Path.of(config.folder(), direction.word()), route.source(direction)));
-        Attester attester = new Attester(route, direction, sources, store, key, maxLogBlocks);
+        Attester attester =
+                new Attester(route, direction, attesterSources.apply(direction, sources), store, key, maxLogBlocks);
         repeat(direction.word() + "-attester", POLL, attester::catchUp);
         return attester;
     }
@@ -129,21 +134,24 @@ public final class AttesterProcess implements AutoCloseable {
     private void watch(SigningKey guardian) {
         for (int i = 0; i < Math.max(home.size(), foreign.size()); i++) {
             Watcher watcher = new Watcher(
-                    new Bridge(route, home.get(i % home.size()), foreign.get(i % foreign.size())), guardian);
+                    new Bridge(route, home.get(i % home.size()), foreign.get(i % foreign.size())),
+                    guardian,
+                    config.home().maxLogBlocks(),
+                    config.foreign().maxLogBlocks());
             repeat("watcher-" + (i + 1), WATCH, watcher::check);
         }
     }
 
     private void repeat(String name, Duration interval, Runnable step) {
-        problems.put(name, "The process is starting.");
+        problems.report(name, Optional.of("The process is starting."));
         parts.keep(Daemon.start(name, Set.of(StateMeshException.class), () -> {
             try {
                 step.run();
             } catch (RuntimeException e) {
-                problems.put(name, AttesterApi.publicReason(e));
+                problems.report(name, Optional.of(AttesterApi.publicReason(e)));
                 throw e;
             }
-            problems.remove(name);
+            problems.report(name, Optional.empty());
             return interval;
         }));
     }

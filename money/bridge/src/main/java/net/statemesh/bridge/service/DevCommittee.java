@@ -6,11 +6,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import net.statemesh.bridge.route.Direction;
 import net.statemesh.bridge.route.Policy;
 import net.statemesh.client.KeyFile;
 import net.statemesh.evm.type.Address;
 import net.statemesh.machine.Parts;
 import net.statemesh.payments.contract.DevPayments;
+import net.statemesh.payments.evm.Chain;
 import net.statemesh.payments.evm.Transactor;
 
 /**
@@ -46,6 +48,8 @@ public record DevCommittee(Path folder, List<Integer> ports) {
 
     public Parts start(Path route, String homeUrl, String foreignUrl) {
         Parts all = new Parts();
+        List<Chain> home = shared(homeUrl);
+        List<Chain> foreign = shared(foreignUrl);
         for (int i = 0; i < SIZE; i++) {
             Map<String, String> keys = new HashMap<>(Map.of(AttesterConfig.ATTESTER, keyFile(name(i))));
             if (i == 0) {
@@ -57,15 +61,21 @@ public record DevCommittee(Path folder, List<Integer> ports) {
                         AttesterConfig.GUARDIAN,
                         keyFile("guardian")));
             }
-            all.keep(AttesterProcess.start(new AttesterConfig(
-                    route.toString(),
-                    folder.resolve(name(i)).toString(),
-                    listen(i),
-                    sources(homeUrl),
-                    sources(foreignUrl),
-                    keys)));
+            all.keep(AttesterProcess.start(
+                    new AttesterConfig(
+                            route.toString(),
+                            folder.resolve(name(i)).toString(),
+                            listen(i),
+                            sources(homeUrl),
+                            sources(foreignUrl),
+                            keys),
+                    (direction, _) -> direction == Direction.DEPOSIT ? foreign : home));
         }
         return all;
+    }
+
+    private static List<Chain> shared(String url) {
+        return List.of(new Chain(new SharedRpc(Chain.at(url).rpc(), AttesterProcess.POLL)));
     }
 
     private static AttesterConfig.Sources sources(String url) {
