@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.bridge;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
@@ -106,7 +107,15 @@ abstract class BridgeCommand extends ResultCommand {
     }
 
     private Optional<Path> localZone() {
-        return session.context().data().map(_ -> session.context().zoneFolder());
+        return session.context().data().map(_ -> session.context().zoneFolder()).map(BridgeCommand::firstOfRegion);
+    }
+
+    /** The zones of a local region share the chain and the bridge of the first one. */
+    private static Path firstOfRegion(Path zone) {
+        Path region = zone.resolve("region/region.json");
+        return Files.isReadable(region) && Files.notExists(DevBridge.file(zone))
+                ? Path.of(Json.read(region, JsonNode.class).at("/folders/0").asText(zone.toString()))
+                : zone;
     }
 
     private static StateMeshException missing(String what, String option) {
