@@ -11,7 +11,7 @@ import java.util.Map;
 import net.statemesh.machine.SystemProgram;
 
 /** Anvil's program, fetched once through npm: the package of this platform alone, without running its install script. */
-final class AnvilInstallation {
+public final class AnvilInstallation {
     private static final String VERSION = "1.7.1";
     private static final Duration INSTALL_LIMIT = Duration.ofMinutes(5);
     private static final Map<String, String> ARCHITECTURES =
@@ -20,7 +20,7 @@ final class AnvilInstallation {
     private AnvilInstallation() {}
 
     /** The program, below a folder that is kept between runs. */
-    static Path program(Path cache) throws IOException, InterruptedException {
+    public static Path program(Path cache) throws IOException, InterruptedException {
         String name = packageName();
         Path folder = cache.resolve("anvil-" + VERSION);
         Path program = folder.resolve("node_modules").resolve(name).resolve("bin/anvil");
