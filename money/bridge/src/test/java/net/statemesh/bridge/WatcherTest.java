@@ -9,6 +9,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import net.statemesh.bridge.attest.Watcher;
 import net.statemesh.bridge.route.Bridge;
@@ -23,6 +25,7 @@ import net.statemesh.evm.type.Address;
 import net.statemesh.evm.type.Bytes;
 import net.statemesh.evm.type.Word;
 import net.statemesh.payments.evm.Chain;
+import net.statemesh.payments.evm.Json;
 import net.statemesh.payments.evm.MemoryChain;
 import net.statemesh.payments.evm.Transactor;
 import org.junit.jupiter.api.Test;
@@ -59,12 +62,26 @@ class WatcherTest {
     @Test
     void aForgeryInAReplacedBlockIsFound() {
         world.foreign.finalizeHead();
-        IntStream.range(0, 3).forEach(_ -> world.advance(1));
+        watcher.check();
+        IntStream.range(0, 40).forEach(_ -> world.advance(1));
         watcher.check();
         world.foreign.reorganize();
         forge(Direction.WITHDRAWAL, 0, 900);
         world.advance(15);
         assertPauses("forged withdrawal");
+    }
+
+    @Test
+    void aLaggingLogIndexHidesNoForgery() {
+        forge(DEPOSIT, 0, 900);
+        world.advance(15);
+        AtomicBoolean lagging = new AtomicBoolean(true);
+        Chain home = new Chain((method, params) -> method.equals("eth_getLogs") && lagging.getAndSet(false)
+                ? Json.tree(Map.of("result", List.of()))
+                : world.home.exchange(method, params));
+        Watcher late = World.watcher(new Bridge(ROUTE, home, bridge.foreign()));
+        late.check();
+        assertThatThrownBy(late::check).hasMessageContaining("forged deposit");
     }
 
     @Test
@@ -107,6 +124,9 @@ class WatcherTest {
         lagging.check();
         world.advance(600);
         lagging.check();
+        world.advance(301);
+        assertThatThrownBy(lagging::check).hasMessageContaining("no block of chain 1");
+        assertThat(bridge.minter().status().paused()).isFalse();
         watcher.check();
         world.callToken("seize", ROUTE.foreign().gateway(), 1);
         assertPauses("The bridge is paused");

@@ -56,7 +56,6 @@ class BridgeTest extends ZoneSubjects<EmbeddedZone> {
     void everyUnitIsAccountedFor() throws Exception {
         Wallet customer = new Wallet(zone().home().resolve("customer.key"));
         Wallet operator = new Wallet(zone().folder().resolve("nodes/node-1/tower/operator.key"));
-        Wallet fees = new Wallet(zone().folder().resolve("account.key"));
         KeyFile.readOrMake(customer.file());
         try (AnvilBridge started = new AnvilBridge(zone())) {
             anvil = started;
@@ -73,8 +72,6 @@ class BridgeTest extends ZoneSubjects<EmbeddedZone> {
             long earned = run(zone().admin(), "node", "earnings", "node-1", "--claim")
                     .findPath("claimedMicros")
                     .asLong();
-            long fee =
-                    run(zone().admin(), "wallet", "claim").path("claimedMicros").asLong();
             long billed = run(zone().owner(), "bill", "verify", "--from=2020-01-01")
                     .path("chargeMicros")
                     .asLong();
@@ -82,19 +79,14 @@ class BridgeTest extends ZoneSubjects<EmbeddedZone> {
             // The amount that was held for the application is released after the withdrawal was requested.
             long left = balance.path("availableMicros").asLong()
                     + balance.path("heldMicros").asLong();
-            System.out.printf(
-                    "deposited %d, refund %d, earned %d, fee %d, left %d%n", DEPOSITED, refund, earned, fee, left);
+            System.out.printf("deposited %d, refund %d, earned %d, left %d%n", DEPOSITED, refund, earned, left);
             withdraw(operator, earned);
             withdraw(customer, refund);
-            if (fee > 0) {
-                withdraw(fees, fee);
-            }
 
-            assertThat(earned).isPositive();
-            assertThat(earned + fee).isEqualTo(billed);
+            // A local zone has no network fee.
+            assertThat(earned).isPositive().isEqualTo(billed);
             assertThat(refund + billed + left).isEqualTo(DEPOSITED);
             assertThat(abroad(operator.address())).isEqualTo(units(earned));
-            assertThat(abroad(fees.address())).isEqualTo(units(fee));
             assertThat(abroad(customer.address())).isEqualTo(initial.subtract(units(billed + left)));
             assertThat(bridge.home().balanceWei(customer.address())).isZero();
             assertLockedAndMinted(left);

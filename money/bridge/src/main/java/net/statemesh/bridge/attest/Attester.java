@@ -29,7 +29,7 @@ public final class Attester {
     private static final long CHECKPOINT_BLOCKS = 1_000;
 
     /** Healthy Ethereum nodes can differ by an epoch, which is 6.4 minutes. */
-    private static final Duration MAX_LAG = Duration.ofMinutes(15);
+    static final Duration MAX_LAG = Duration.ofMinutes(15);
 
     private final Route route;
     private final Direction direction;

@@ -9,6 +9,9 @@ import net.statemesh.payments.evm.Chain;
 
 /** Checks that the source has sent each transfer that the target pays or delays. Totals do not show a redirected or a delayed forgery. */
 final class PaymentAudit {
+    /** A provider's log index can lag behind its blocks, so the newest blocks are read again. */
+    private static final long REREAD_BLOCKS = 32;
+
     private final Direction direction;
     private final Gateway source;
     private final Gateway target;
@@ -27,6 +30,8 @@ final class PaymentAudit {
     Optional<String> forgery() {
         long finalized = target.chain().finalized().block().number();
         long head = target.chain().block().number();
+        // A reorganization can put other payments into the blocks that are not final.
+        long stable = Math.min(finalized, head - REREAD_BLOCKS);
         auditedBlock = Math.max(
                 auditedBlock < 0 ? head - maxLogBlocks : auditedBlock,
                 target.contract().view("configuredBlock").asLong());
@@ -37,8 +42,7 @@ final class PaymentAudit {
                     return confirmed(accepted);
                 }
             }
-            // A reorganization can put other payments into the blocks that are not final.
-            auditedBlock = Math.max(auditedBlock, Math.min(to, finalized));
+            auditedBlock = Math.max(auditedBlock, Math.min(to, stable));
         }
         return Optional.empty();
     }

@@ -50,6 +50,26 @@ public final class Watcher {
                     BridgeErrors.MISMATCH,
                     finding.get() + " " + (failures.isEmpty() ? "The bridge is paused." : String.join(" ", failures)));
         }
+        requireCurrentNodes();
+        requireAbleToPause();
+    }
+
+    /** A node that has stopped still responds, and would make every check pass. */
+    private void requireCurrentNodes() {
+        long lead =
+                bridge.home().block().timeSeconds() - bridge.foreign().block().timeSeconds();
+        if (Math.abs(lead) > Attester.MAX_LAG.toSeconds()) {
+            throw PaymentErrors.error(
+                    BridgeErrors.STOPPED,
+                    "The watcher has seen no block of chain "
+                            + (lead > 0 ? bridge.vault() : bridge.minter())
+                                    .end()
+                                    .chainId() + " for more than " + Attester.MAX_LAG.toMinutes()
+                            + " minutes, so the chain or its node has stopped.");
+        }
+    }
+
+    private void requireAbleToPause() {
         for (Gateway gateway : bridge.ends()) {
             if (!gateway.contract().view("isGuardian", guardian.address()).asBoolean()
                     || gateway.chain().balanceWei(guardian.address()).signum() == 0) {
