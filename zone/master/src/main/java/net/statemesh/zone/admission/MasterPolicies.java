@@ -8,6 +8,7 @@ import static net.statemesh.zone.admission.PolicyBuilder.UPDATE;
 import java.util.List;
 import net.statemesh.api.Labels;
 import net.statemesh.api.SystemNames;
+import net.statemesh.api.price.PriceList;
 import net.statemesh.zone.plan.project.ProjectObjects;
 
 /** Confines the master to projects. RBAC cannot do that, because projects are namespaces that the master itself creates. */
@@ -74,7 +75,8 @@ final class MasterPolicies {
         return ofMaster("objects")
                 .on("", List.of("configmaps", "persistentvolumeclaims"), CREATE, UPDATE)
                 .on(RBAC, List.of("roles", "rolebindings"), CREATE, UPDATE)
-                .require(IN_SYSTEM + " || " + IN_PROJECT, NO_PROJECT);
+                .let("isUsage", "object.kind == 'ConfigMap' && request.namespace == '" + PriceList.NAMESPACE + "'")
+                .require("variables.isUsage || " + IN_SYSTEM + " || " + IN_PROJECT, NO_PROJECT);
     }
 
     /** The master may bind the owner's role, which includes exec and tokens. It must not get those outside of projects. */
