@@ -3,6 +3,7 @@ package net.statemesh.postgres;
 
 import com.zaxxer.hikari.HikariDataSource;
 import java.sql.Connection;
+import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
@@ -67,13 +68,39 @@ public final class Database implements AutoCloseable {
         });
     }
 
+    /** Checks a database that an administrator has named. It connects only once, so a wrong password is reported immediately. */
+    public static void requireUsable(DatabaseUrl url) {
+        try (Connection connection = DriverManager.getConnection(url.jdbc(), url.user(), url.password())) {
+            Sql sql = new Sql(connection);
+            requireNone(durabilityFaults(sql));
+            if (sql.number(
+                            "select count(*) where has_schema_privilege(current_schema(), 'create') and current_setting('transaction_read_only') = 'off'")
+                    == 0) {
+                throw new StateMeshException(
+                        PostgresErrors.UNSUITABLE,
+                        "The user " + url.user() + " cannot create tables in the database.",
+                        List.of(url.toString()),
+                        List.of("name a database that this user owns, on a primary server"));
+            }
+        } catch (SQLException e) {
+            throw PostgresErrors.failed(e);
+        }
+    }
+
     /** Throws if the server is too old, or may lose a committed transaction in a crash. */
     public void requireDurable() {
-        List<String> faults = read(sql -> sql.list("""
+        requireNone(read(Database::durabilityFaults));
+    }
+
+    private static List<String> durabilityFaults(Sql sql) {
+        return sql.list("""
                 select name || ' is ' || setting from pg_settings
                 where name in ('fsync', 'synchronous_commit') and setting = 'off'
                    or name = 'server_version' and current_setting('server_version_num')::int / 10000 < ?
-                """, row -> row.getString(1), OLDEST_MAJOR_VERSION));
+                """, row -> row.getString(1), OLDEST_MAJOR_VERSION);
+    }
+
+    private static void requireNone(List<String> faults) {
         if (!faults.isEmpty()) {
             throw new StateMeshException(
                     PostgresErrors.UNSUITABLE,

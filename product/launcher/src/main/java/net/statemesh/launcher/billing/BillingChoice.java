@@ -68,11 +68,7 @@ public record BillingChoice(
                 chain == ZoneChain.SHARED && pot.isEmpty(),
                 "billing on a chain that this machine does not run needs --billing-pot and --settler-key.",
                 "statemesh settlement open --help");
-        database.ifPresent(url -> {
-            try (Database probe = new Database(DatabaseUrl.parse("--billing-database", url))) {
-                probe.requireDurable();
-            }
-        });
+        database.ifPresent(url -> Database.requireUsable(DatabaseUrl.parse("--billing-database", url)));
         String url = database.or(() -> present.map(BillingRecord::database)).orElse("");
         refuseIf(
                 present.filter(before -> before.database().isEmpty() && !url.isEmpty())
