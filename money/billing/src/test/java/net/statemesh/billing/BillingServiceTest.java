@@ -167,6 +167,10 @@ class BillingServiceTest {
         createPod("second");
         until(() -> account("shop").path("hourlyMicros").asLong() >= 7000);
         assertThat(account("shop").path("state").asText()).isEqualTo("PausePending");
+        assertThat(send(admin, HttpRequest.newBuilder(URI.create("https://127.0.0.1:" + port + "/v1/zone")))
+                        .body())
+                .as("this zone has no master")
+                .contains("No usage has been collected");
 
         api.resource(MeteringObjects.prices(new PriceList(Prices.DEFAULT, 0, 4)))
                 .update();
@@ -202,6 +206,15 @@ class BillingServiceTest {
         assertThat(post("blog/wallet", consent).statusCode()).isEqualTo(200);
         assertThat(post("blog/wallet", Map.of("wallet", "")).statusCode()).isEqualTo(200);
         assertThat(post("blog/wallet", consent).statusCode()).isEqualTo(400);
+    }
+
+    @Test
+    void usersReachOnlyTheWalletMethodsOfTheChain() throws Exception {
+        assertThat(send(stranger, chainRequest("eth_chainId")).body()).contains("\"0x7\"", "\"id\":42");
+        assertThat(send(stranger, chainRequest("debug_traceCall")).body()).contains("method is 'debug_traceCall'");
+        assertThat(send(stranger, chainRequest("eth_chainId").header("Authorization", "Bearer wrong"))
+                        .statusCode())
+                .isEqualTo(401);
     }
 
     @Test
@@ -315,6 +328,11 @@ class BillingServiceTest {
 
     private HttpResponse<String> post(String path, Map<String, String> body) throws Exception {
         return send(admin, request(path).POST(HttpRequest.BodyPublishers.ofString(JSON.writeValueAsString(body))));
+    }
+
+    private HttpRequest.Builder chainRequest(String method) {
+        return HttpRequest.newBuilder(URI.create("https://127.0.0.1:" + port + "/v1/chain"))
+                .POST(HttpRequest.BodyPublishers.ofString("{\"id\": 42, \"method\": \"" + method + "\"}"));
     }
 
     private HttpRequest.Builder request(String path) {

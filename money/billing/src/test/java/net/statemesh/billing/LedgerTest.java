@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -41,6 +42,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Needs PostgreSQL. */
 @Tag("acceptance")
@@ -120,6 +122,67 @@ class LedgerTest {
 
         assertThat(escrow.totals()).contains(new WalletTotals(CUSTOMER, 1000, 0, 2000));
         assertThat(balance(Kind.HELD.of(CUSTOMER.toString(), "uid"))).isEqualTo(2000);
+    }
+
+    @Test
+    void limitCapsPaymentsIncludingAdjustmentsUntilItIsRaised() {
+        limit(1500, START);
+        new StoredEvidence(ledger).add(TestLedger.usage(0, List.of("shop")).getFirst());
+        use(1);
+        close(0);
+        close(1);
+        use(0);
+        use(2);
+        close(2);
+
+        assertThat(escrow.totals())
+                .contains(
+                        new WalletTotals(CUSTOMER, 1500, 0, 0),
+                        new WalletTotals(TestLedger.NODE.address(), 0, 1350, 0));
+
+        limit(9000, START + 3 * HOUR + 1);
+        use(3);
+        close(3);
+
+        assertThat(number("select sum(paid) from charge")).isEqualTo(2500);
+    }
+
+    @Test
+    void loweringALimitTwiceDoesNotEscapeTheOpenPeriod() {
+        limit(1, START + HOUR - 2);
+        limit(0, START + HOUR - 1);
+        use(0);
+        use(1);
+        close(0);
+        close(1);
+
+        assertThat(escrow.totals()).contains(new WalletTotals(CUSTOMER, 1000, 0, 0));
+    }
+
+    /** A minute costs 16.67 micro-dollars. Version 1 charged 16 for the second minute of an hour, and version 2 would charge 17. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void ledgerOfVersion1KeepsItsRoundingAndLimits(boolean fromDump) {
+        Path dump = store.folder.resolve("version-1-" + fromDump);
+        Schema first = new Schema(Ledger.SCHEMA.migrations().subList(0, 1), Ledger.SCHEMA.tables());
+        store.database.write(sql -> sql.update("drop schema billing cascade; create schema billing"));
+        first.open(store.database, dump);
+        store.database.write(sql -> sql.update("""
+                insert into ledger (zone, closed_until) values ('test', %1$d + 60);
+                insert into project (uid, name, owner, created, monthly_limit) values ('uid', 'shop', 'ada', 0, 700);
+                insert into period values (%1$d, %1$d + 60, 1000, 0);
+                insert into charge values (%1$d, false, 'uid', 'web', 'node-1', '%2$s', 'CPU', 1000000, 60000, 16, 1, 0)
+                """.formatted(START + 60, TestLedger.NODE.address())));
+        first.dump(store.database, dump);
+
+        ledger = fromDump ? store.recreate(dump) : Ledger.open(store.database, TestLedger.ZONE, dump, NOW);
+        use(0);
+        close(0);
+
+        assertThat(number("select count(*) from charge where adjustment")).isZero();
+        assertThat(number("select sum(amount) from charge")).isEqualTo(16 + 966);
+        assertThat(ledger.<Map<String, Long>>read(sql -> new Projects(sql).limitsInForce()))
+                .isEqualTo(Map.of("uid", 700L));
     }
 
     /** getlago/lago-api#5870: a repeated top-up was granted twice. */
@@ -203,6 +266,23 @@ class LedgerTest {
         }
         assertThatThrownBy(() -> Ledger.open(store.database, "other", store.folder, NOW))
                 .hasMessageContaining("not of other");
+    }
+
+    @Test
+    void wrongPasswordAndReadOnlyDatabaseAreNamedBeforeTheyAreUsed() throws IOException {
+        DatabaseUrl url = store.server.url();
+        Database.requireUsable(url);
+
+        assertThatThrownBy(() -> Database.requireUsable(new DatabaseUrl(url.jdbc(), url.user(), "wrong")))
+                .cause()
+                .hasMessageContaining("password authentication failed");
+        assertThatThrownBy(() -> Database.requireUsable(new DatabaseUrl(
+                        url.jdbc() + "&options=-c%20default_transaction_read_only=on", url.user(), url.password())))
+                .hasMessageContaining("cannot create tables");
+    }
+
+    private void limit(long micros, long time) {
+        ledger.write(sql -> new Projects(sql).limit("uid", OptionalLong.of(micros), Instant.ofEpochSecond(time)));
     }
 
     private void use(int hour) {

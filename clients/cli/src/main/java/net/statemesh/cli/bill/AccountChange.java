@@ -100,7 +100,7 @@ abstract class AccountChange implements Callable<Integer> {
 
     @Command(
             description =
-                    "The project is paused when the rest of the limit does not cover two billing periods. Its volumes are still charged.")
+                    "The project is paused when the rest of the limit does not cover two billing periods. From the next period on, it pays nothing beyond the limit.")
     static final class Limit extends AccountChange {
         @Parameters(paramLabel = "AMOUNT", description = "Dollars per calendar month in UTC, such as 25.50, or 'none'.")
         private String amount = "";

@@ -20,6 +20,7 @@ import net.statemesh.evm.type.Address;
 import net.statemesh.metering.evidence.Evidence;
 import net.statemesh.metering.rating.Audit;
 import net.statemesh.metering.rating.ChargeLine;
+import net.statemesh.metering.rating.Rounding;
 import net.statemesh.payments.contract.PostedRoot;
 import net.statemesh.payments.tree.Leaves;
 
@@ -51,11 +52,11 @@ final class BillAudit {
     /** Throws unless the period's lines follow from its evidence, and its payments from its lines. */
     void checkPeriod(JsonNode period) {
         List<Evidence> evidence = List.of(JSON.convertValue(period.path("evidence"), Evidence[].class));
-        Set<ChargeLine> recomputed = new LinkedHashSet<>(Audit.recompute(
-                seconds(period, "from"),
-                seconds(period, "to"),
-                period.path("feeBasisPoints").asInt(),
-                evidence));
+        long from = seconds(period, "from");
+        long to = seconds(period, "to");
+        Rounding rounding = period.path("hourlyRounding").asBoolean() ? Rounding.of(from, to) : Rounding.DOWN;
+        Set<ChargeLine> recomputed = new LinkedHashSet<>(
+                Audit.recompute(from, to, period.path("feeBasisPoints").asInt(), rounding, evidence));
         List<StatementLine> lines = StatementLine.in(period);
         Set<ChargeLine> billed = StatementLine.summed(
                         lines,

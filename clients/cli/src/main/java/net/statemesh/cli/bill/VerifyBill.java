@@ -22,7 +22,6 @@ import net.statemesh.cli.output.OutputOption;
 import net.statemesh.payments.contract.PaymentsContract;
 import net.statemesh.payments.contract.PostedRoot;
 import net.statemesh.payments.contract.Pot;
-import net.statemesh.payments.evm.Chain;
 import net.statemesh.payments.tree.Leaves;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -88,7 +87,7 @@ final class VerifyBill implements Callable<Integer> {
         Optional<PostedRoot> root = withoutChain
                 ? Optional.empty()
                 : new PaymentsContract(
-                                Chain.at(chain.client(session).url()),
+                                chain.ofPayments(session, Optional.of(billing)),
                                 Pot.parse(billing.get("/payments/pot").toString()))
                         .last();
         List<String> starts = billing.get(path + "/periods" + bounds.query())

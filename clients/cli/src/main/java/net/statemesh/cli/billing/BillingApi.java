@@ -11,6 +11,7 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import net.statemesh.api.billing.BillingErrors;
@@ -23,6 +24,8 @@ import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.client.ClientErrors;
 import net.statemesh.cli.client.ClientTls;
 import net.statemesh.cli.client.Kubeconfig;
+import net.statemesh.client.ChainClientErrors;
+import net.statemesh.payments.evm.Chain;
 
 /** Calls the billing service with the credentials of the zone's API. Every failure is a {@link StateMeshException}. */
 public final class BillingApi implements AutoCloseable {
@@ -84,6 +87,22 @@ public final class BillingApi implements AutoCloseable {
                 .timeout(RESPONSE_TIMEOUT)
                 .header("Content-Type", "application/json")
                 .POST(HttpRequest.BodyPublishers.ofString(body.toString())));
+    }
+
+    /** Returns the zone's own chain through this service, which also works outside the mesh. Empty if the zone settles on a shared chain. */
+    public Optional<Chain> ownChain() {
+        return get("/v1/zone").path("ownChain").asBoolean() ? Optional.of(new Chain(this::exchange)) : Optional.empty();
+    }
+
+    private JsonNode exchange(String method, Object... params) {
+        try {
+            return post("/v1/chain", JSON.valueToTree(Map.of("id", 1, "method", method, "params", params)));
+        } catch (StateMeshException e) {
+            // With this code, the sender of a transaction is told that it may still succeed.
+            throw e.code().equals(BillingErrors.UNAVAILABLE)
+                    ? new StateMeshException(ChainClientErrors.NO_CHAIN, e.sentence(), e.evidence(), e.next(), e)
+                    : e;
+        }
     }
 
     private HttpRequest.Builder request(String path) {

@@ -7,10 +7,13 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.Session;
+import net.statemesh.cli.billing.BillingApi;
 import net.statemesh.client.ChainClient;
 import net.statemesh.client.TowerRegistry;
+import net.statemesh.payments.evm.Chain;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -29,6 +32,13 @@ public final class ChainOption {
 
     public ChainClient client(Session session) {
         return new ChainClient(url(session));
+    }
+
+    /** Returns the node that the user has named, or else the zone's own chain through its billing service, or else the published node. */
+    public Chain ofPayments(Session session, Optional<BillingApi> billing) {
+        boolean isNamed = rpc != null
+                || !session.environment().variables().getOrDefault(VARIABLE, "").isEmpty();
+        return billing.filter(_ -> !isNamed).flatMap(BillingApi::ownChain).orElseGet(() -> Chain.at(url(session)));
     }
 
     private String url(Session session) {

@@ -38,16 +38,24 @@ public final class CostEstimate {
     /** Says how long the balance lasts once {@code after} has replaced {@code before}. */
     public Optional<String> balanceLine(List<ApplicationSpec> before, List<ApplicationSpec> after) {
         return account.map(found -> {
-            if (found.path("unlimited").asBoolean()) {
-                return "Balance: this project never runs out of funds.";
-            }
             long balance = Stream.of("availableMicros", "heldMicros", "creditMicros")
                     .mapToLong(field -> found.path(field).asLong())
                     .sum();
             long hourly = Math.max(0, found.path("hourlyMicros").asLong() - total(before)) + total(after);
             return "Balance: " + Amounts.format(balance) + ", which lasts " + Amounts.lasts(balance, hourly)
-                    + " at the project's " + Amounts.format(hourly) + " per hour.";
+                    + " at the project's " + Amounts.format(hourly) + " per hour." + limitNote(found, balance, hourly);
         });
+    }
+
+    private static String limitNote(JsonNode account, long balance, long hourly) {
+        long left = Math.max(
+                0,
+                account.path("limitMicros").asLong()
+                        - account.path("monthMicros").asLong());
+        return account.hasNonNull("limitMicros") && left < balance
+                ? " This month's spend limit leaves " + Amounts.format(left) + ", which lasts "
+                        + Amounts.lasts(left, hourly) + "."
+                : "";
     }
 
     /** The highest hourly cost without traffic, or null in a zone without billing. */

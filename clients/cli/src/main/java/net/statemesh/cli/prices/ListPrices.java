@@ -50,7 +50,7 @@ final class ListPrices implements Callable<Integer> {
             api.listIfAllowed(ApiPaths.nodes()).stream()
                     .map(node -> new Row(
                             "node/" + node.at("/metadata/name").asText(),
-                            list.cap().min(PriceCommands.offerOf(node))))
+                            list.cap().min(PriceCommands.offerOf(node).atLeastFloorOf(list.cap()))))
                     .filter(row -> !row.prices().equals(list.cap()))
                     .forEach(rows::add);
             List<Listing.Column<Row>> columns = new ArrayList<>(List.of(Listing.Column.of("SCOPE", Row::scope)));

@@ -23,7 +23,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         mixinStandardHelpOptions = true,
         description =
-                "A decrease applies immediately. An increase applies only to workloads that are created after it.",
+                "A decrease applies immediately. An increase applies only to workloads that are created after it. A node's price must be between a quarter of the cap and the cap.",
         footerHeading = "%nExamples:%n",
         footer = {
             "  statemesh prices set --node node-1 cpu=0.003 memory=0.0004",
@@ -73,20 +73,30 @@ final class SetPrices implements Callable<Integer> {
                 Prices offer = PriceCommands.offerOf(api.get(path)).with(changes);
                 patch.withObject("/metadata/annotations").put(Prices.ANNOTATION, offer.text());
                 api.mergePatch(path, patch);
-                session.console().done(scope.node + "  " + cap.min(offer).text());
+                session.console()
+                        .done(scope.node + "  "
+                                + cap.min(offer.atLeastFloorOf(cap)).text());
             }
         }
         return 0;
     }
 
+    private static StateMeshException refused(Prices offer, Meter meter, String problem, String accepted) {
+        return new StateMeshException(
+                PriceErrors.PRICE,
+                "The price " + meter.word() + "=" + offer.dollars(meter) + " is " + problem + ".",
+                List.of("accepted: " + accepted + " per " + meter.unit()),
+                List.of("statemesh prices list"));
+    }
+
     private static void requireWithin(Prices cap, Prices offer) {
+        Prices raised = offer.atLeastFloorOf(cap);
         for (Meter meter : Meter.PRICED) {
             if (offer.of(meter) > cap.of(meter)) {
-                throw new StateMeshException(
-                        PriceErrors.PRICE,
-                        "The price " + meter.word() + "=" + offer.dollars(meter) + " is above the zone's cap.",
-                        List.of("accepted: at most $" + cap.dollars(meter) + " per " + meter.unit()),
-                        List.of("statemesh prices list"));
+                throw refused(offer, meter, "above the zone's cap", "at most $" + cap.dollars(meter));
+            }
+            if (offer.of(meter) < raised.of(meter)) {
+                throw refused(offer, meter, "below a quarter of the zone's cap", "at least $" + raised.dollars(meter));
             }
         }
     }

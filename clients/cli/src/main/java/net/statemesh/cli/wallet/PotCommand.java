@@ -4,7 +4,6 @@ package net.statemesh.cli.wallet;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.chain.ChainOption;
 import net.statemesh.cli.chain.ResultCommand;
-import net.statemesh.payments.evm.Chain;
 import picocli.CommandLine.Mixin;
 
 /** A command that works on one pot. */
@@ -20,6 +19,6 @@ abstract class PotCommand extends ResultCommand {
     }
 
     ZonePot open() {
-        return options.open(session, new Chain(chain.client(session)::exchange));
+        return options.open(session, billing -> chain.ofPayments(session, billing));
     }
 }

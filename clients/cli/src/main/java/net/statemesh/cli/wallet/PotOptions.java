@@ -3,6 +3,7 @@ package net.statemesh.cli.wallet;
 
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.function.Function;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.billing.BillingApi;
@@ -39,18 +40,24 @@ public final class PotOptions {
     }
 
     public ZonePot open(Session session, Chain chain) {
+        return open(session, _ -> chain);
+    }
+
+    ZonePot open(Session session, Function<Optional<BillingApi>, Chain> chain) {
         Optional<Leaves> leaves = Optional.ofNullable(leavesFile).map(file -> Json.read(file, Leaves.class));
         Optional<Pot> given = Optional.ofNullable(potFile)
                 .map(file -> Json.read(file, Pot.class))
                 .or(() -> leaves.map(Leaves::pot));
         if (given.isPresent()) {
-            return new ZonePot(contract(chain, given.get()), Optional.empty(), leaves, true);
+            return new ZonePot(contract(chain.apply(Optional.empty()), given.get()), Optional.empty(), leaves, true);
         }
         try (ApiClient api = session.api()) {
             BillingApi billing = BillingApi.require(api);
             try {
                 return new ZonePot(
-                        contract(chain, Pot.parse(billing.get("/payments/pot").toString())),
+                        contract(
+                                chain.apply(Optional.of(billing)),
+                                Pot.parse(billing.get("/payments/pot").toString())),
                         Optional.of(billing),
                         leaves,
                         paysGas);

@@ -134,7 +134,7 @@ public record ProjectAccounts(
     JsonNode limit(BilledProject project, String amount) {
         OptionalLong micros =
                 amount.equals("none") ? OptionalLong.empty() : OptionalLong.of(Amounts.parse("amount", amount));
-        return change(project, sql -> new Projects(sql).limit(project.uid(), micros));
+        return change(project, sql -> new Projects(sql).limit(project.uid(), micros, clock.instant()));
     }
 
     JsonNode webhook(BilledProject project, String url) {

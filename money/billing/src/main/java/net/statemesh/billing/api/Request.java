@@ -31,11 +31,10 @@ record Request(
             .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS, DeserializationFeature.FAIL_ON_READING_DUP_TREE_KEY)
             .build();
 
-    /** Returns a field of the body, which must be present and a string. */
-    String text(String field) {
-        JsonNode value;
+    /** Returns a field of the body, which may be missing. */
+    JsonNode field(String name) {
         try {
-            value = JSON.readTree(body).path(field);
+            return JSON.readTree(body).path(name);
         } catch (IOException _) {
             throw new StateMeshException(
                     BillingErrors.INVALID,
@@ -43,6 +42,11 @@ record Request(
                     List.of(),
                     List.of());
         }
+    }
+
+    /** Returns a field of the body, which must be present and a string. */
+    String text(String field) {
+        JsonNode value = field(field);
         if (!value.isTextual()) {
             throw BillingErrors.invalid(field, value.toString(), "a JSON string");
         }

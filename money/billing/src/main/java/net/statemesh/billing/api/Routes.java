@@ -24,12 +24,14 @@ public final class Routes {
     private static final int MAX_ANONYMOUS_REQUESTS = 3;
     private static final int MAX_AUTHENTICATIONS = 8;
     private static final int MAX_RELAYS = 8;
+    private static final int MAX_CHAIN_REQUESTS = 2;
     private static final long MAX_WAIT_SECONDS = 60;
 
     private final Semaphore owners = new Semaphore(MAX_OWNER_REQUESTS, true);
     private final Semaphore anonymous = new Semaphore(MAX_ANONYMOUS_REQUESTS, true);
     private final Semaphore authentications = new Semaphore(MAX_AUTHENTICATIONS, true);
     private final Semaphore relays = new Semaphore(MAX_RELAYS, true);
+    private final Semaphore chainRequests = new Semaphore(MAX_CHAIN_REQUESTS, true);
     private final KubernetesClient client;
     private final Accounting accounting;
     private final ProjectAccounts accounts;
@@ -43,6 +45,12 @@ public final class Routes {
     }
 
     Response respond(Request request) {
+        if (request.method().equals("POST") && request.path().equals("/v1/chain")) {
+            limited(authentications, () -> Caller.of(request, client));
+            ChainProxy proxy = new ChainProxy(
+                    accounting.ownChain().orElseThrow(() -> notFound(request)).rpc());
+            return limited(chainRequests, () -> ok(proxy.forward(request)));
+        }
         Matcher project = PROJECT.matcher(request.path());
         if (!project.matches()) {
             return limited(request.method().equals("GET") ? anonymous : relays, () -> open(request));
@@ -63,7 +71,9 @@ public final class Routes {
         }
         return switch (request.method() + " " + (path.startsWith(WALLETS) ? WALLETS : path)) {
             case "GET /v1/zone" ->
-                ok(accounts.zoneSummary().put("problem", accounting.problem().orElse("")));
+                ok(accounts.zoneSummary()
+                        .put("ownChain", accounting.ownChain().isPresent())
+                        .put("problem", accounting.problem().orElse("")));
             case "GET " + WALLETS -> ok(accounts.walletSummary(path.substring(WALLETS.length())));
             default -> throw notFound(request);
         };

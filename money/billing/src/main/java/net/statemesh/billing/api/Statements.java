@@ -54,7 +54,8 @@ record Statements(Ledger ledger) {
                             List.of()));
             document.put("from", time(period.from()))
                     .put("to", time(period.to()))
-                    .put("feeBasisPoints", period.feeBasisPoints());
+                    .put("feeBasisPoints", period.feeBasisPoints())
+                    .put("hourlyRounding", period.hourlyRounding());
             document.set(
                     "evidence",
                     Request.JSON.valueToTree(

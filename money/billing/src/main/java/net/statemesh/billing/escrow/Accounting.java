@@ -2,6 +2,7 @@
 package net.statemesh.billing.escrow;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
@@ -20,8 +21,10 @@ import net.statemesh.billing.ledger.ZoneWallet;
 import net.statemesh.billing.period.PeriodClose;
 import net.statemesh.daemon.Daemon;
 import net.statemesh.machine.Parts;
+import net.statemesh.metering.evidence.Evidence;
 import net.statemesh.payments.contract.PaymentsContract;
 import net.statemesh.payments.contract.Pot;
+import net.statemesh.payments.evm.Chain;
 import net.statemesh.payments.settle.Settlement;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +32,7 @@ import org.jspecify.annotations.Nullable;
 public final class Accounting implements AutoCloseable {
     private static final Duration INTERVAL = Duration.ofMillis(500);
     private static final Duration CHAIN_SILENCE = Duration.ofSeconds(30);
+    private static final int MAX_USAGE_DELAY_SECONDS = 2 * Evidence.WINDOW_SECONDS;
 
     private final Parts parts = new Parts();
     private final Ledger ledger;
@@ -38,6 +42,7 @@ public final class Accounting implements AutoCloseable {
     private final EscrowLedger escrowLedger;
     private final Recovery recovery;
     private final PeriodClose periods;
+    private final long startedAt;
     private volatile @Nullable Link link;
     private volatile Optional<String> failure = Optional.empty();
     private volatile long accountedUntil = -1;
@@ -59,6 +64,7 @@ public final class Accounting implements AutoCloseable {
         this.escrow = escrow;
         this.usage = usage;
         this.clock = clock;
+        this.startedAt = clock.instant().getEpochSecond();
         this.escrowLedger = new EscrowLedger(ledger, copies, clock);
         this.recovery = new Recovery(ledger, copies);
         this.periods = new PeriodClose(ledger, wallet, escrow::operatorsOf);
@@ -76,9 +82,22 @@ public final class Accounting implements AutoCloseable {
         return Optional.ofNullable(link).map(Link::settlement);
     }
 
+    /** Empty if the zone settles on a shared chain, which has public nodes. */
+    public Optional<Chain> ownChain() {
+        return escrow.configured().isEmpty() ? Optional.of(Chain.at(escrow.rpcUrl())) : Optional.empty();
+    }
+
     /** Returns why periods are not closed or not settled. */
     public Optional<String> problem() {
-        return failure.or(() -> settlement().flatMap(Settlement::problem));
+        return failure.or(() -> settlement().flatMap(Settlement::problem)).or(this::missingUsage);
+    }
+
+    private Optional<String> missingUsage() {
+        long since = Math.max(startedAt, usage.completeUntil().getAsLong());
+        return clock.instant().getEpochSecond() - since > MAX_USAGE_DELAY_SECONDS
+                ? Optional.of("No usage has been collected since " + Instant.ofEpochSecond(since)
+                        + ". The logs of the master and of billing have the cause.")
+                : Optional.empty();
     }
 
     /** Whether the balances are up to date, and a deposit would arrive. */

@@ -5,13 +5,20 @@ import java.time.Instant;
 import java.time.YearMonth;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Collectors;
 import net.statemesh.postgres.Sql;
 
 /** The table of projects, in one transaction. */
 public record Projects(Sql sql) {
     private static final long NO_LIMIT = -1;
+    private static final String LIMIT_IN_FORCE = """
+            case when limit_changed <= closed_until then monthly_limit
+                 when -1 in (previous_limit, monthly_limit) then -1
+                 else greatest(previous_limit, monthly_limit) end
+            """;
 
     /** A project as the zone's API has it. */
     public record Identity(String uid, String name, String owner, long created) {}
@@ -60,8 +67,30 @@ public record Projects(Sql sql) {
         sql.update("update project set wallet = ?, links = links + 1 where uid = ?", wallet, uid);
     }
 
+    /** Changes the limit for all periods that are still to be charged. */
     public void limit(String uid, OptionalLong micros) {
         sql.update("update project set monthly_limit = ? where uid = ?", micros.orElse(NO_LIMIT), uid);
+    }
+
+    /** Changes the limit. A lower one does not cap the periods that have begun, so that an owner cannot avoid paying for past usage. */
+    public void limit(String uid, OptionalLong micros, Instant now) {
+        sql.update(
+                "update project set previous_limit = " + LIMIT_IN_FORCE
+                        + ", limit_changed = ? from ledger where uid = ?",
+                now.getEpochSecond(),
+                uid);
+        limit(uid, micros);
+    }
+
+    /** Returns the limits that cap the next period to close, by project UID. */
+    public Map<String, Long> limitsInForce() {
+        return sql
+                .list(
+                        "select uid, " + LIMIT_IN_FORCE + " from project, ledger",
+                        row -> Map.entry(row.getString(1), row.getLong(2)))
+                .stream()
+                .filter(limit -> limit.getValue() != NO_LIMIT)
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
     public void webhook(String uid, String url) {

@@ -35,10 +35,10 @@ final class Allocation {
         this.payeeOfNodeKey = payeeOfNodeKey;
     }
 
-    /** What a project cannot pay never becomes a debt: its operators share the shortfall in proportion to their charges. */
-    void charge(BilledProject project, List<ChargeLine> lines) {
+    /** What exceeds a project's funds or monthly limit never becomes a debt: its operators share the shortfall in proportion to their charges. */
+    void charge(BilledProject project, long limitMicros, List<ChargeLine> lines) {
         long due = lines.stream().mapToLong(ChargeLine::chargeMicros).reduce(0, Math::addExact);
-        long money = collect(project, due);
+        long money = collect(project, Math.min(due, limitMicros - project.monthMicros()));
         long claims = lines.stream()
                 .mapToLong(line -> Math.max(0, line.chargeMicros()))
                 .sum();

@@ -26,8 +26,8 @@ record Charges(Sql sql, BillingPeriod period) {
 
     /** Rates the period, and returns the difference to what was charged for it before. */
     List<ChargeLine> outstanding() {
-        List<ChargeLine> rated =
-                Rating.rate(period.from(), period.to(), period.feeBasisPoints(), StoredEvidence.of(sql, period));
+        List<ChargeLine> rated = Rating.rate(
+                period.from(), period.to(), period.feeBasisPoints(), period.rounding(), StoredEvidence.of(sql, period));
         List<ChargeLine> reversals = sql.list(
                 "select name, workload, node, node_key, meter, price_nanos, -quantity, -amount, -fee from charge join project on uid = charge.project where period = ?",
                 row -> new ChargeLine(

@@ -94,10 +94,13 @@ public record PeriodClose(Ledger ledger, ZoneWallet zone, Function<Set<String>, 
         Allocation allocation =
                 new Allocation(book, zone, key -> payees.getOrDefault(key, key.isEmpty() ? zone.address() : key));
         Map<String, BilledProject> projects = projectsIn(sql, period);
+        Map<String, Long> limits = new Projects(sql).limitsInForce();
         lines.stream()
                 .collect(Collectors.groupingBy(ChargeLine::project, TreeMap::new, Collectors.toList()))
-                .forEach((name, own) ->
-                        allocation.charge(projects.computeIfAbsent(name, _ -> unknown(sql, name)), own));
+                .forEach((name, own) -> {
+                    BilledProject project = projects.computeIfAbsent(name, _ -> unknown(sql, name));
+                    allocation.charge(project, limits.getOrDefault(project.uid(), Long.MAX_VALUE), own);
+                });
         charges.store(allocation.finish(), booked);
     }
 

@@ -5,8 +5,9 @@ import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
-import java.util.HashMap;
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Gatherers;
@@ -22,6 +23,11 @@ import net.statemesh.metering.zone.ZoneQueue;
 public final class Collector implements AutoCloseable {
     private static final Duration INTERVAL = Duration.ofSeconds(3);
     private static final int CONCURRENT_NODES = 32;
+
+    /** A node may send a further page for each such time that the collector has missed. */
+    private static final int BACKLOG_SECONDS_PER_PAGE = 3600;
+
+    private static final int MAX_PAGES = 64;
 
     private final Parts parts = new Parts();
     private final EvidenceStore store;
@@ -68,19 +74,35 @@ public final class Collector implements AutoCloseable {
         return INTERVAL;
     }
 
+    /** Records that were left for a later window could arrive after their period is final. */
     private void collectFromNodes() {
-        Map<MeteredNode, Long> due = new HashMap<>();
-        nodes.byName().values().stream()
+        List<MeteredNode> due = nodes.byName().values().stream()
                 .filter(node -> node.live() && !collected.contains(node.key()))
-                .forEach(node -> due.put(node, store.lastSequence(node.key())));
-        due.entrySet().stream()
+                .toList();
+        int pages = Math.clamp(1 + (observedUntil - completeUntil) / BACKLOG_SECONDS_PER_PAGE, 1, MAX_PAGES);
+        for (int page = 1; page <= pages && !due.isEmpty(); page++) {
+            due = collectPage(due);
+        }
+        due.forEach(node -> collected.add(node.key()));
+    }
+
+    /** Returns the nodes that may have further records. */
+    private List<MeteredNode> collectPage(List<MeteredNode> due) {
+        List<MeteredNode> behind = new ArrayList<>();
+        due.stream()
+                .map(node -> Map.entry(node, store.lastSequence(node.key())))
                 .gather(Gatherers.mapConcurrent(
                         CONCURRENT_NODES,
-                        node -> Map.entry(node.getKey().key(), reader.read(node.getKey(), node.getValue()))))
+                        node -> Map.entry(node.getKey(), reader.read(node.getKey(), node.getValue()))))
                 .forEach(response -> response.getValue().ifPresent(records -> {
                     records.forEach(store::add);
-                    collected.add(response.getKey());
+                    if (records.isEmpty() || records.getLast().to() >= observedUntil) {
+                        collected.add(response.getKey().key());
+                    } else {
+                        behind.add(response.getKey());
+                    }
                 }));
+        return behind;
     }
 
     @Override

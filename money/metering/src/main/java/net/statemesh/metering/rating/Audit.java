@@ -37,11 +37,18 @@ public final class Audit {
 
     /** Returns the lines that {@link Rating#rate} must return. It throws a StateMeshException if a node's record is not authentic. */
     public static List<ChargeLine> recompute(long from, long to, int feeBasisPoints, Iterable<Evidence> evidence) {
-        evidence.forEach(Evidence::verify);
-        return replay(from, to, feeBasisPoints, evidence);
+        return recompute(from, to, feeBasisPoints, Rounding.of(from, to), evidence);
     }
 
-    static List<ChargeLine> replay(long from, long to, int feeBasisPoints, Iterable<Evidence> evidence) {
+    /** Recomputes a period with the rounding that it was closed with. */
+    public static List<ChargeLine> recompute(
+            long from, long to, int feeBasisPoints, Rounding rounding, Iterable<Evidence> evidence) {
+        evidence.forEach(Evidence::verify);
+        return replay(from, to, feeBasisPoints, rounding, evidence);
+    }
+
+    static List<ChargeLine> replay(
+            long from, long to, int feeBasisPoints, Rounding rounding, Iterable<Evidence> evidence) {
         Set<Evidence> ordered = new TreeSet<>(Comparator.comparingLong(Evidence::sequence)
                 .thenComparing(Evidence::payload)
                 .thenComparing(Evidence::id));
@@ -64,7 +71,7 @@ public final class Audit {
         audit.observations.values().forEach(audit::replayAllocation);
         return audit.quantities.entrySet().stream()
                 .filter(entry -> entry.getValue() > 0)
-                .map(entry -> line(entry.getKey(), entry.getValue(), feeBasisPoints))
+                .map(entry -> line(entry.getKey(), entry.getValue(), feeBasisPoints, rounding))
                 .sorted(ChargeLine.ORDER)
                 .toList();
     }
@@ -119,7 +126,7 @@ public final class Audit {
         quantities.merge(LineKey.of(allocation, meter), quantity, Math::addExact);
     }
 
-    private static ChargeLine line(LineKey key, long quantity, int feeBasisPoints) {
+    private static ChargeLine line(LineKey key, long quantity, int feeBasisPoints, Rounding rounding) {
         long perUnit = switch (key.meter()) {
             case CPU -> 3_600_000;
             case MEMORY, STORAGE -> 3_686_400;
@@ -128,7 +135,9 @@ public final class Audit {
         };
         BigDecimal dollars = BigDecimal.valueOf(key.priceNanos(), 9)
                 .multiply(BigDecimal.valueOf(quantity))
-                .divide(BigDecimal.valueOf(perUnit), 6, RoundingMode.DOWN);
+                .multiply(BigDecimal.valueOf(rounding.steps()))
+                .add(BigDecimal.valueOf(perUnit * rounding.step(), 6))
+                .divide(BigDecimal.valueOf(perUnit * rounding.steps()), 6, RoundingMode.DOWN);
         BigDecimal fee = dollars.multiply(BigDecimal.valueOf(feeBasisPoints, 4)).setScale(6, RoundingMode.DOWN);
         return key.line(
                 quantity,

@@ -47,6 +47,12 @@ public final class Rating {
 
     /** Rates the epoch seconds from {@code from} up to {@code to}. The evidence must have passed {@link Evidence#verify}. */
     public static List<ChargeLine> rate(long from, long to, int feeBasisPoints, Iterable<Evidence> evidence) {
+        return rate(from, to, feeBasisPoints, Rounding.of(from, to), evidence);
+    }
+
+    /** Rates a period with the rounding that it was closed with. */
+    public static List<ChargeLine> rate(
+            long from, long to, int feeBasisPoints, Rounding rounding, Iterable<Evidence> evidence) {
         Set<Evidence> distinct = new HashSet<>();
         evidence.forEach(each ->
                 distinct.add(new Evidence(each.source(), each.sequence(), each.from(), each.to(), each.payload(), "")));
@@ -57,7 +63,7 @@ public final class Rating {
                 .sorted(Comparator.comparingLong(Evidence::sequence).thenComparing(Evidence::payload))
                 .forEachOrdered(batch -> batch.observations().forEach(rating::charge));
         return rating.quantities.entrySet().stream()
-                .map(entry -> line(entry.getKey(), entry.getValue(), feeBasisPoints))
+                .map(entry -> line(entry.getKey(), entry.getValue(), feeBasisPoints, rounding))
                 .sorted(ChargeLine.ORDER)
                 .toList();
     }
@@ -138,8 +144,8 @@ public final class Rating {
         }
     }
 
-    private static ChargeLine line(LineKey key, long quantity, int feeBasisPoints) {
-        long charge = key.meter().charge(quantity, key.priceNanos());
+    private static ChargeLine line(LineKey key, long quantity, int feeBasisPoints, Rounding rounding) {
+        long charge = rounding.charge(key.meter(), quantity, key.priceNanos());
         return key.line(quantity, charge, Math.multiplyExact(charge, feeBasisPoints) / PriceList.BASIS_POINTS);
     }
 }

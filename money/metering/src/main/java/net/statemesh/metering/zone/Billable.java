@@ -39,6 +39,10 @@ public record Billable(
                                                 && init.getState().getRunning() != null)));
     }
 
+    Billable unpaid() {
+        return new Billable(id, project, workload, pod, node, size, created, created);
+    }
+
     static List<Billable> ofPod(Pod pod) {
         ObjectMeta metadata = pod.getMetadata();
         if (!isRunning(pod) || pod.getSpec().getNodeName() == null) {

@@ -11,7 +11,9 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.Base64;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
@@ -21,12 +23,19 @@ import net.statemesh.api.price.PriceList;
  * The state from which the next leading master continues.
  *
  * @param offers by node name; it omits nodes that have never offered less than the cap
+ * @param replicas those that pay less than the cap
  */
-record Checkpoint(long observedUntil, PriceHistory cap, Map<String, PriceHistory> offers) {
+record Checkpoint(
+        long observedUntil, PriceHistory cap, Map<String, PriceHistory> offers, List<ReplicaPrices.Replica> replicas) {
     static final String NAME = "checkpoint";
 
     private static final String KEY = "v1.json.gz";
     private static final ObjectMapper JSON = new ObjectMapper();
+
+    Checkpoint {
+        // The checkpoints of earlier versions have no replicas.
+        replicas = Objects.requireNonNullElse(replicas, List.of());
+    }
 
     static Optional<Checkpoint> read(KubernetesClient client) {
         ConfigMap stored = client.configMaps()

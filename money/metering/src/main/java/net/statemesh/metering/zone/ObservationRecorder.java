@@ -2,11 +2,15 @@
 package net.statemesh.metering.zone;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import net.statemesh.api.price.Prices;
 import net.statemesh.metering.evidence.Allocation;
@@ -21,18 +25,20 @@ public final class ObservationRecorder {
     private final Map<String, Observation> open = new HashMap<>();
     private final List<Observation> closed = new ArrayList<>();
     private final Map<String, PriceHistory> offers;
+    private final ReplicaPrices replicas;
     private PriceHistory cap;
     private long sampledAt;
 
     /** Starts in a zone that has not been metered before. */
     public ObservationRecorder(long now) {
-        this(new Checkpoint(now, PriceHistory.NONE, Map.of()));
+        this(new Checkpoint(now, PriceHistory.NONE, Map.of(), List.of()));
     }
 
     ObservationRecorder(Checkpoint checkpoint) {
         sampledAt = checkpoint.observedUntil();
         cap = checkpoint.cap();
         offers = new HashMap<>(checkpoint.offers());
+        replicas = new ReplicaPrices(checkpoint.replicas());
     }
 
     /**
@@ -48,18 +54,26 @@ public final class ObservationRecorder {
             Stream<Billable> billables) {
         cap = cap.with(now, currentCap);
         offers.keySet().retainAll(nodes.keySet());
-        nodes.forEach((name, node) ->
-                offers.put(name, offers.getOrDefault(name, PriceHistory.NONE).with(now, node.offer())));
-        billables.forEach(each -> {
-            MeteredNode node = nodes.get(each.node());
+        nodes.forEach((name, node) -> offers.put(
+                name,
+                offers.getOrDefault(name, PriceHistory.NONE)
+                        .with(now, node.offer().atLeastFloorOf(currentCap))));
+        Predicate<String> isLive =
+                name -> nodes.containsKey(name) && nodes.get(name).live();
+        // A new leader cannot tell which pod is a replacement, and takes the newest one.
+        List<Billable> present = billables
+                .filter(each -> isLive.test(each.node()))
+                .sorted(Comparator.comparingLong(Billable::created).reversed())
+                .toList();
+        replicas.update(now, present.stream().map(Billable::id).collect(Collectors.toSet()), isLive);
+        for (Billable each : present) {
+            MeteredNode node = Objects.requireNonNull(nodes.get(each.node()));
+            Prices prices = node.ownProject().equals(each.project())
+                    ? Prices.NONE
+                    : replicas.of(each, asked(each, deployed), now);
             long from = Math.max(sampledAt, each.created());
             long to = Math.min(now, each.deadline());
-            if (node != null && node.live() && from < to) {
-                Prices ceiling =
-                        cap.lowestSince(deployed.getOrDefault(each.project() + "/" + each.workload(), each.created()));
-                Prices offer =
-                        offers.getOrDefault(each.node(), PriceHistory.NONE).lowestSince(each.created());
-                Prices prices = node.ownProject().equals(each.project()) ? Prices.NONE : ceiling.min(offer);
+            if (from < to) {
                 extend(
                         new Allocation(
                                 each.id(),
@@ -73,8 +87,13 @@ public final class ObservationRecorder {
                         from,
                         to);
             }
-        });
+        }
         sampledAt = now;
+    }
+
+    private Prices asked(Billable each, Map<String, Long> deployed) {
+        Prices ceiling = cap.lowestSince(deployed.getOrDefault(each.project() + "/" + each.workload(), each.created()));
+        return ceiling.min(offers.getOrDefault(each.node(), PriceHistory.NONE).lowestSince(each.created()));
     }
 
     /** Passes the observations to {@code queue}, and forgets them once it has accepted all of them. */
@@ -91,7 +110,7 @@ public final class ObservationRecorder {
     Checkpoint checkpoint() {
         Map<String, PriceHistory> made = new HashMap<>(offers);
         made.values().removeIf(PriceHistory.NONE::equals);
-        return new Checkpoint(sampledAt, cap, made);
+        return new Checkpoint(sampledAt, cap, made, replicas.toSave(cap.current()));
     }
 
     private void extend(Allocation allocation, long from, long to) {

@@ -9,9 +9,11 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import net.statemesh.api.application.Application;
 import net.statemesh.api.price.PriceList;
@@ -79,8 +81,9 @@ public final class ZoneObserver implements Daemon.Turn, AutoCloseable {
         private final Projection<Node, MeteredNode> nodes = watch(Node.class, MeteredNode::of);
         private final Projection<Project, Long> projects = watch(Project.class, Billable::createdAt);
         private final Projection<Application, Long> applications = watch(Application.class, Billable::createdAt);
-        private final Projection<Pod, List<Billable>> pods = watch(Pod.class, Billable::ofPod);
+        private final Projection<Pod, List<ReportedPod>> pods = watch(Pod.class, ReportedPod::of);
         private final Projection<Volume, List<Billable>> volumes = watch(Volume.class, Billable::ofVolume);
+        private final PodProbes probes = new PodProbes(PodProbes::respondsAt);
         private final ObservationRecorder recorder;
         private long flushedAt;
 
@@ -93,11 +96,16 @@ public final class ZoneObserver implements Daemon.Turn, AutoCloseable {
             if (!Stream.of(nodes, projects, applications, pods, volumes).allMatch(Projection::isSynced)) {
                 return;
             }
-            Stream<Billable> billables = Stream.concat(
-                            pods.byName().values().stream(), volumes.byName().values().stream())
+            Map<String, MeteredNode> currentNodes = Map.copyOf(nodes.byName());
+            Predicate<Billable> hasProject = each -> projects.byName().containsKey(each.project());
+            List<ReportedPod> reported = pods.byName().values().stream()
                     .flatMap(List::stream)
-                    .filter(each -> projects.byName().containsKey(each.project()));
-            recorder.sample(now, list.cap(), nodes.byName(), applications.byName(), billables);
+                    .filter(pod -> hasProject.test(pod.billable()))
+                    .toList();
+            Stream<Billable> billables = Stream.concat(
+                    probes.check(now, reported, currentNodes),
+                    volumes.byName().values().stream().flatMap(List::stream).filter(hasProject));
+            recorder.sample(now, list.cap(), currentNodes, applications.byName(), billables);
             if (ZoneQueue.windowEnded(list, flushedAt, now)) {
                 recorder.flush(new ZoneQueue(client)::add);
                 recorder.checkpoint().write(client);

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
+import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -25,9 +26,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import net.statemesh.api.SystemNames;
+import net.statemesh.api.ZoneSettings;
 import net.statemesh.api.crd.Definitions;
 import net.statemesh.api.price.Meter;
 import net.statemesh.api.price.PriceList;
+import net.statemesh.api.price.PriceListReader;
 import net.statemesh.api.price.Prices;
 import net.statemesh.evm.crypto.SigningKey;
 import net.statemesh.identity.AlternativeNames;
@@ -60,7 +63,7 @@ class PipelineTest {
     private static final String OBJECTS = """
     {apiVersion: v1, kind: List, items: [
       {apiVersion: statemesh.net/v1alpha1, kind: Project, metadata: {name: default}, spec: {owner: alice}},
-      {apiVersion: v1, kind: Node,
+      {apiVersion: v1, kind: Node, spec: {podCIDR: 127.0.0.0/24},
        metadata: {name: node-1, labels: {statemesh.net/node-key: '%s'}, annotations: {statemesh.net/prices: cpu=0.001 memory=9}}},
       {apiVersion: v1, kind: Pod, metadata: {name: web, namespace: default},
        spec: {nodeName: node-1, containers: [{name: a, image: a, resources: {requests: {cpu: '2'}}}]}}]}
@@ -132,6 +135,56 @@ class PipelineTest {
                 .hasMessageContaining("forbidden");
     }
 
+    @Test
+    void backlogOfSeveralPagesIsCollectedBeforeAPeriodCanClose() throws Exception {
+        install();
+        int port = FreePorts.one();
+        NodeMeter node = parts.keep(new NodeMeter(
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), port),
+                Ipv4Range.of("127.0.0.1"),
+                folder.resolve("usage"),
+                () -> KEY,
+                Map::of,
+                clock));
+        Collector collector = parts.keep(new Collector(client(MeteringObjects.BILLING_GROUP), store, port));
+        KubernetesClient masters = client(SystemNames.MASTERS_GROUP);
+        observeWithNewMaster(masters);
+        collect(collector);
+
+        for (int step = 0; step < (NodeMeter.MAX_PAGE_RECORDS + 1) * Evidence.WINDOW_SECONDS / 10; step++) {
+            now.addAndGet(10);
+            node.sample();
+        }
+        observeWithNewMaster(masters);
+        collect(collector);
+
+        assertThat(store.all).filteredOn(Evidence::comesFromNode).hasSize(NodeMeter.MAX_PAGE_RECORDS + 1);
+    }
+
+    @Test
+    void priceListIsNotPolledUntilBillingIsAnnounced() throws IOException {
+        KubernetesClient admin = install();
+        var list = admin.resource(MeteringObjects.prices(new PriceList(Prices.DEFAULT, 0, 60)));
+        list.delete();
+        admin.resource(new NamespaceBuilder()
+                        .withNewMetadata()
+                        .withName(SystemNames.NAMESPACE)
+                        .endMetadata()
+                        .build())
+                .serverSideApply();
+        admin.resource(new ZoneSettings("test", "example.test", 443, 80, "").toConfigMap())
+                .create();
+        PriceListReader reader = new PriceListReader(admin);
+        assertThat(reader.read(now.addAndGet(60))).isEmpty();
+
+        list.create();
+        assertThat(reader.read(now.addAndGet(60))).isEmpty();
+        PriceListReader.announce(admin);
+
+        await().atMost(Duration.ofMinutes(2))
+                .until(() -> reader.read(now.addAndGet(60)).isPresent());
+    }
+
     private void observeWithNewMaster(KubernetesClient client) {
         try (ZoneObserver observer = new ZoneObserver(client, () -> true, clock)) {
             await().atMost(Duration.ofMinutes(2)).until(() -> {
@@ -176,6 +229,7 @@ class PipelineTest {
                 .editStatus(pod -> pod.edit()
                         .editOrNewStatus()
                         .withPhase("Running")
+                        .withPodIP("127.0.0.1")
                         .endStatus()
                         .build());
         admin.nodes()

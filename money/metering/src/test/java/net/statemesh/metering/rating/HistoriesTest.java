@@ -15,7 +15,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import net.statemesh.api.price.Meter;
 import net.statemesh.api.price.Prices;
+import net.statemesh.metering.evidence.Allocation;
 import net.statemesh.metering.evidence.Evidence;
+import net.statemesh.metering.evidence.Observation;
 import net.statemesh.simulator.Seeds;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -65,17 +67,32 @@ class HistoriesTest {
         assertThat(lines)
                 .as("the prices at deploy are a ceiling")
                 .allMatch(line -> line.priceNanos() <= Prices.DEFAULT.of(line.meter()));
+        assertFailoversKeepPrices(zone);
+
         List<Evidence> punctual = repeated.subList(0, repeated.size() / 2);
         assertAtMost(seconds(zone, close(START, END, fee, punctual, punctual)), seconds);
-        assertThat(Audit.replay(boundary, END, fee, Disclosure.forProjects(Set.of("db"), arrived)))
+        assertThat(Audit.replay(
+                        boundary, END, fee, Rounding.of(boundary, END), Disclosure.forProjects(Set.of("db"), arrived)))
                 .isEqualTo(second.stream()
                         .filter(line -> line.project().equals("db"))
                         .toList());
     }
 
+    private static void assertFailoversKeepPrices(SimulatedZone zone) {
+        Map<String, List<Prices>> prices = zone.evidence.stream()
+                .flatMap(batch -> batch.observations().stream())
+                .map(Observation::allocation)
+                .collect(Collectors.groupingBy(
+                        Allocation::id, Collectors.mapping(Allocation::prices, Collectors.toList())));
+        zone.failovers.forEach((failed, replacement) -> prices.getOrDefault(failed, List.of())
+                .forEach(before -> assertThat(prices.getOrDefault(replacement, List.of()))
+                        .as("the prices after the failure of %s", failed)
+                        .allMatch(after -> after.min(before).equals(after))));
+    }
+
     private static List<ChargeLine> close(long from, long to, int fee, List<Evidence> rated, List<Evidence> audited) {
         List<ChargeLine> lines = Rating.rate(from, to, fee, rated);
-        List<ChargeLine> replayed = Audit.replay(from, to, fee, audited);
+        List<ChargeLine> replayed = Audit.replay(from, to, fee, Rounding.of(from, to), audited);
         assertThat(lines).isEqualTo(replayed).allMatch(line -> line.feeMicros() >= 0 && line.operatorMicros() >= 0);
         assertThat(lines.stream()
                         .mapToLong(line -> line.operatorMicros() + line.feeMicros())

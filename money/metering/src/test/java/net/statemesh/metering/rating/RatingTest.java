@@ -55,6 +55,24 @@ class RatingTest {
     }
 
     @Test
+    void sixtyPeriodsOfASmallPodCostWhatAnHourDoes() {
+        Reservation smallest = Reservation.ofReplica(0, 0, 0);
+        Allocation pod = new Allocation("uid", "shop", "web", "web-a", "node-1", "key", smallest, Prices.DEFAULT);
+        List<Evidence> evidence = List.of(
+                Evidence.of(Evidence.MASTER, 1, List.of(new Observation(pod, 0, 7200))),
+                Evidence.of("key", 1, List.of(new Claim("uid", 0, 7200, 0, 0, 0))));
+
+        long total = 0;
+        for (int from = 420; from < 420 + 3600; from += 60) {
+            List<ChargeLine> lines = Rating.rate(from, from + 60, 0, evidence);
+            assertThat(lines).isEqualTo(Audit.replay(from, from + 60, 0, Rounding.of(from, from + 60), evidence));
+            total += lines.stream().mapToLong(ChargeLine::chargeMicros).sum();
+        }
+
+        assertThat(total).isEqualTo(Prices.DEFAULT.hourlyMicros(smallest)).isEqualTo(42);
+    }
+
+    @Test
     void anotherNodeCannotClaimAPod() {
         assertThat(Rating.rate(0, 3600, 0, List.of(OBSERVED, claim(SigningKey.ofText("2".repeat(64)), 0, 60))))
                 .isEmpty();

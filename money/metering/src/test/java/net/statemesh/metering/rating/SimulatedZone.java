@@ -41,6 +41,9 @@ final class SimulatedZone {
     final List<Evidence> evidence = new ArrayList<>();
     final List<Evidence> lies = new ArrayList<>();
 
+    /** The replacement of each pod whose node failed, by UID. */
+    final Map<String, String> failovers = new HashMap<>();
+
     private static final class Machine {
         ClaimRecorder recorder = new ClaimRecorder();
         Prices offer = Prices.NONE;
@@ -103,9 +106,12 @@ final class SimulatedZone {
             flush(now);
         }
         for (Billable each : List.copyOf(workloads.values())) {
-            if (!each.pod().isEmpty()
-                    && (!Objects.requireNonNull(nodes.get(each.node())).live() || random.nextInt(200) == 0)) {
+            boolean failed = !Objects.requireNonNull(nodes.get(each.node())).live();
+            if (!each.pod().isEmpty() && (failed || random.nextInt(200) == 0)) {
                 place(each.workload(), each.size(), now);
+                if (failed) {
+                    failovers.put(each.id(), each.workload() + now);
+                }
             }
         }
         if (random.nextInt(100) == 0) {

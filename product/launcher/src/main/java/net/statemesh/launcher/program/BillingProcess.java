@@ -10,6 +10,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import net.statemesh.api.price.PriceListReader;
 import net.statemesh.billing.BillingConfig;
 import net.statemesh.billing.BillingObjects;
 import net.statemesh.billing.BillingService;
@@ -67,6 +68,7 @@ record BillingProcess(
                     administrator,
                     "https://" + address + ":" + PORT,
                     isLocal ? Duration.ofMinutes(1) : Duration.ofHours(1));
+            PriceListReader.announce(administrator);
         }
         try (RoleLife life = new RoleLife();
                 KubernetesClient client = RoleClient.of(apiServer, files.pki(), NAME);

@@ -10,6 +10,7 @@ import net.statemesh.launcher.role.Role;
 import net.statemesh.launcher.role.RoleLife;
 import net.statemesh.launcher.role.RoleOptions;
 import net.statemesh.metering.node.NodeMeter;
+import net.statemesh.node.service.NetworkConfig;
 import net.statemesh.node.service.NetworkService;
 
 /** The pod network of a machine that runs an upstream kubelet. */
@@ -31,21 +32,23 @@ public final class NetworkProgram implements Program {
 
     /** Starts the service in this process. */
     public static NetworkService start(RoleOptions options) throws IOException {
-        return NetworkService.start(NetworkOptions.config(options), () -> KubeconfigAccess.of(options));
+        return start(NetworkOptions.config(options), options);
+    }
+
+    private static NetworkService start(NetworkConfig config, RoleOptions options) throws IOException {
+        return NetworkService.start(config, () -> KubeconfigAccess.of(options));
     }
 
     private static void run(RoleOptions options) throws IOException, InterruptedException {
+        NetworkConfig config = NetworkOptions.config(options);
         try (RoleLife life = new RoleLife();
-                NetworkService service = start(options);
+                NetworkService service = start(config, options);
                 NodeMeter _ = options.text("--node-key") == null
                         ? null
                         : Meters.onNode(
-                                options.required("--address"),
-                                NetworkOptions.config(options)
-                                        .addresses()
-                                        .zone()
-                                        .control(),
-                                options.file("--state"),
+                                config.addresses().address().toString(),
+                                config.addresses().zone().control(),
+                                config.stateDirectory(),
                                 options.file("--node-key"),
                                 service.usage())) {
             life.untilSignalled();

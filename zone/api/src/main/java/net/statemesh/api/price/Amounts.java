@@ -66,7 +66,7 @@ public final class Amounts {
         long hours = balanceMicros / hourlyMicros;
         long days = hours / 24;
         if (days >= 2) {
-            return days >= 2 * 365 ? days / 365 + " years" : days + " days";
+            return days > 365 ? "more than a year" : days + " days";
         }
         if (hours < 1) {
             return "less than an hour";

@@ -20,6 +20,7 @@ public record Prices(Map<Meter, Long> nanos) {
     private static final long MAX_DOLLARS = 1000;
     private static final long NANOS_PER_DOLLAR = 1_000_000_000;
     private static final long HOUR_SECONDS = 3600;
+    private static final long CAP_TO_FLOOR = 4;
 
     public static final Prices NONE = new Prices(Map.of());
     public static final Prices DEFAULT =
@@ -70,6 +71,13 @@ public record Prices(Map<Meter, Long> nanos) {
     /** Returns the lower price for each meter that either side has. */
     public Prices min(Prices other) {
         return equals(other) ? this : merge(other, Math::min);
+    }
+
+    /** Raises this offer to at least a quarter of the cap. Other operators must honour it after a failover, so it cannot be free. */
+    public Prices atLeastFloorOf(Prices cap) {
+        Map<Meter, Long> raised = new HashMap<>(nanos);
+        raised.replaceAll((meter, price) -> Math.max(price, cap.of(meter) / CAP_TO_FLOOR));
+        return new Prices(raised);
     }
 
     /** Returns these prices with some of them replaced. */

@@ -59,7 +59,7 @@ class AmountsTest {
 
     @Test
     void remainingTimeIsRoundedDown() {
-        assertThat(Stream.of(9L, 19L, 479L, 480L).map(balance -> Amounts.lasts(balance, 10)))
-                .containsExactly("less than an hour", "1 hour", "47 hours", "2 days");
+        assertThat(Stream.of(9L, 19L, 479L, 480L, Long.MAX_VALUE).map(balance -> Amounts.lasts(balance, 10)))
+                .containsExactly("less than an hour", "1 hour", "47 hours", "2 days", "more than a year");
     }
 }

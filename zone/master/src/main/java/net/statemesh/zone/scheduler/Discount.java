@@ -13,6 +13,6 @@ final class Discount {
     /** The share of the cost of one vCPU with 2 GiB that the offer saves, from 0 to 1. */
     static double of(Prices offer, Prices cap) {
         long full = offer.equals(Prices.NONE) ? 0 : cap.hourlyMicros(REFERENCE);
-        return full == 0 ? 0 : 1 - (double) cap.min(offer).hourlyMicros(REFERENCE) / full;
+        return full == 0 ? 0 : 1 - (double) cap.min(offer.atLeastFloorOf(cap)).hourlyMicros(REFERENCE) / full;
     }
 }
