@@ -10,8 +10,10 @@ import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.api.model.ResourceQuotaBuilder;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import net.statemesh.api.Condition;
@@ -25,6 +27,7 @@ import net.statemesh.api.application.Egress;
 import net.statemesh.api.application.Entrypoint;
 import net.statemesh.api.application.Phase;
 import net.statemesh.api.application.Priority;
+import net.statemesh.api.billing.Pause;
 import net.statemesh.api.project.Profile;
 import net.statemesh.api.project.ProjectQuota;
 import net.statemesh.api.project.ProjectSpec;
@@ -333,6 +336,31 @@ class MasterProjectTest extends MasterFixture {
                 .filteredOn(rival ->
                         zone.application(rival, "shop").getStatus().hosts().contains(host))
                 .hasSize(1);
+    }
+
+    @Test
+    void pausedApplicationResumesWhenItsQuotaIsRemoved() {
+        zone.deploy(project, "shop", web("shop:1").build());
+        awaitPhase("shop", Phase.SERVING);
+        var quota = zone.admin()
+                .resource(new ResourceQuotaBuilder()
+                        .withNewMetadata()
+                        .withNamespace(project)
+                        .withName(Pause.OUT_OF_FUNDS.quota())
+                        .endMetadata()
+                        .withNewSpec()
+                        .addToHard("pods", new Quantity("0"))
+                        .endSpec()
+                        .build());
+        quota.create();
+        zone.admin().pods().inNamespace(project).delete();
+        await().until(() ->
+                condition(project, "shop", ConditionTypes.SERVING).reason().equals(Reason.OUT_OF_FUNDS));
+
+        quota.delete();
+
+        await().atMost(Duration.ofMinutes(2))
+                .until(() -> zone.application(project, "shop").getStatus().phase() == Phase.SERVING);
     }
 
     @Test

@@ -23,7 +23,8 @@ class PriceCommandsTest extends EndToEndFixture {
 
         assertThat(run("prices", "set", "--node", node, "memory=0", "cpu=1").err())
                 .contains("cpu=1 is above the zone's cap", "$0.0035");
-assertThat(run("prices", "set", "--node", node, "cpu=0").err()).contains("cpu=0 is below", "at least $0.000875");
+        assertThat(run("prices", "set", "--node", node, "cpu=0").err())
+                .contains("cpu=0 is below", "at least $0.000875");
         assertThat(run("prices", "set", "--cap", "cpu=1,50").err()).contains("cpu '1,50' contains a comma");
         assertThat(run("prices", "list", "-o", "name").out()).isEqualTo("cap\n");
 

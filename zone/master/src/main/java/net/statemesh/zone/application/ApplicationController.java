@@ -244,6 +244,8 @@ public final class ApplicationController implements AutoCloseable {
                     .filter(action -> !(action instanceof Action.Create))
                     .toList();
             actions.perform(application, allowed, pods);
+            // The change that caused this reconciliation has cancelled the scheduled retry.
+            queue.addAfter(key, Refusals.PAUSE);
         } else {
             List<Action> admitted = replacements.admit(application, seen.pods(), plan.actions()).stream()
                     .map(action -> action instanceof Action.Create(Pod pod, String reason)
