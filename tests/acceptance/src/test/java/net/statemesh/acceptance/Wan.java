@@ -6,8 +6,10 @@ import static org.assertj.core.api.Assertions.contentOf;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /** The network between the machines of a zone: 40 ms of delay and 1% loss in each direction, with node-2 and node-3 behind separate NATs. */
 final class Wan implements AutoCloseable {
@@ -16,7 +18,8 @@ final class Wan implements AutoCloseable {
     private static final Path SCRIPT = Path.of(Shell.statemesh()).resolveSibling("tests/acceptance/wan-link");
 
     private final Zone zone;
-    private final List<Companion> links = new ArrayList<>();
+    private final Map<String, Companion> links = new HashMap<>();
+    private int connections;
 
     Wan(Zone zone) {
         this.zone = zone;
@@ -39,19 +42,23 @@ final class Wan implements AutoCloseable {
         if (Files.exists(Path.of("/sys/class/net/sm" + network(zone) + "-" + number, "tun_flags"))) {
             return;
         }
-        Path log = zone.home().resolve("link-" + links.size() + ".log");
-        links.add(Companion.script(
-                log,
-                "exec unshare --net \"$@\"",
-                SCRIPT.toString(),
-                network(zone),
-                Integer.toString(number),
-                ROUTERS.get(number)));
+        // A link whose interface is gone would keep a CPU busy.
+        Optional.ofNullable(links.remove(machine)).ifPresent(Companion::close);
+        Path log = zone.home().resolve("link-" + connections++ + ".log");
+        links.put(
+                machine,
+                Companion.script(
+                        log,
+                        "exec unshare --net \"$@\"",
+                        SCRIPT.toString(),
+                        network(zone),
+                        Integer.toString(number),
+                        ROUTERS.get(number)));
         ZoneSubject.await().untilAsserted(() -> assertThat(log).content().contains("connected"));
     }
 
     @Override
     public void close() {
-        links.forEach(Companion::close);
+        links.values().forEach(Companion::close);
     }
 }

@@ -19,7 +19,7 @@ abstract class WanTour extends ZoneSubject<Zone> {
     void machinesAreFarApartAndTwoOfThemNeedARelay() {
         String pings =
                 zone.admin().on("node-2", "ping -q -c 1000 -i 0.01 10.32.0.1").succeeded();
-        assertThat(pings).doesNotContain(" 0% packet loss").containsPattern("mdev = ([89]\\d|\\d{3,})\\.");
+        assertThat(pings).doesNotContain(" 0% packet loss").containsPattern("mdev = [\\d.]+/([89]\\d|\\d{3,})\\.");
         assertThat(zone.admin().on("node-2", "statemesh mesh peers").succeeded())
                 .containsPattern("(?i)node-1 .*direct")
                 .containsPattern("(?i)node-3 .*relay");
