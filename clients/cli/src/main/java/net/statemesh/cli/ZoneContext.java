@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -27,6 +28,9 @@ public final class ZoneContext {
     public static final String DATA_VARIABLE = "STATEMESH_DATA";
     /** Environment variable with the project's name. */
     public static final String PROJECT_VARIABLE = "STATEMESH_PROJECT";
+
+    /** The file in a login's folder that names the project to use when none is selected. */
+    public static final String PROJECT_FILE = "project";
 
     private static final String LOGIN = "login";
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -76,13 +80,24 @@ public final class ZoneContext {
         } else if (stored.hasNonNull("project")) {
             project = new Setting(stored.get("project").asText(), file.toString());
         } else {
-            project = new Setting(SystemNames.DEFAULT_PROJECT, "default");
+            project = defaultProject(data);
         }
         boolean isFolderNamed = data != null && !data.source().equals(file.toString());
         Path login = stored.hasNonNull(LOGIN) && !isFolderNamed
                 ? Path.of(stored.get(LOGIN).asText())
                 : null;
         return new ZoneContext(file, data, project, token, login);
+    }
+
+    private static Setting defaultProject(@Nullable Setting folder) {
+        Path file = folder == null ? null : Path.of(folder.value(), PROJECT_FILE);
+        try {
+            return file != null && Files.isRegularFile(file) && Files.isReadable(file)
+                    ? new Setting(Files.readString(file).strip(), file.toString())
+                    : new Setting(SystemNames.DEFAULT_PROJECT, "default");
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** Where contexts are kept below a home folder. */

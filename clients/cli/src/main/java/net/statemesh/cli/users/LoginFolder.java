@@ -42,6 +42,7 @@ record LoginFolder(Path path) {
                 }
             }
             write(MARKER, user.name() + "\n");
+            write(ZoneContext.PROJECT_FILE, namespace + "\n");
             write(KUBECONFIG, user.kubeconfig(namespace));
             if (user.publicAuthority() == null) {
                 Files.deleteIfExists(path.resolve(AUTHORITY));
@@ -59,7 +60,7 @@ record LoginFolder(Path path) {
             return false;
         }
         try {
-            for (String file : List.of(KUBECONFIG, AUTHORITY, MARKER)) {
+            for (String file : List.of(KUBECONFIG, AUTHORITY, ZoneContext.PROJECT_FILE, MARKER)) {
                 Files.deleteIfExists(path.resolve(file));
             }
             return true;

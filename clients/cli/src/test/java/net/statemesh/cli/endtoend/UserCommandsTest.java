@@ -137,6 +137,7 @@ class UserCommandsTest extends EndToEndFixture {
     void ownerGrantsAChartsRoleButNothingBeyondTheirOwnPermissions() throws IOException {
         Path folder = laptop.resolve("erin");
         ok(login(add("erin", "charts"), "--data", folder.toString()));
+        ok(user("apps", "list", "--data", folder.toString()));
         String roles = "/apis/rbac.authorization.k8s.io/v1/namespaces/charts/roles";
 
         try (ApiClient api = new ApiClient(Kubeconfig.read(folder.resolve("kubeconfig")))) {
