@@ -24,6 +24,7 @@ import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import net.statemesh.api.error.StateMeshException;
+import net.statemesh.api.node.ZoneAddresses;
 import net.statemesh.daemon.Daemon;
 import net.statemesh.datapath.kernel.Datapath;
 import net.statemesh.datapath.kernel.Datapath.Walled;
@@ -81,8 +82,7 @@ public class PodDatapath
     private volatile @Nullable Supplier<List<Service>> services;
     private volatile Set<String> lostNodes = Set.of();
     /** Used by the thread that learns. */
-    private final PerService<List<ServicePort>> servicePorts =
-            new PerService<>((service, own) -> ZoneServices.of(service, own, lostNodes));
+    private final PerService<List<ServicePort>> servicePorts;
 
     private volatile @Nullable Policies policies;
 
@@ -109,6 +109,8 @@ public class PodDatapath
         this.running = running;
         this.pods = pods;
         this.events = events;
+        Ipv4Range localPods = place.gateway().widened(ZoneAddresses.POD_PREFIX);
+        this.servicePorts = new PerService<>((service, own) -> ZoneServices.of(service, own, lostNodes, localPods));
         this.datapath = open(place, perimeter, folder);
         if (datapath != null) {
             parts.keep(Daemon.start("walls", Set.of(StateMeshException.class, KernelException.class), this::learn));

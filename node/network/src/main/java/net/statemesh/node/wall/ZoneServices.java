@@ -29,9 +29,10 @@ final class ZoneServices {
      * Ports of one Service; none for one without an address of its own.
      *
      * @param lostNodes whose replicas answer nobody, whatever their slices say
+     * @param localPods the pod range of this node
      */
     static List<net.statemesh.datapath.service.ServicePort> of(
-            Service service, List<EndpointSlice> slices, Set<String> lostNodes) {
+            Service service, List<EndpointSlice> slices, Set<String> lostNodes, Ipv4Range localPods) {
         String address = service.getSpec().getClusterIP();
         if (address == null || Ipv4Range.parse(address).isEmpty()) {
             return List.of();
@@ -42,13 +43,31 @@ final class ZoneServices {
             if (protocol != null) {
                 var own = new net.statemesh.datapath.service.ServicePort(
                         address, port.getPort(), protocol, stickySeconds(service), targets(port, slices, lostNodes));
-                found.add(own);
+                found.add(
+                        "Local".equals(service.getSpec().getInternalTrafficPolicy())
+                                ? new net.statemesh.datapath.service.ServicePort(
+                                        address,
+                                        port.getPort(),
+                                        protocol,
+                                        own.stickySeconds(),
+                                        targets(port, within(localPods, slices), lostNodes))
+                                : own);
                 if (port.getNodePort() != null && port.getNodePort() > 0) {
                     found.add(own.atEveryNode(port.getNodePort()));
                 }
             }
         }
         return found;
+    }
+
+    private static List<EndpointSlice> within(Ipv4Range range, List<EndpointSlice> slices) {
+        Predicate<String> isInside =
+                address -> Ipv4Range.parse(address).filter(range::contains).isPresent();
+        return slices.stream()
+                .map(slice -> slice.edit()
+                        .removeMatchingFromEndpoints(endpoint -> !endpoint.hasMatchingAddress(isInside))
+                        .build())
+                .toList();
     }
 
     /** Those that are ready; replicas that end still serve where no other does. */

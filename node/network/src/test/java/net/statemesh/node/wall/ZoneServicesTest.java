@@ -12,15 +12,18 @@ import java.util.List;
 import java.util.Set;
 import net.statemesh.datapath.service.ServicePort;
 import net.statemesh.datapath.service.Target;
+import net.statemesh.machine.Ipv4Range;
 import org.junit.jupiter.api.Test;
 
 class ZoneServicesTest {
     private static final int TCP = 6;
     private static final int UDP = 17;
+    private static final Ipv4Range LOCAL = Ipv4Range.of("10.64.1.2/31");
 
     @Test
     void eachPortLeadsToTheReplicasThatAreReady() {
-        assertThat(ZoneServices.of(service(), List.of(slice("a", true, true), slice("b", false, true)), Set.of()))
+        assertThat(ZoneServices.of(
+                        service(), List.of(slice("a", true, true), slice("b", false, true)), Set.of(), LOCAL))
                 .containsExactly(
                         new ServicePort("10.64.200.1", 80, TCP, 0, List.of(new Target("10.64.1.1", 8080))),
                         new ServicePort("10.64.200.1", 53, UDP, 0, List.of(new Target("10.64.1.1", 5353))));
@@ -29,15 +32,31 @@ class ZoneServicesTest {
     @Test
     void replicasThatEndServeWhereNoOtherDoes() {
         List<ServicePort> ports =
-                ZoneServices.of(service(), List.of(slice("b", false, true), slice("c", false, false)), Set.of());
+                ZoneServices.of(service(), List.of(slice("b", false, true), slice("c", false, false)), Set.of(), LOCAL);
         assertThat(ports.getFirst().targets()).containsExactly(new Target("10.64.1.2", 8080));
     }
 
     @Test
     void replicasOfLostNodesGetNothing() {
-        List<ServicePort> ports =
-                ZoneServices.of(service(), List.of(slice("a", true, true), slice("b", true, true)), Set.of("node-a"));
+        List<ServicePort> ports = ZoneServices.of(
+                service(), List.of(slice("a", true, true), slice("b", true, true)), Set.of("node-a"), LOCAL);
         assertThat(ports.getFirst().targets()).containsExactly(new Target("10.64.1.2", 8080));
+    }
+
+    @Test
+    void aLocalTrafficPolicyKeepsConnectionsOnTheNode() {
+        Service local = service();
+        local.getSpec().setInternalTrafficPolicy("Local");
+        EndpointSlice remote = slice("a", true, true);
+
+        assertThat(ZoneServices.of(local, List.of(remote, slice("b", false, true)), Set.of(), LOCAL)
+                        .getFirst()
+                        .targets())
+                .containsExactly(new Target("10.64.1.2", 8080));
+        assertThat(ZoneServices.of(local, List.of(remote), Set.of(), LOCAL)
+                        .getFirst()
+                        .targets())
+                .isEmpty();
     }
 
     @Test
@@ -47,7 +66,7 @@ class ZoneServicesTest {
                 .withSessionAffinity("ClientIP")
                 .endSpec()
                 .build();
-        assertThat(ZoneServices.of(sticky, List.of(), Set.of()))
+        assertThat(ZoneServices.of(sticky, List.of(), Set.of(), LOCAL))
                 .allSatisfy(port -> assertThat(port.stickySeconds()).isEqualTo(10_800))
                 .allSatisfy(port -> assertThat(port.targets()).isEmpty());
     }
@@ -59,7 +78,7 @@ class ZoneServicesTest {
                 .withClusterIP("None")
                 .endSpec()
                 .build();
-        assertThat(ZoneServices.of(headless, List.of(slice("a", true, true)), Set.of()))
+        assertThat(ZoneServices.of(headless, List.of(slice("a", true, true)), Set.of(), LOCAL))
                 .isEmpty();
     }
 

@@ -33,7 +33,10 @@ public record ZoneAddresses(Ipv4Range range) {
     private static final int MIN_PREFIX = 10;
 
     private static final int MAX_PREFIX = 16;
-    private static final int POD_PREFIX = 24;
+
+    /** The prefix length of a node's pod range. */
+    public static final int POD_PREFIX = 24;
+
     private static final int POD_ADDRESSES = 256;
 
     public ZoneAddresses {
