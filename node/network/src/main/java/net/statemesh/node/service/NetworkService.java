@@ -56,8 +56,8 @@ public final class NetworkService implements AutoCloseable {
     /** The kubelet may learn of a pod before this service does. It retries a sandbox that fails. */
     private static final Duration POD_TIMEOUT = Duration.ofSeconds(5);
 
-    /** Narrower paths are handled by MSS clamping and by ICMP errors from this node. */
-    private static final int POD_MTU_BYTES = 1500;
+    /** Fits a relayed path over Ethernet or PPPoE. Narrower paths are handled by MSS clamping and by ICMP errors from this node. */
+    private static final int POD_MTU_BYTES = 1360;
 
     private static final Duration HOST_CHECK_INTERVAL = Duration.ofSeconds(2);
     private static final String PINS = "bpf";
@@ -69,6 +69,7 @@ public final class NetworkService implements AutoCloseable {
     private final NetworkConfig config;
     private final LocalPods pods = new LocalPods();
     private final PodEvents events = new PodEvents();
+    private final AddressAnnouncer announcer = new AddressAnnouncer();
     private final NodeDns dns;
     private final Sandboxes sandboxes;
     private final PodDatapath datapath;
@@ -176,6 +177,7 @@ public final class NetworkService implements AutoCloseable {
         api.followServices((all, slices) -> {
             dns.names(true).services(all, slices);
             datapath.services(all, slices);
+            announcer.follow(slices);
         });
     }
 
@@ -198,9 +200,11 @@ public final class NetworkService implements AutoCloseable {
                     datapath.isSynced() ? "no pod with the UID '" + podUid + "' is bound to this node." : NOT_SYNCED;
             throw new StateMeshException(NodeErrors.NETWORK, why, List.of(), List.of());
         }
-        StatefulPods.requireCurrent(pod.get(), Objects.requireNonNull(currentApi));
+        NodeApi api = Objects.requireNonNull(currentApi);
+        StatefulPods.requireCurrent(pod.get(), api);
         datapath.protect(podUid, link);
         sandboxes.add(new Sandboxes.Sandbox(sandboxId, podUid, link));
+        announcer.announce(api, pod.get(), link.address());
     }
 
     private void serveStatus() throws IOException {

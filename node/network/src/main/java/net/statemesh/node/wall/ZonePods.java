@@ -16,7 +16,7 @@ import java.util.TreeMap;
 import net.statemesh.datapath.policy.PodGroup;
 
 /** Which pods a zone has, as far as network policies can tell them apart. Pure. */
-final class ZonePods {
+public final class ZonePods {
     /** On EndpointSlices that belong to no Service and carry the labels of their pods. */
     private static final String MANAGED_BY = "endpointslice.kubernetes.io/managed-by";
 
@@ -25,7 +25,7 @@ final class ZonePods {
     private ZonePods() {}
 
     /** Slices that say which pods there are, and not where a Service leads. */
-    static List<EndpointSlice> members(Collection<EndpointSlice> slices) {
+    public static List<EndpointSlice> members(Collection<EndpointSlice> slices) {
         return slices.stream()
                 .filter(slice -> slice.getMetadata().getLabels() != null
                         && POD_GROUPS.equals(slice.getMetadata().getLabels().get(MANAGED_BY)))

@@ -43,6 +43,22 @@ class NetworkServiceTest extends NodeFixture {
     }
 
     @Test
+    void aNewPodsAddressIsPublishedWithoutTheKubeletAndItsMtuFitsTheMesh() throws Exception {
+        TestPod pod = pod("eager");
+
+        soon().until(
+                        () -> api.client
+                                .pods()
+                                .inNamespace("default")
+                                .withName("eager")
+                                .get()
+                                .getStatus()
+                                .getPodIP(),
+                        pod.address()::equals);
+        assertThat(Machines.run(pod.network(), "ip link show eth0")).contains("mtu 1360");
+    }
+
+    @Test
     void bandwidthIsLimitedWhenAddReturns() throws Exception {
         TestPod pod = connect(
                 "slow",
