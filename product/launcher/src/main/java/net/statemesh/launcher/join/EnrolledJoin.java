@@ -134,9 +134,10 @@ public final class EnrolledJoin {
         return state;
     }
 
-    /** The short timeout reveals a blocked port. It excludes the start of the process, which can take minutes on a slow machine. */
+    /** The short timeout reveals a blocked port. A machine that needed long to start the service also gets longer to connect. */
     private void awaitMesh() throws InterruptedException {
         MeshControl mesh = new MeshControl(new MeshFolder(Places.MESH));
+        long startNanos = System.nanoTime();
         steps.await(
                 "mesh",
                 () -> {
@@ -145,7 +146,7 @@ public final class EnrolledJoin {
                 },
                 NodeServices.logCommand(NodeServices.MESH));
         steps.doing("mesh", "connecting to the control machines");
-        mesh.awaitConnected(steps.atMost(MESH_TIMEOUT));
+        mesh.awaitConnected(steps.atMost(MESH_TIMEOUT.plusNanos(2 * (System.nanoTime() - startNanos))));
     }
 
     private void awaitReady() throws InterruptedException {
