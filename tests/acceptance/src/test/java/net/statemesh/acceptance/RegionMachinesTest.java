@@ -48,6 +48,7 @@ class RegionMachinesTest {
         machines.run(2, create(2));
         administratorsAndProjectsAllowEachOther();
         theGatewayRestartsWithoutTheChain();
+        theGatewayReconnectsAfterAPowerCut();
         aRevocationRemovesTheTunnel();
     }
 
@@ -95,6 +96,15 @@ class RegionMachinesTest {
         assertThat(machines.run(1, "journalctl -u statemesh-region"))
                 .contains("peer-changed")
                 .doesNotContain("write-failed");
+    }
+
+    /** Submariner's issues 740 and 3188 describe a lost gateway that stayed "connected", and imports that ended with a reboot. */
+    private void theGatewayReconnectsAfterAPowerCut() throws IOException {
+        machines.powerOff(2);
+        machines.eventually(1, "statemesh peers list | grep -E 'eu-2 +unreachable'");
+        machines.powerOn(2, "control-2", "control-2");
+        machines.eventually(1, "statemesh peers list | grep -E '/default +connected'");
+        assertThat(machines.run(1, IMPORTED)).isEqualTo("5433");
     }
 
     private void aRevocationRemovesTheTunnel() {
