@@ -88,9 +88,10 @@ final class ChangePeer implements Callable<Integer> {
                             + (changed ? "" : ", so nothing has changed"));
             if (allow) {
                 session.console()
-                        .progress("  The other side needs: statemesh peers allow " + self + " --zone " + other
-                                + remote.map(each -> " --project " + each.project())
-                                        .orElse(shareDomain ? " --share-domain" : ""));
+                        .progress(
+                                "  If it has not yet, the peer runs: statemesh peers allow " + self + " --zone " + other
+                                        + remote.map(each -> " --project " + each.project())
+                                                .orElse(shareDomain ? " --share-domain" : ""));
             }
         }
         return 0;
