@@ -4,6 +4,7 @@ package net.statemesh.kube.embedded.table;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.Stream;
 import net.statemesh.kube.embedded.object.Meta;
 
 /** Cells of a pod, by the rules of kubectl get pods. */
@@ -32,16 +33,30 @@ final class PodCells {
         return text.isEmpty() ? NONE : text;
     }
 
-    private static String ready(JsonNode pod) {
-        int ready = 0;
-        for (JsonNode status : pod.at("/status/containerStatuses")) {
-            boolean running = status.path("state").has("running");
-            ready += running && status.path("ready").asBoolean(false) ? 1 : 0;
-        }
-        return ready + "/" + pod.at("/spec/containers").size();
+    static String ready(JsonNode pod) {
+        List<String> sidecars = sidecars(pod);
+        long ready = Stream.concat(
+                        pod.at("/status/containerStatuses").valueStream(),
+                        pod.at("/status/initContainerStatuses")
+                                .valueStream()
+                                .filter(status ->
+                                        sidecars.contains(status.path("name").asText())))
+                .filter(status -> status.path("state").has("running")
+                        && status.path("ready").asBoolean(false))
+                .count();
+        return ready + "/" + (pod.at("/spec/containers").size() + sidecars.size());
     }
 
-    private static String status(JsonNode pod) {
+    /** Returns the names of the init containers that keep running beside the others. */
+    private static List<String> sidecars(JsonNode pod) {
+        return pod.at("/spec/initContainers")
+                .valueStream()
+                .filter(container -> container.path("restartPolicy").asText().equals("Always"))
+                .map(container -> container.path("name").asText())
+                .toList();
+    }
+
+    static String status(JsonNode pod) {
         if (Meta.deleting(pod)) {
             return pod.at("/status/reason").asText("").equals("NodeLost") ? "Unknown" : "Terminating";
         }
@@ -68,6 +83,13 @@ final class PodCells {
             JsonNode state = statuses.get(i).path("state");
             JsonNode ended = state.path("terminated");
             if (ended.isObject() && ended.path("exitCode").asInt() == 0) {
+                continue;
+            }
+            boolean hasStarted = statuses.get(i).path("started").asBoolean(state.has("running"));
+            boolean podHasEnded = List.of("Succeeded", "Failed")
+                    .contains(pod.at("/status/phase").asText());
+            if ((hasStarted || podHasEnded)
+                    && sidecars(pod).contains(statuses.get(i).path("name").asText())) {
                 continue;
             }
             String why = reason(state);
