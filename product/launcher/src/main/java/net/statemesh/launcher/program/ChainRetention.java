@@ -8,7 +8,7 @@ import net.statemesh.validator.node.ValidatorNode;
 
 /** How much history a local zone's validator keeps, in the terms of {@link ValidatorConfig}. */
 record ChainRetention(long statesKept, int epochsKept, int snapshotEpochs, long blocksKept) {
-    /** On an idle chain, about half a day of states, a day of events and three days of blocks. */
+    /** On an idle chain, about four hours of states, and a day of events and blocks. */
     static final ChainRetention NEW_ZONE = new ChainRetention(10_000, 1_440, 0, 60_000);
 
     static final ChainRetention EVERYTHING = new ChainRetention(0, 0, 0, 0);
