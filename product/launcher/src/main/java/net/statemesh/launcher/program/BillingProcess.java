@@ -30,6 +30,8 @@ import net.statemesh.launcher.role.RoleClient;
 import net.statemesh.launcher.role.RoleLife;
 import net.statemesh.launcher.role.RoleOptions;
 import net.statemesh.payments.contract.Pot;
+import net.statemesh.postgres.Database;
+import net.statemesh.postgres.DatabaseUrl;
 
 /**
  * The configuration file of {@code run billing}, and the process itself.
@@ -64,12 +66,16 @@ record BillingProcess(
         ZoneFolder files = new ZoneFolder(Path.of(folder));
         LedgerDatabase database = new LedgerDatabase(files, databasePort);
         try (KubernetesClient administrator = RoleClient.of(apiServer, files.pki(), ZoneIdentity.ADMIN.name())) {
-            BillingObjects.install(
-                    administrator,
-                    "https://" + address + ":" + PORT,
-                    isLocal ? Duration.ofMinutes(1) : Duration.ofHours(1));
-            PriceListReader.announce(administrator);
+            BillingStartup.retry(() -> {
+                BillingObjects.install(
+                        administrator,
+                        "https://" + address + ":" + PORT,
+                        isLocal ? Duration.ofMinutes(1) : Duration.ofHours(1));
+                PriceListReader.announce(administrator);
+            });
         }
+        DatabaseUrl url = database.url();
+        BillingStartup.retry(() -> Database.requireUsable(url));
         try (RoleLife life = new RoleLife();
                 KubernetesClient client = RoleClient.of(apiServer, files.pki(), NAME);
                 BillingService service = new BillingService(config(files, database), client, Clock.systemUTC());
