@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import net.statemesh.bridge.route.Route;
 import net.statemesh.bridge.service.DevCommittee;
 import net.statemesh.client.KeyFile;
 import net.statemesh.evm.crypto.SigningKey;
@@ -137,6 +138,14 @@ class MoneyCommandsTest {
                 "" + variables.get("ETH_RPC_URL"),
                 "" + variables.get("STATEMESH_FOREIGN_RPC"))) {
             assertThat(run("bridge deposit 5" + user)).contains("deposit-0 is paid");
+            Address vault =
+                    Json.read(home.resolve("route"), Route.class).foreign().gateway();
+            String hash = new Chain(foreign)
+                    .request("eth_getLogs", Map.of("address", vault, "fromBlock", "latest", "toBlock", "latest"))
+                    .at("/0/transactionHash")
+                    .asText();
+            assertThat(run("bridge status " + hash + " --route ~/route"))
+                    .contains("complete", "$5.00 for " + USER.address());
             assertThat(run("bridge withdraw 2" + user)).contains("withdrawal-0 is paid");
             assertThat(run("bridge status --route ~/route")).containsPattern("Locked +\\$3.00\nMinted +\\$3.00");
         }

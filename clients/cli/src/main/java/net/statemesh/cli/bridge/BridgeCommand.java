@@ -2,18 +2,21 @@
 package net.statemesh.cli.bridge;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 import net.statemesh.api.error.StateMeshException;
+import net.statemesh.api.price.Amounts;
 import net.statemesh.bridge.BridgeErrors;
 import net.statemesh.bridge.relay.Delivery;
 import net.statemesh.bridge.route.Bridge;
 import net.statemesh.bridge.route.Direction;
 import net.statemesh.bridge.route.Gateway;
 import net.statemesh.bridge.route.Route;
+import net.statemesh.bridge.route.Transfer;
 import net.statemesh.bridge.route.TransferId;
 import net.statemesh.bridge.service.DevBridge;
 import net.statemesh.bridge.service.ProviderRpc;
@@ -74,12 +77,22 @@ abstract class BridgeCommand extends ResultCommand {
     }
 
     int report(TransferId id, Delivery.State state) {
+        return report(id, state, Optional.empty());
+    }
+
+    int report(TransferId id, Delivery.State state, Optional<Transfer> sent) {
+        ObjectNode document = Json.object()
+                .put("transfer", id.toString())
+                .put("stage", state.stage().name().toLowerCase(Locale.ROOT))
+                .put("reason", state.reason());
+        sent.ifPresent(transfer -> document.put("amountMicros", transfer.amountMicros())
+                .put("recipient", transfer.recipient().toString()));
         return report(
-                Json.object()
-                        .put("transfer", id.toString())
-                        .put("stage", state.stage().name().toLowerCase(Locale.ROOT))
-                        .put("reason", state.reason()),
-                id + " is " + state.reason() + ".");
+                document,
+                id + " is " + state.reason() + "."
+                        + sent.map(transfer -> " It carries " + Amounts.format(transfer.amountMicros()) + " for "
+                                        + transfer.recipient() + ".")
+                                .orElse(""));
     }
 
     /** Accepts a name or the hash of the transaction that sent the transfer. */
@@ -96,14 +109,17 @@ abstract class BridgeCommand extends ResultCommand {
     }
 
     static Optional<TransferId> sentBy(Bridge bridge, Direction direction, String transaction) {
+        return transferOf(bridge, direction, transaction).map(transfer -> new TransferId(direction, transfer.id()));
+    }
+
+    static Optional<Transfer> transferOf(Bridge bridge, Direction direction, String transaction) {
         Gateway source = bridge.source(direction);
         return source
                 .transfersIn(source.chain()
                         .request("eth_getTransactionReceipt", transaction)
                         .path("logs"))
                 .stream()
-                .findFirst()
-                .map(transfer -> new TransferId(direction, transfer.id()));
+                .findFirst();
     }
 
     private Optional<Path> localZone() {

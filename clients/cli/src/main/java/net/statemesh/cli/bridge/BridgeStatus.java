@@ -4,6 +4,7 @@ package net.statemesh.cli.bridge;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import net.statemesh.api.price.Amounts;
 import net.statemesh.bridge.relay.Delivery;
@@ -36,7 +37,12 @@ final class BridgeStatus extends BridgeCommand {
         try (HttpAttesters attesters = new HttpAttesters(bridge.route())) {
             if (transfer != null) {
                 TransferId id = find(bridge, transfer);
-                return report(id, new Delivery(bridge, attesters).inspect(id));
+                return report(
+                        id,
+                        new Delivery(bridge, attesters).inspect(id),
+                        TransferId.parse(transfer).isPresent()
+                                ? Optional.empty()
+                                : transferOf(bridge, id.direction(), transfer));
             }
             Summary summary = supply(bridge);
             Map<String, List<String>> problems = new LinkedHashMap<>();

@@ -48,7 +48,7 @@ public record Delivery(Bridge bridge, Attesters attesters) {
         Gateway source = bridge.source(id.direction());
         Gateway target = bridge.target(id.direction());
         if (target.nextIncomplete(id.number()) != id.number()) {
-            return new State(Stage.COMPLETE, "paid on chain " + target.end().chainId());
+            return new State(Stage.COMPLETE, "paid on chain " + target.end().chainId() + " and complete");
         }
         if (id.number() >= source.finalized().sentCount()) {
             return id.number() >= source.sentCount()
@@ -105,7 +105,7 @@ public record Delivery(Bridge bridge, Attesters attesters) {
                 throw e;
             }
             if (target.nextIncomplete(transfer.id()) != transfer.id()) {
-                return new State(Stage.COMPLETE, "paid on chain " + target.end().chainId());
+                return new State(Stage.COMPLETE, "paid on chain " + target.end().chainId() + " and complete");
             }
             long readyAt = target.readyAt(transfer);
             if (readyAt > target.chain().block().timeSeconds()) {
