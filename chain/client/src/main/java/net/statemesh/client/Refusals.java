@@ -30,7 +30,7 @@ final class Refusals {
             Map.entry("OnlyOwner", "pass the key of the validator's owner with --key FILE"),
             Map.entry(
                     "NotAuthorized",
-                    "pass the key of the required account with --key FILE; a transfer must be offered before it is accepted"),
+                    "pass the key of the required account with --key FILE; if you are accepting a transfer, its owner must offer it first"),
             Map.entry("UnknownRegion", "statemesh chain regions list"),
             Map.entry("UnknownZone", "statemesh chain zones list"),
             Map.entry("AlreadyExists", "choose another name, or use the update command"),

@@ -78,10 +78,11 @@ final class GenesisOptions {
             }
         }
         if (balances.values().stream().allMatch(Word::isZero)) {
-            throw invalid(
-                    "--account",
-                    String.join(" ", accounts),
-                    "at least one " + ACCOUNT + " above 0, because nobody could pay for a transaction otherwise");
+            throw new StateMeshException(
+                    ChainClientErrors.BAD_VALUE,
+                    "No --account has a balance, so nobody could pay for a transaction.",
+                    List.of("accepted: at least one " + ACCOUNT + " above 0"),
+                    List.of("add --account " + ACCOUNT + " for each owner and for the governor"));
         }
         return ProductionNetwork.of(
                 name,
