@@ -218,6 +218,18 @@ class BillingServiceTest {
     }
 
     @Test
+    void repeatedCreditAndReversedRangeAreReported() throws Exception {
+        createProject("wiki");
+        Map<String, String> credit = Map.of("id", "once", "amount", "1", "reason", "trial");
+
+        assertThat(post("wiki/credits", credit).body()).contains("\"repeated\":false");
+        assertThat(post("wiki/credits", credit).body()).contains("\"repeated\":true", "\"creditMicros\":1000000,");
+        assertThat(send(admin, request("wiki/statement?from=2026-02-01T00:00:00Z&to=2026-01-01T00:00:00Z"))
+                        .body())
+                .contains("from is '2026-02-01T00:00:00Z'");
+    }
+
+    @Test
     void onlyAuthorizedCallersSeeAProject() throws Exception {
         assertThat(send(stranger, request("blog/statement")).statusCode()).isEqualTo(403);
         assertThat(send(admin, request("blog").header("Authorization", "Bearer wrong"))

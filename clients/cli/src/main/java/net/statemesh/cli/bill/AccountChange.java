@@ -55,6 +55,9 @@ abstract class AccountChange implements Callable<Integer> {
                 BillingApi billing = BillingApi.require(api)) {
             JsonNode changed =
                     billing.post(account + path, new ObjectMapper().valueToTree(body(name, billing.get(account))));
+            if (changed.path("repeated").asBoolean()) {
+                session.console().progress("A credit with this ID was granted before, so nothing was added.");
+            }
             if (output.format().isDocument()) {
                 session.console().result(Documents.text(changed, output.format()));
             } else {

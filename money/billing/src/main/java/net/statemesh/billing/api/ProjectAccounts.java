@@ -84,7 +84,7 @@ public record ProjectAccounts(
         });
     }
 
-    JsonNode summary(BilledProject project) {
+    ObjectNode summary(BilledProject project) {
         String payer = zoneWallet.payerOf(project);
         Book book = ledger.read(sql -> new Postings(sql).ofWallets(List.of(payer, zoneWallet.address())));
         return Request.JSON
@@ -150,8 +150,13 @@ public record ProjectAccounts(
         if (!reason.matches("\\P{Cc}{1,200}")) {
             throw BillingErrors.invalid("reason", reason, "one line of 1 to 200 characters");
         }
-        return change(
-                project, sql -> new Credits(sql, zoneWallet).grant(id, project, micros, reason + " (" + grantor + ")"));
+        boolean repeated = ledger.change(sql -> {
+            Credits credits = new Credits(sql, zoneWallet);
+            boolean known = credits.wasGranted(id);
+            credits.grant(id, project, micros, reason + " (" + grantor + ")");
+            return known;
+        });
+        return summary(project).put("repeated", repeated);
     }
 
     private JsonNode change(BilledProject project, Consumer<Sql> work) {

@@ -25,11 +25,13 @@ record Statements(Ledger ledger) {
     private static final int MAX_PERIODS = 1000;
 
     JsonNode statement(BilledProject project, long from, long to) {
+        requireOrdered(from, to);
         return ledger.read(sql -> statement(sql, project, from, to));
     }
 
     /** Returns the starts of the newest periods that have charges and still have their evidence. */
     JsonNode periods(BilledProject project, long from, long to) {
+        requireOrdered(from, to);
         return Request.JSON.valueToTree(Map.of(
                 "periods",
                 ledger.read(sql -> sql.list(
@@ -125,6 +127,12 @@ record Statements(Ledger ledger) {
 
     private static ObjectNode walletAmount(ResultSet row) throws SQLException {
         return Request.JSON.createObjectNode().put("wallet", row.getString(1)).put("micros", row.getLong(2));
+    }
+
+    private static void requireOrdered(long from, long to) {
+        if (from > to) {
+            throw BillingErrors.invalid("from", time(from), "a time up to " + time(to));
+        }
     }
 
     private static String time(long epochSeconds) {

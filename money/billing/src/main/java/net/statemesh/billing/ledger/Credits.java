@@ -10,6 +10,10 @@ import net.statemesh.postgres.Sql;
 
 /** Grants credits. The zone's wallet funds them, so operators are paid in full. */
 public record Credits(Sql sql, ZoneWallet zone) {
+    public boolean wasGranted(String id) {
+        return new Postings(sql).reasonOf("credit/" + id).isPresent();
+    }
+
     /** Does nothing if the same credit was granted under this ID before. */
     public void grant(String id, BilledProject project, long micros, String reason) {
         Postings postings = new Postings(sql);
