@@ -34,7 +34,9 @@ import org.jspecify.annotations.Nullable;
 /** Plan, validate, write, wait: the steps of a deploy. Nothing is written before everything is validated. */
 final class Deployment {
     private static final int MAX_SHOWN = 20;
-    private static final int MAX_ATTEMPTS = 10;
+
+    /** Each concurrent change causes several conflicts, because the master then updates the status. */
+    private static final int MAX_ATTEMPTS = 40;
 
     private final Applications applications;
     private final Console console;
