@@ -5,6 +5,7 @@ import java.net.InetSocketAddress;
 import java.util.Objects;
 import java.util.UUID;
 import net.statemesh.zone.election.NodeSetSource;
+import net.statemesh.zone.image.ServiceImages;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param members image with which a pod beside each kubelet sends heartbeats; without one, only StateMesh's own agents do
  * @param onlyScheduler whether nobody else in this cluster places pods, so that this master takes those of Kubernetes' default scheduler too
  * @param chain how it asks the chain that the zone's settings name; without one, it knows no elections
+ * @param images the images of the services that the zone runs for projects
  */
 public record MasterConfig(
         String identity,
@@ -23,13 +25,25 @@ public record MasterConfig(
         @Nullable InetSocketAddress health,
         @Nullable String members,
         boolean onlyScheduler,
-        @Nullable NodeSetSource chain) {
+        @Nullable NodeSetSource chain,
+        ServiceImages images) {
     public MasterConfig {
         Objects.requireNonNull(identity, "identity");
         Objects.requireNonNull(candidate, "candidate");
         if (identity.isBlank() || candidate.isBlank()) {
             throw new IllegalArgumentException("neither identity nor candidate may be blank");
         }
+    }
+
+    /** Without service images. */
+    public MasterConfig(
+            String identity,
+            String candidate,
+            @Nullable InetSocketAddress health,
+            @Nullable String members,
+            boolean onlyScheduler,
+            @Nullable NodeSetSource chain) {
+        this(identity, candidate, health, members, onlyScheduler, chain, ServiceImages.NONE);
     }
 
     /** Without elections. */
@@ -55,12 +69,17 @@ public record MasterConfig(
 
     /** The same, where no other scheduler runs. */
     public MasterConfig asOnlyScheduler() {
-        return new MasterConfig(identity, candidate, health, members, true, chain);
+        return new MasterConfig(identity, candidate, health, members, true, chain, images);
     }
 
     /** The same, with a way to the chain. */
     public MasterConfig following(NodeSetSource source) {
-        return new MasterConfig(identity, candidate, health, members, onlyScheduler, source);
+        return new MasterConfig(identity, candidate, health, members, onlyScheduler, source, images);
+    }
+
+    /** The same, with a source of service images. */
+    public MasterConfig providing(ServiceImages source) {
+        return new MasterConfig(identity, candidate, health, members, onlyScheduler, chain, source);
     }
 
     /** For a master beside which others may run, without an address for heartbeats. */

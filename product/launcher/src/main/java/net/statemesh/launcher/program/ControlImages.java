@@ -24,6 +24,7 @@ import net.statemesh.launcher.control.ControlMachine;
 import net.statemesh.launcher.control.ControlMember;
 import net.statemesh.launcher.control.ControlMembers;
 import net.statemesh.launcher.folder.ZoneFolder;
+import net.statemesh.launcher.image.OnDemandImages;
 import net.statemesh.launcher.pki.MutualTls;
 import net.statemesh.launcher.pki.ZoneIdentity;
 import net.statemesh.launcher.registry.ImageReplication;
@@ -37,7 +38,8 @@ final class ControlImages {
     private ControlImages() {}
 
     /** @param master the identity that the masters of all control machines have */
-    static void start(Parts parts, ControlMachine machine, ZoneIdentity master, KubernetesClient client)
+    static void start(
+            Parts parts, ControlMachine machine, ZoneIdentity master, KubernetesClient client, OnDemandImages services)
             throws IOException {
         ZoneFolder folder = machine.folder();
         String registry = machine.settings().registry();
@@ -48,11 +50,12 @@ final class ControlImages {
         // No token is issued while this machine may still have the images of a deleted project.
         images.follow(uids(namespaces));
         parts.keep(new RegistryTokens(
-                folder,
-                ControlRegistry.NAME,
-                new InetSocketAddress(RegistryTokens.PORT),
-                ControlMachine.LOCAL_API,
-                registry));
+                        folder,
+                        ControlRegistry.NAME,
+                        new InetSocketAddress(RegistryTokens.PORT),
+                        ControlMachine.LOCAL_API,
+                        registry))
+                .serving(services);
         parts.keep(RegistryClearing.start(client, registry, folder.registryImages()));
         parts.keep(new ReplicaServer(
                 new InetSocketAddress(machine.meshAddress(), ReplicaServer.PORT),

@@ -25,6 +25,7 @@ import net.statemesh.launcher.control.HealthProbe;
 import net.statemesh.launcher.control.Port;
 import net.statemesh.launcher.folder.ZoneFolder;
 import net.statemesh.launcher.host.Host;
+import net.statemesh.launcher.image.OnDemandImages;
 import net.statemesh.launcher.pki.ZoneIdentity;
 import net.statemesh.launcher.prometheus.ApplicationMetrics;
 import net.statemesh.launcher.prometheus.Prometheus;
@@ -65,13 +66,16 @@ final class ControlMasterProgram implements Program {
         ControlMachine machine = ControlMachine.read(new ZoneFolder(options.file("--data")));
         ZoneFolder folder = machine.folder();
         InetSocketAddress heartbeats = new InetSocketAddress(machine.meshAddress(), ControlMachine.API_PORT);
+        OnDemandImages images =
+                OnDemandImages.of(folder, machine.registry(), machine.settings().registry());
         MasterConfig config = new MasterConfig(USER, machine.name() + "_" + UUID.randomUUID(), heartbeats)
+                .providing(images)
                 .following(new ChainNodeSets());
         try (RoleLife life = new RoleLife();
                 Parts parts = new Parts()) {
             KubernetesClient client = parts.keep(RoleClient.of(ControlMachine.LOCAL_API, folder.pki(), NAME));
             Master master = parts.keep(Master.start(client, config));
-            ControlImages.start(parts, machine, IDENTITY, client);
+            ControlImages.start(parts, machine, IDENTITY, client, images);
             if (machine.record().ownChain()) {
                 ChainAdmissions.start(machine, client, parts);
             }

@@ -26,6 +26,7 @@ import net.statemesh.launcher.role.RoleLife;
 import net.statemesh.launcher.role.RoleOptions;
 import net.statemesh.zone.Master;
 import net.statemesh.zone.MasterConfig;
+import net.statemesh.zone.image.ServiceImages;
 import net.statemesh.zone.install.MasterPods;
 
 /**
@@ -72,8 +73,9 @@ public final class ControllersProgram implements Program {
                     List.of());
         }
         InetSocketAddress status = options.address("--status");
-        MasterConfig config = new MasterConfig(
-                        MASTER, candidate(), options.address("--heartbeats"), options.text("--members"))
+        String image = options.text("--members");
+        MasterConfig config = new MasterConfig(MASTER, candidate(), options.address("--heartbeats"), image)
+                .providing(image == null ? ServiceImages.NONE : ServiceImages.ofProduct(image))
                 .following(new ChainNodeSets());
         try (RoleLife life = new RoleLife();
                 KubernetesClient client = new KubernetesClientBuilder()

@@ -41,6 +41,7 @@ import net.statemesh.launcher.folder.ChainRecord;
 import net.statemesh.launcher.folder.JsonFile;
 import net.statemesh.launcher.folder.ZoneFolder;
 import net.statemesh.launcher.folder.ZoneRecord;
+import net.statemesh.launcher.image.OnDemandImages;
 import net.statemesh.launcher.pki.ZoneIdentity;
 import net.statemesh.launcher.prometheus.ApplicationMetrics;
 import net.statemesh.launcher.prometheus.Prometheus;
@@ -135,19 +136,20 @@ public final class MasterProgram implements Program {
             install(url, pki, file);
             ZoneFolder folder = new ZoneFolder(pki.resolve("..").normalize());
             InetSocketAddress tokens = new InetSocketAddress(reached(file).getHost(), RegistryTokens.PORT);
-            try (RegistryTokens _ = new RegistryTokens(
-                            folder, API_SERVER, tokens, url, file.zone().registry());
+            String registry = file.zone().registry();
+            OnDemandImages images = OnDemandImages.of(folder, registry, registry);
+            try (RegistryTokens _ = new RegistryTokens(folder, API_SERVER, tokens, url, registry).serving(images);
                     KubernetesClient client = RoleClient.of(url, pki, NAME);
                     Master master = Master.start(
                             client,
                             new MasterConfig(MASTER, CANDIDATE, health(file))
                                     .asOnlyScheduler()
+                                    .providing(images)
                                     .following(new ChainNodeSets()));
                     Daemon _ = VolumesProgram.alarm(url, folder);
                     Parts _ = Meters.inMaster(client, master);
                     Parts _ = applicationMetrics(folder, client, master);
-                    RegistryClearing _ =
-                            RegistryClearing.start(client, file.zone().registry(), folder.registryImages())) {
+                    RegistryClearing _ = RegistryClearing.start(client, registry, folder.registryImages())) {
                 server.metrics().add(master.figures());
                 life.untilSignalledOrFailed(master.ready());
             }

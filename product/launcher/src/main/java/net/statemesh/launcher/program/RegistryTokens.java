@@ -16,6 +16,7 @@ import net.statemesh.identity.Subject;
 import net.statemesh.identity.Usage;
 import net.statemesh.images.Registry;
 import net.statemesh.launcher.folder.ZoneFolder;
+import net.statemesh.launcher.image.OnDemandImages;
 import net.statemesh.launcher.pki.MutualTls;
 import net.statemesh.launcher.pki.ZoneIdentity;
 import net.statemesh.launcher.pki.ZonePki;
@@ -61,6 +62,11 @@ final class RegistryTokens implements AutoCloseable {
             api.close();
             throw e;
         }
+    }
+
+    RegistryTokens serving(OnDemandImages images) {
+        service.serveImages(images);
+        return this;
     }
 
     int port() {

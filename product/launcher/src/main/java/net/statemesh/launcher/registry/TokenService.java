@@ -30,6 +30,7 @@ import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.identity.Identity;
 import net.statemesh.identity.Subject;
+import net.statemesh.launcher.image.OnDemandImages;
 import net.statemesh.launcher.prometheus.MetricsHistory;
 
 /** Exchanges a client certificate of the zone CA, or a token of the zone's API, for a short-lived registry token. */
@@ -94,6 +95,19 @@ public final class TokenService implements AutoCloseable {
     public void serveHistory(MetricsHistory history) {
         HistoryEndpoint endpoint = new HistoryEndpoint(authorizer, history);
         server.createContext(HistoryEndpoint.PATH, exchange -> endpoint.serve(exchange, certificate(exchange)));
+    }
+
+    /** Also lets users request the zone's service images. */
+    public void serveImages(OnDemandImages images) {
+        ServiceImageEndpoint endpoint = new ServiceImageEndpoint(authorizer, images);
+        server.createContext(ServiceImageEndpoint.PATH, exchange -> {
+            reviews.acquireUninterruptibly();
+            try {
+                endpoint.serve(exchange, certificate(exchange));
+            } finally {
+                reviews.release();
+            }
+        });
     }
 
     public int port() {

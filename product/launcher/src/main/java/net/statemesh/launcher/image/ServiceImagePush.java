@@ -1,0 +1,44 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.launcher.image;
+
+import java.io.IOException;
+import java.util.Optional;
+import net.statemesh.images.Digest;
+import net.statemesh.images.ImageReference;
+import net.statemesh.images.OciImage;
+import net.statemesh.images.Registry;
+import net.statemesh.images.WorkFolder;
+import net.statemesh.launcher.component.Product;
+import net.statemesh.launcher.folder.ZoneFolder;
+import net.statemesh.launcher.pki.MutualTls;
+
+/**
+ * Packs a service image and pushes it to the registry of this machine, unless the registry has it.
+ *
+ * @param address the registry of this machine, as {@code HOST:PORT}
+ * @param zoneRegistry the address with which the zone's image names begin
+ */
+record ServiceImagePush(Product product, ZoneFolder folder, String address, String zoneRegistry) {
+    /** Returns the name by which nodes pull exactly this image. */
+    String ensure(ServiceRecipe recipe) throws IOException {
+        // Every project may pull a repository with one path component, and only the administrator may push to it.
+        String repository = "statemesh-" + recipe.name();
+        String reference = repository + ":"
+                + ImageReference.parse(new ProductImage(product).reference()).tag();
+        try (Registry registry = Registry.secure(address, MutualTls.administrator(folder))) {
+            Optional<Digest> present = registry.resolve(reference);
+            Digest digest = present.isPresent() ? present.get() : push(recipe, registry, reference);
+            return zoneRegistry + "/" + repository + "@" + digest;
+        }
+    }
+
+    private Digest push(ServiceRecipe recipe, Registry registry, String reference) throws IOException {
+        try (WorkFolder work = WorkFolder.create()) {
+            ServiceImageDraft draft = new ServiceImageDraft(product, work.path());
+            recipe.describe(draft);
+            try (OciImage image = draft.builder().build()) {
+                return registry.push(image, reference);
+            }
+        }
+    }
+}

@@ -1,0 +1,11 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.launcher.image;
+
+import java.util.List;
+
+/** The service images that a zone can provide. */
+final class ServiceRecipes {
+    static final List<ServiceRecipe> ALL = List.of(new ObjectsRecipe());
+
+    private ServiceRecipes() {}
+}
