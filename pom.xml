@@ -61,6 +61,7 @@
     <module>node/machines</module>
     <module>money/billing</module>
     <module>money/metering</module>
+    <module>clients/deploy</module>
     <module>clients/cli</module>
     <module>product/launcher</module>
     <module>tests/bench</module>
@@ -352,6 +353,11 @@
       <dependency>
         <groupId>net.statemesh</groupId>
         <artifactId>ingress</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>net.statemesh</groupId>
+        <artifactId>deploy</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

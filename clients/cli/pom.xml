@@ -15,6 +15,10 @@
   <dependencies>
     <dependency>
       <groupId>net.statemesh</groupId>
+      <artifactId>deploy</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>net.statemesh</groupId>
       <artifactId>bridge</artifactId>
     </dependency>
     <dependency>
@@ -100,6 +104,13 @@
     <dependency>
       <groupId>net.statemesh</groupId>
       <artifactId>payments</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>net.statemesh</groupId>
+      <artifactId>deploy</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>
       <scope>test</scope>
