@@ -30,12 +30,8 @@
       <artifactId>kubernetes-httpclient-jdk</artifactId>
     </dependency>
     <dependency>
-      <groupId>software.amazon.awssdk</groupId>
-      <artifactId>s3</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>software.amazon.awssdk</groupId>
-      <artifactId>url-connection-client</artifactId>
+      <groupId>net.statemesh</groupId>
+      <artifactId>s3-client</artifactId>
     </dependency>
     <dependency>
       <groupId>net.statemesh</groupId>

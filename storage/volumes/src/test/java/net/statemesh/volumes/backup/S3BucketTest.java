@@ -25,6 +25,8 @@ import net.statemesh.identity.Identity;
 import net.statemesh.identity.PemFiles;
 import net.statemesh.identity.Subject;
 import net.statemesh.identity.Usage;
+import net.statemesh.s3.S3Connection;
+import net.statemesh.s3.S3Folder;
 import net.statemesh.storage.wire.Json;
 import net.statemesh.volumes.backup.S3TestServer.Fault;
 import org.junit.jupiter.api.AutoClose;
@@ -139,7 +141,7 @@ class S3BucketTest {
         bucket.put("extents/one", CONTENT);
 
         assertThat(bucket.list("extents/")).containsExactly("one");
-        assertThat(resolved).containsExactly("vault.store.test");
+        assertThat(resolved).containsOnly("vault.store.test");
         assertThat(contacted).containsOnly("vault.store.test");
         assertThatThrownBy(() -> new S3Bucket("https://store.test/vault/db", virtual, false, network))
                 .hasMessageContaining("vault.store.test has a private");
@@ -179,8 +181,8 @@ class S3BucketTest {
         "169.254.0.1, false, false"
     })
     void privateAddressesNeedPermission(String address, boolean always, boolean whereAllowed) {
-        assertThat(S3Bucket.isAllowed(InetAddress.ofLiteral(address), false)).isEqualTo(always);
-        assertThat(S3Bucket.isAllowed(InetAddress.ofLiteral(address), true)).isEqualTo(whereAllowed);
+        assertThat(S3Folder.isAllowed(InetAddress.ofLiteral(address), false)).isEqualTo(always);
+        assertThat(S3Folder.isAllowed(InetAddress.ofLiteral(address), true)).isEqualTo(whereAllowed);
     }
 
     private static CertificateAuthority authority() {

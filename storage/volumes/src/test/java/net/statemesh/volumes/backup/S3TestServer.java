@@ -31,6 +31,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import net.statemesh.api.volume.BackupAccess;
+import net.statemesh.s3.S3Connection;
 import software.amazon.awssdk.http.SdkHttpClient;
 import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 import software.amazon.awssdk.retries.api.BackoffStrategy;
@@ -115,13 +116,13 @@ public final class S3TestServer implements AutoCloseable {
     S3Connection anyHost(List<String> resolved, List<String> contacted) {
         return new WithoutPauses() {
             @Override
-            InetAddress[] resolve(String host) {
+            protected InetAddress[] resolve(String host) {
                 resolved.add(host);
                 return new InetAddress[] {server.getAddress().getAddress()};
             }
 
             @Override
-            SdkHttpClient build(UrlConnectionHttpClient.Builder http) {
+            protected SdkHttpClient build(UrlConnectionHttpClient.Builder http) {
                 return UrlConnectionHttpClient.create(uri -> {
                     contacted.add(uri.getHost());
                     URI here = URI.create(uri.toString().replaceFirst("^\\w+://[^/?]+", endpoint()));
@@ -137,7 +138,7 @@ public final class S3TestServer implements AutoCloseable {
 
     private class WithoutPauses extends S3Connection {
         @Override
-        BackoffStrategy backoff(boolean isThrottled) {
+        protected BackoffStrategy backoff(boolean isThrottled) {
             BackoffStrategy real = super.backoff(isThrottled);
             return attempt -> {
                 if (attempt > 1) {

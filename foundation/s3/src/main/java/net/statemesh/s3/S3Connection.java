@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package net.statemesh.volumes.backup;
+package net.statemesh.s3;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -19,7 +19,6 @@ import java.util.stream.Stream;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
-import net.statemesh.api.volume.BackupAccess;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.AwsCredentials;
 import software.amazon.awssdk.auth.credentials.AwsSessionCredentials;
@@ -36,31 +35,36 @@ import software.amazon.awssdk.retries.api.BackoffStrategy;
 import software.amazon.awssdk.retries.api.RetryStrategy;
 import software.amazon.awssdk.services.s3.S3Client;
 
-/** How a store is reached: name resolution, TLS, credentials and retries. Tests override the network and the pauses. */
-class S3Connection {
+/** How a store is reached: name resolution, TLS, credentials and retries. Subclasses override the network and the retries. */
+public class S3Connection {
     /** With the pauses below, a request outlasts about 15 seconds of errors, or 3 minutes of throttling. */
-    static final int MAX_ATTEMPTS = 12;
+    public static final int MAX_ATTEMPTS = 12;
 
     private static final Duration REQUEST_TIMEOUT = Duration.ofMinutes(10);
     private static final Duration SILENCE_TIMEOUT = Duration.ofMinutes(1);
     private static final Set<Integer> THROTTLED = Set.of(429, 503);
     private static final Set<Integer> TRANSIENT = Set.of(408, 500, 502, 504);
 
-    InetAddress[] resolve(String host) throws UnknownHostException {
+    /** Returns how often a request is sent before it fails. */
+    protected int maxAttempts() {
+        return MAX_ATTEMPTS;
+    }
+
+    protected InetAddress[] resolve(String host) throws UnknownHostException {
         return InetAddress.getAllByName(host);
     }
 
-    SdkHttpClient build(UrlConnectionHttpClient.Builder http) {
+    protected SdkHttpClient build(UrlConnectionHttpClient.Builder http) {
         return http.build();
     }
 
-    BackoffStrategy backoff(boolean isThrottled) {
+    protected BackoffStrategy backoff(boolean isThrottled) {
         return isThrottled
                 ? BackoffStrategy.exponentialDelayHalfJitter(Duration.ofSeconds(1), Duration.ofSeconds(30))
                 : BackoffStrategy.exponentialDelayHalfJitter(Duration.ofMillis(100), Duration.ofSeconds(3));
     }
 
-    final S3Client client(URI endpoint, BackupAccess access) throws IOException {
+    final S3Client client(URI endpoint, S3Access access) throws IOException {
         UrlConnectionHttpClient.Builder http = UrlConnectionHttpClient.builder().socketTimeout(SILENCE_TIMEOUT);
         if (!access.caBundle().isEmpty()) {
             TrustManager[] trusted = trustManagers(access.caBundle());
@@ -88,7 +92,7 @@ class S3Connection {
         return StandardRetryStrategy.builder()
                 .useClientDefaults(false)
                 .circuitBreakerEnabled(false)
-                .maxAttempts(MAX_ATTEMPTS)
+                .maxAttempts(maxAttempts())
                 .retryOnException(S3Connection::isTransient)
                 .treatAsThrottling(S3Connection::isThrottled)
                 .backoffStrategy(backoff(false))

@@ -1,0 +1,112 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.files.fuse;
+
+import java.lang.foreign.Arena;
+import java.lang.foreign.FunctionDescriptor;
+import java.lang.foreign.Linker;
+import java.lang.foreign.MemoryLayout;
+import java.lang.foreign.MemorySegment;
+import java.lang.foreign.ValueLayout;
+import java.lang.invoke.MethodHandle;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+
+/** The functions of the C library that FUSE needs. Each returns its result, or the negated error number. */
+@SuppressWarnings("restricted") // The signatures are those of the manual pages on 64-bit Linux.
+final class Libc {
+    static final int ENOENT = 2;
+    static final int EINTR = 4;
+    static final int EAGAIN = 11;
+    static final int EBUSY = 16;
+    static final int ENODEV = 19;
+    static final int EINVAL = 22;
+    static final int ECONNABORTED = 103;
+
+    private static final Linker LINKER = Linker.nativeLinker();
+    private static final ThreadLocal<MemorySegment> ERRNO =
+            ThreadLocal.withInitial(() -> Arena.ofAuto().allocate(Linker.Option.captureStateLayout()));
+
+    private static final MethodHandle READ = function("read", ValueLayout.JAVA_LONG, 3);
+    private static final MethodHandle WRITE = function("write", ValueLayout.JAVA_LONG, 3);
+    private static final MethodHandle OPEN = function("open", ValueLayout.JAVA_INT, 2);
+    private static final MethodHandle IOCTL = function("ioctl", ValueLayout.JAVA_INT, 3);
+    private static final MethodHandle UMOUNT = function("umount2", ValueLayout.JAVA_INT, 2);
+    private static final MethodHandle MALLOC = function("malloc", ValueLayout.JAVA_LONG, 1);
+    private static final MethodHandle FREE = function("free", ValueLayout.JAVA_INT, 1);
+    private static final MethodHandle STRERROR = function("strerror", ValueLayout.JAVA_LONG, 1);
+
+    private Libc() {}
+
+    static long read(int descriptor, MemorySegment buffer) {
+        return transfer(READ, descriptor, buffer, buffer.byteSize());
+    }
+
+    static long write(int descriptor, MemorySegment buffer, long length) {
+        return transfer(WRITE, descriptor, buffer, length);
+    }
+
+    private static long transfer(MethodHandle function, int descriptor, MemorySegment buffer, long length) {
+        MemorySegment errno = ERRNO.get();
+        try {
+            long result = (long) function.invokeExact(errno, (long) descriptor, buffer.address(), length);
+            return result == -1 ? -errno.get(ValueLayout.JAVA_INT, 0) : result;
+        } catch (Throwable e) {
+            throw new AssertionError("a call into libc throws nothing", e);
+        }
+    }
+
+    static long open(String path, int flags) {
+        return call(OPEN, path, (long) flags);
+    }
+
+    static long ioctl(int descriptor, long request, MemorySegment argument) {
+        return call(IOCTL, (long) descriptor, request, argument.address());
+    }
+
+    static long unmount(Path target, int flags) {
+        return call(UMOUNT, target.toString(), (long) flags);
+    }
+
+    /** Unlike {@link Arena#allocate}, this does not touch the memory, so the unused part of a buffer is never resident. */
+    static MemorySegment allocate(Arena arena, long bytes) {
+        long address = call(MALLOC, bytes);
+        if (address == 0) {
+            throw new OutOfMemoryError("malloc of " + bytes + " bytes failed");
+        }
+        return MemorySegment.ofAddress(address).reinterpret(bytes, arena, segment -> call(FREE, segment.address()));
+    }
+
+    static String describe(long negatedErrno) {
+        return MemorySegment.ofAddress(call(STRERROR, -negatedErrno))
+                .reinterpret(Short.MAX_VALUE)
+                .getString(0);
+    }
+
+    /** The arguments are longs and strings. */
+    private static long call(MethodHandle function, Object... arguments) {
+        try (Arena arena = Arena.ofConfined()) {
+            List<Object> words = new ArrayList<>(List.of(ERRNO.get()));
+            for (Object argument : arguments) {
+                words.add(
+                        argument instanceof String text
+                                ? arena.allocateFrom(text).address()
+                                : argument);
+            }
+            long result = ((Number) function.invokeWithArguments(words)).longValue();
+            return result == -1 ? -ERRNO.get().get(ValueLayout.JAVA_INT, 0) : result;
+        } catch (Throwable e) {
+            throw new AssertionError("a call into libc throws nothing", e);
+        }
+    }
+
+    private static MethodHandle function(String name, MemoryLayout result, int words) {
+        MemoryLayout[] parameters =
+                Collections.nCopies(words, ValueLayout.JAVA_LONG).toArray(MemoryLayout[]::new);
+        return LINKER.downcallHandle(
+                LINKER.defaultLookup().findOrThrow(name),
+                FunctionDescriptor.of(result, parameters),
+                Linker.Option.captureCallState("errno"));
+    }
+}

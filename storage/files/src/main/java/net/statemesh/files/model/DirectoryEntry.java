@@ -1,0 +1,41 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.files.model;
+
+import java.nio.ByteBuffer;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+
+/**
+ * A name in a directory.
+ *
+ * @param inode 0 if the name does not exist
+ * @param type the type bits of the inode's mode
+ */
+public record DirectoryEntry(Bytes name, long inode, int type) {
+    public static final int MAX_NAME_BYTES = 255;
+
+    /** The last position of {@code .} and {@code ..}, which precede all names. */
+    public static final long START = 2;
+
+    public static DirectoryEntry absent(Bytes name) {
+        return new DirectoryEntry(name, 0, 0);
+    }
+
+    /**
+     * Returns the position of a name in every listing: 62 bits of its SHA-256. A listing can therefore be resumed after concurrent changes, and
+     * after a restart of the daemon, without any state.
+     */
+    public static long positionOf(Bytes name) {
+        try {
+            long hash = ByteBuffer.wrap(MessageDigest.getInstance("SHA-256").digest(name.array()))
+                    .getLong();
+            return (hash >>> 2) + START + 1;
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every Java platform has SHA-256", e);
+        }
+    }
+
+    public boolean exists() {
+        return inode != 0;
+    }
+}

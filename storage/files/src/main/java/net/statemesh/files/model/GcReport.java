@@ -1,0 +1,18 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.files.model;
+
+/**
+ * The result of a garbage collection. All sizes are those in the bucket.
+ *
+ * @param objects the data objects before the run
+ * @param waitingObjects unreferenced objects whose grace period has not ended
+ * @param deletedObjects in a dry run, the objects that would be deleted
+ */
+public record GcReport(
+        long objects,
+        long liveBytes,
+        long waitingObjects,
+        long waitingBytes,
+        long deletedObjects,
+        long deletedBytes,
+        boolean dryRun) {}

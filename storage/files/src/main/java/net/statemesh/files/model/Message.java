@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.files.model;
+
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the service sends to a client.
+ *
+ * @param id the call that this message belongs to, or for {@link Kind#FOREIGN} the number to acknowledge
+ * @param inode the inode that a {@link Request.Create} made
+ */
+public record Message(
+        Kind kind,
+        long id,
+        List<Fact> facts,
+        long inode,
+        @Nullable Errno errno,
+        String detail) {
+    public enum Kind {
+        /** Completes a call. */
+        RESPONSE,
+        /** The effects of the client's own change, whose response follows when the other clients have acknowledged them. */
+        OWN,
+        /** The effects of another client's change. */
+        FOREIGN
+    }
+
+    public static Message of(Kind kind, long id, List<Fact> facts) {
+        return new Message(kind, id, facts, 0, null, "");
+    }
+
+    public static Message response(long id, List<Fact> facts, long inode) {
+        return new Message(Kind.RESPONSE, id, facts, inode, null, "");
+    }
+
+    public static Message failure(long id, ErrnoException failure) {
+        return new Message(Kind.RESPONSE, id, List.of(), 0, failure.errno(), failure.detail());
+    }
+
+    /** Returns this response, or throws its error. */
+    public Message orThrow() {
+        if (errno != null) {
+            throw errno.because(detail);
+        }
+        return this;
+    }
+
+    public <T extends Fact> Stream<T> all(Class<T> type) {
+        return facts.stream().filter(type::isInstance).map(type::cast);
+    }
+
+    public <T extends Fact> T first(Class<T> type) {
+        return all(type)
+                .findFirst()
+                .orElseThrow(() -> Errno.EIO.because("the response has no " + type.getSimpleName()));
+    }
+}
