@@ -19,6 +19,7 @@
     <module>foundation/machine</module>
     <module>foundation/daemon</module>
     <module>foundation/postgres</module>
+    <module>foundation/s3</module>
     <module>zone/api</module>
     <module>foundation/identity</module>
     <module>zone/kube-embedded</module>
@@ -47,6 +48,7 @@
     <module>storage/service</module>
     <module>tests/storage-cluster</module>
     <module>storage/volumes</module>
+    <module>storage/files</module>
     <module>node/datapath</module>
     <module>region/mesh</module>
     <module>node/network</module>
@@ -183,6 +185,16 @@
       <dependency>
         <groupId>net.statemesh</groupId>
         <artifactId>postgres</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>net.statemesh</groupId>
+        <artifactId>s3-client</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>net.statemesh</groupId>
+        <artifactId>files</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
