@@ -16,6 +16,7 @@ import net.statemesh.zone.application.Replacements;
 import net.statemesh.zone.autoscale.AutoscaleController;
 import net.statemesh.zone.binding.Bindings;
 import net.statemesh.zone.binding.SchedulingController;
+import net.statemesh.zone.bucket.BucketController;
 import net.statemesh.zone.cache.ObjectKey;
 import net.statemesh.zone.cache.ReplicaOwners;
 import net.statemesh.zone.cache.WorkloadKey;
@@ -153,6 +154,7 @@ final class Controllers implements AutoCloseable {
         parts.keep(new AutoscaleController(guarded, cache, events, clock));
         parts.keep(new RunController(guarded, cache, view.settings(), nodes::life, events, clock));
         parts.keep(new VmController(guarded, cache, events));
+        parts.keep(new BucketController(guarded, cache, view.settings(), config.images(), events));
         parts.keep(new DomainController(guarded, cache, view.settings(), clock));
         PublicAuthority authority = new PublicAuthority(guarded);
         parts.keep(Daemon.start("public-ca", Set.of(KubernetesClientException.class), () -> {

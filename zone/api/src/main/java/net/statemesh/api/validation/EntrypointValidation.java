@@ -108,7 +108,10 @@ record EntrypointValidation(Violations violations, ApplicationSpec spec, ZoneSet
         String accepted = "a name that ends with ." + Hostnames.suffix(zone);
         boolean inZone = Hostnames.isDnsName(host) && Hostnames.isInZone(host, zone);
         violations.require(inZone, field, host, accepted);
-        if (inZone) {
+        if (owners.isReserved(host)) {
+            violations.add(new Violation(
+                    field, host, accepted + " and is not reserved for another project's buckets", Reason.HOST_TAKEN));
+        } else if (inZone) {
             owners.otherProjectWith(host)
                     .ifPresent(project -> violations.add(new Violation(
                             field,

@@ -13,6 +13,11 @@ public interface HostOwners {
     /** Name of the project, other than the asking one, whose application holds the host. */
     Optional<String> otherProjectWith(String host);
 
+    /** Whether the host is reserved for the buckets of another project. */
+    default boolean isReserved(String host) {
+        return false;
+    }
+
     /** Name of the application of the same project that gets the requests for this host and path instead. */
     default Optional<String> otherApplicationAt(Entrypoint entrypoint) {
         return Optional.empty();

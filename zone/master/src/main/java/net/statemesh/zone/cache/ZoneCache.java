@@ -27,6 +27,7 @@ import net.statemesh.api.Labels;
 import net.statemesh.api.SystemNames;
 import net.statemesh.api.application.Application;
 import net.statemesh.api.application.Release;
+import net.statemesh.api.bucket.Bucket;
 import net.statemesh.api.domain.CustomDomain;
 import net.statemesh.api.project.Project;
 import net.statemesh.api.run.Run;
@@ -56,6 +57,7 @@ public final class ZoneCache implements AutoCloseable {
     private final SharedIndexInformer<Release> releases;
     private final SharedIndexInformer<Run> runs;
     private final SharedIndexInformer<VirtualMachine> machines;
+    private final SharedIndexInformer<Bucket> buckets;
     private final SharedIndexInformer<Project> projects;
     private final SharedIndexInformer<Pod> pods;
     private final SharedIndexInformer<Node> nodes;
@@ -82,6 +84,7 @@ public final class ZoneCache implements AutoCloseable {
         releases = prepare(client.resources(Release.class).inAnyNamespace());
         releases.addIndexers(Map.of(BY_APPLICATION, release -> List.of(applicationKey(release))));
         machines = prepare(client.resources(VirtualMachine.class).inAnyNamespace());
+        buckets = prepare(client.resources(Bucket.class).inAnyNamespace());
         runs = prepare(client.resources(Run.class).inAnyNamespace());
         runs.addIndexers(Map.of(BY_APPLICATION, run -> List.of(applicationKey(run))));
         projects = prepare(client.resources(Project.class));
@@ -132,6 +135,10 @@ public final class ZoneCache implements AutoCloseable {
 
     public SharedIndexInformer<VirtualMachine> machines() {
         return machines;
+    }
+
+    public SharedIndexInformer<Bucket> buckets() {
+        return buckets;
     }
 
     public SharedIndexInformer<Project> projects() {
@@ -264,6 +271,7 @@ public final class ZoneCache implements AutoCloseable {
                 releases,
                 runs,
                 machines,
+                buckets,
                 projects,
                 pods,
                 nodes,

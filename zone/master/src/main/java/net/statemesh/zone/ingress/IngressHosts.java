@@ -22,6 +22,11 @@ public final class IngressHosts {
     public static HostOwners before(HostOwners applications, Application asking, ZoneCache cache, ZoneSettings zone) {
         return new HostOwners() {
             @Override
+            public boolean isReserved(String host) {
+                return applications.isReserved(host);
+            }
+
+            @Override
             public Optional<String> otherProjectWith(String host) {
                 Optional<HasMetadata> ingress = claims(cache, zone).owner(host).filter(Ingress.class::isInstance);
                 return ingress.isEmpty()

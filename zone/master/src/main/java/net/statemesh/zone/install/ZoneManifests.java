@@ -168,6 +168,7 @@ public final class ZoneManifests {
                 Roles.leaseReader(),
                 Roles.leaseReaderBinding(),
                 Roles.projectOwner(),
+                ServicePermissions.role(),
                 Roles.zoneReader(),
                 Roles.zoneReaderBinding(),
                 settings.toConfigMap());

@@ -12,6 +12,7 @@ import net.statemesh.api.ConditionTypes;
 import net.statemesh.api.Reason;
 import net.statemesh.api.application.Application;
 import net.statemesh.api.application.Entrypoint;
+import net.statemesh.api.bucket.ObjectServerNames;
 import net.statemesh.api.project.ProjectQuota;
 import net.statemesh.api.validation.HostOwners;
 import net.statemesh.api.validation.Violation;
@@ -42,6 +43,7 @@ public final class Claims implements HostOwners {
     @Override
     public Optional<String> otherProjectWith(String host) {
         List<Application> others = all.stream()
+                .filter(other -> !ObjectServerNames.isReservedAgainst(project(other), host))
                 .filter(other -> !project(other).equals(project(asking)))
                 .filter(other -> other.getMetadata().getDeletionTimestamp() == null)
                 .toList();
@@ -50,6 +52,11 @@ public final class Claims implements HostOwners {
                 .filter(other -> comesFirst(other, candidate -> holds(candidate, host)))
                 .findFirst()
                 .map(Claims::project);
+    }
+
+    @Override
+    public boolean isReserved(String host) {
+        return ObjectServerNames.isReservedAgainst(project(asking), host);
     }
 
     /** Routers lead to the oldest, whoever had the path before. */

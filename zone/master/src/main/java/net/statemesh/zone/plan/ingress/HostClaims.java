@@ -15,6 +15,7 @@ import net.statemesh.api.ZoneSettings;
 import net.statemesh.api.application.Application;
 import net.statemesh.api.application.ApplicationStatus;
 import net.statemesh.api.application.Entrypoint;
+import net.statemesh.api.bucket.ObjectServerNames;
 import net.statemesh.api.domain.CustomDomain;
 import net.statemesh.api.ingress.IngressNames;
 import net.statemesh.api.ingress.IngressPath;
@@ -77,6 +78,8 @@ public record HostClaims(
                         ingresses.stream()
                                 .flatMap(each ->
                                         strength(each, host).map(strength -> new Claim(each, strength)).stream()))
+                .filter(claim -> !ObjectServerNames.isReservedAgainst(
+                        claim.by().getMetadata().getNamespace(), host))
                 .min(Comparator.comparing(Claim::strength).thenComparing(Claim::by, OLDEST_FIRST))
                 .map(Claim::by);
     }

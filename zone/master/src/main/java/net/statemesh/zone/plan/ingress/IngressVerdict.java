@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import net.statemesh.api.Hostnames;
 import net.statemesh.api.Reason;
 import net.statemesh.api.ZoneSettings;
+import net.statemesh.api.bucket.ObjectServerNames;
 import net.statemesh.api.ingress.IngressClasses;
 import net.statemesh.api.ingress.IngressNames;
 import net.statemesh.api.ingress.IngressPath;
@@ -48,7 +49,11 @@ public record IngressVerdict(List<String> hosts, List<Warning> warnings) {
             String owner = claims.owner(host)
                     .map(by -> by.getMetadata().getNamespace())
                     .orElse(project);
-            if (owner.equals(project)) {
+            if (ObjectServerNames.isReservedAgainst(project, host)) {
+                warnings.add(new Warning(
+                        Reason.HOST_TAKEN,
+                        "host '" + host + "' is not served: it is reserved for another project's buckets"));
+            } else if (owner.equals(project)) {
                 hosts.add(host);
             } else {
                 warnings.add(new Warning(

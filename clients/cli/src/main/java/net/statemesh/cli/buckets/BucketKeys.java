@@ -1,0 +1,163 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.cli.buckets;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import net.statemesh.api.bucket.BucketKey;
+import net.statemesh.api.bucket.BucketSecret;
+import net.statemesh.api.bucket.BucketSpec;
+import net.statemesh.api.bucket.BucketStatus;
+import net.statemesh.cli.CliErrors;
+import net.statemesh.cli.Session;
+import net.statemesh.cli.WaitOptions;
+import net.statemesh.cli.output.Console;
+import net.statemesh.cli.output.Listing;
+import net.statemesh.cli.output.Listing.Column;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code buckets keys}. Without an option it lists the keys, and never prints a secret. */
+final class BucketKeys extends BucketVerb {
+    @Option(
+            names = "--show",
+            paramLabel = "KEY",
+            description =
+                    "Print the endpoint and the credentials of a key, as shell commands that set the AWS variables.")
+    private @Nullable String shown;
+
+    @Option(names = "--create", paramLabel = "KEY", description = "Create another key.")
+    private @Nullable String created;
+
+    @Option(
+            names = "--permission",
+            paramLabel = "PERMISSION",
+            description = "Permission of the created key: read-only, read-write (default) or admin.")
+    private @Nullable String permission;
+
+    @Option(
+            names = "--rotate",
+            paramLabel = "KEY",
+            description = "Replace the credentials of a key. The old ones stop working at once.")
+    private @Nullable String rotated;
+
+    @Option(names = "--revoke", paramLabel = "KEY", description = "Delete a key.")
+    private @Nullable String revoked;
+
+    @Mixin
+    private final WaitOptions wait = new WaitOptions();
+
+    BucketKeys(Session session) {
+        super(session);
+    }
+
+    @Override
+    int run(ProjectBuckets buckets, Console console) {
+        if (Stream.of(shown, created, rotated, revoked).filter(Objects::nonNull).count() > 1
+                || (permission != null && created == null)) {
+            throw BucketErrors.of(
+                    CliErrors.USAGE,
+                    "Give only one of --show, --create, --rotate and --revoke, and --permission only with --create.",
+                    "statemesh buckets keys --help");
+        }
+        if (shown != null) {
+            new KeyVariables(session, buckets).print(buckets.find(name), shown, output.format());
+        } else if (created != null) {
+            create(buckets, console, created);
+        } else if (rotated != null) {
+            rotate(buckets, console, rotated);
+        } else if (revoked != null) {
+            revoke(buckets, console, revoked);
+        } else {
+            list(buckets.find(name), console);
+        }
+        return 0;
+    }
+
+    private void create(ProjectBuckets buckets, Console console, String key) {
+        if (!key.matches(BucketKey.NAME_PATTERN)) {
+            throw BucketErrors.of(
+                    BucketErrors.INVALID,
+                    "--create is '" + key + "', but must have up to 32 characters from a-z, 0-9 and inner hyphens.");
+        }
+        BucketKey added = new BucketKey(key, permission(), nonce());
+        change(buckets, bucket -> {
+            List<BucketKey> keys = bucket.spec().keys();
+            if (bucket.spec().key(key).isPresent() || keys.size() >= BucketSpec.MAX_KEYS) {
+                throw BucketErrors.of(
+                        BucketErrors.CONFLICT,
+                        "The bucket '" + name + "' already has "
+                                + (bucket.spec().key(key).isPresent()
+                                        ? "a key named '" + key + "'."
+                                        : BucketSpec.MAX_KEYS + " keys, which is the limit."),
+                        "statemesh buckets keys " + name);
+            }
+            return Stream.concat(keys.stream(), Stream.of(added));
+        });
+        console.done("created  " + BucketView.word(added.permission()) + " key " + key);
+        console.progress("  Next: statemesh buckets keys " + name + " --show " + key);
+    }
+
+    private void rotate(ProjectBuckets buckets, Console console, String key) {
+        change(buckets, bucket -> {
+            BucketKey old = ProjectBuckets.key(bucket, key);
+            return bucket.spec().keys().stream()
+                    .map(each -> each.equals(old) ? new BucketKey(key, old.permission(), nonce()) : each);
+        });
+        console.done((wait.wanted() ? "rotated  key " : "rotating key ") + key);
+        for (String application : buckets.users(BucketSecret.name(name, key)::equals)) {
+            console.progress("  ! " + application + " has the old credentials until you run: statemesh apps restart "
+                    + application);
+        }
+    }
+
+    private void revoke(ProjectBuckets buckets, Console console, String key) {
+        change(buckets, bucket -> {
+            BucketKey old = ProjectBuckets.key(bucket, key);
+            return bucket.spec().keys().stream().filter(each -> !each.equals(old));
+        });
+        console.done((wait.wanted() ? "revoked  key " : "revoking key ") + key);
+        for (String application : buckets.users(BucketSecret.name(name, key)::equals)) {
+            console.progress(
+                    "  ! " + application + " uses this key, and cannot start replicas until you run: statemesh deploy "
+                            + application + " --bucket " + name + ":KEY");
+        }
+    }
+
+    private void change(ProjectBuckets buckets, Function<BucketView, Stream<BucketKey>> keys) {
+        BucketView changed = buckets.change(
+                name,
+                (bucket, spec) -> spec.set(
+                        "keys", BucketView.JSON.valueToTree(keys.apply(bucket).toList())));
+        print(inForce(buckets, changed, wait));
+    }
+
+    private void list(BucketView bucket, Console console) {
+        List<Column<BucketStatus.Key>> columns = List.of(
+                Column.of("KEY", BucketStatus.Key::name),
+                Column.of("PERMISSION", key -> BucketView.word(key.permission())),
+                Column.of("ACCESS KEY ID", BucketStatus.Key::accessKeyId),
+                Column.of("SECRET", BucketStatus.Key::secret));
+        new Listing<>(columns, BucketStatus.Key::name, BucketView.JSON::valueToTree)
+                .print(bucket.status().keys(), output.format(), console, "No keys are in force.");
+    }
+
+    private BucketKey.Permission permission() {
+        return permission == null
+                ? BucketKey.Permission.READ_WRITE
+                : Stream.of(BucketKey.Permission.values())
+                        .filter(each -> BucketView.word(each).equals(permission))
+                        .findFirst()
+                        .orElseThrow(() -> BucketErrors.of(
+                                BucketErrors.INVALID,
+                                "--permission is '" + permission + "', but must be read-only, read-write or admin."));
+    }
+
+    /** A new key also gets one, so that it cannot revive the credentials of a revoked key with the same name. */
+    private static String nonce() {
+        return UUID.randomUUID().toString();
+    }
+}

@@ -1,0 +1,78 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.cli.buckets;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.util.Arrays;
+import java.util.Locale;
+import java.util.Objects;
+import net.statemesh.api.Reason;
+import net.statemesh.api.bucket.Bucket;
+import net.statemesh.api.bucket.BucketKey;
+import net.statemesh.api.bucket.BucketSpec;
+import net.statemesh.api.bucket.BucketStatus;
+import net.statemesh.cli.output.Sizes;
+
+/** A Bucket as the API server returned it. */
+record BucketView(JsonNode document) {
+    static final ObjectMapper JSON = new ObjectMapper();
+
+    String name() {
+        return document.at("/metadata/name").asText();
+    }
+
+    BucketSpec spec() {
+        return JSON.convertValue(document.path("spec"), BucketSpec.class);
+    }
+
+    BucketStatus status() {
+        return document.has("status")
+                ? JSON.convertValue(document.path("status"), BucketStatus.class)
+                : BucketStatus.NEW;
+    }
+
+    boolean isDeleted() {
+        return document.path("metadata").has("deletionTimestamp");
+    }
+
+    /** Whether the status describes the current spec and the last request for a refresh. */
+    boolean isObserved() {
+        return status().observedGeneration()
+                        == document.at("/metadata/generation").asLong()
+                && Objects.equals(
+                        status().refreshed(),
+                        document.at("/metadata/annotations")
+                                .path(Bucket.REFRESH)
+                                .textValue());
+    }
+
+    /** Whether the observed settings and keys are in force. A deleted bucket serves for as long as it has objects. */
+    boolean isServing() {
+        return status().phase() == BucketStatus.Phase.READY || hasReason(Reason.BUCKET_NOT_EMPTY);
+    }
+
+    boolean hasReason(String... reasons) {
+        return Arrays.asList(reasons).contains(status().reason());
+    }
+
+    String phase() {
+        return document.at("/status/phase").asText("Pending");
+    }
+
+    String message() {
+        return Objects.toString(status().message(), "");
+    }
+
+    String size() {
+        Long bytes = status().sizeBytes();
+        return bytes == null ? "-" : Sizes.binary(bytes);
+    }
+
+    String objects() {
+        return Objects.toString(status().objects(), "-");
+    }
+
+    static String word(BucketKey.Permission permission) {
+        return permission.name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+}

@@ -1,0 +1,65 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.cli.buckets;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import net.statemesh.api.bucket.Bucket;
+import net.statemesh.api.bucket.BucketKey;
+import net.statemesh.api.error.StateMeshException;
+import net.statemesh.cli.Session;
+import net.statemesh.cli.WaitOptions;
+import net.statemesh.cli.client.ObjectStates;
+import net.statemesh.cli.output.Console;
+import picocli.CommandLine.Mixin;
+
+/** {@code buckets create}. */
+final class CreateBucket extends BucketVerb {
+    @Mixin
+    private final SettingFlags settings = new SettingFlags();
+
+    @Mixin
+    private final WaitOptions wait = new WaitOptions();
+
+    CreateBucket(Session session) {
+        super(session);
+    }
+
+    @Override
+    int run(ProjectBuckets buckets, Console console) {
+        if (!Bucket.isValidName(name)) {
+            throw BucketErrors.of(
+                    BucketErrors.INVALID, "NAME is '" + name + "', but must have " + Bucket.NAME_RULE + ".");
+        }
+        ObjectNode spec = settings.patch().removeNulls();
+        spec.putArray("keys").addPOJO(BucketKey.DEFAULT);
+        if (buckets.all().stream().anyMatch(bucket -> bucket.name().equals(name))) {
+            throw BucketErrors.of(
+                    BucketErrors.CONFLICT,
+                    "Project '" + buckets.project() + "' already has a bucket named '" + name + "'.",
+                    "statemesh buckets info " + name);
+        }
+        BucketView bucket = buckets.create(name, spec);
+        if (wait.wanted()) {
+            bucket = new BucketWatch(buckets, console, name).settled(wait.timeout());
+            if (!bucket.isServing()) {
+                buckets.api().delete(buckets.path(name));
+                new ObjectStates(buckets.api(), buckets.path(), name)
+                        .await(
+                                Duration.ofSeconds(10),
+                                found -> Optional.of(true).filter(_ -> found.isEmpty()));
+                throw new StateMeshException(
+                        BucketErrors.FAILED,
+                        "The bucket '" + name + "' was not created.",
+                        List.of(bucket.message()),
+                        List.of());
+            }
+            console.done("created  bucket " + name + " at " + bucket.status().url());
+            console.progress("  Next: statemesh buckets keys " + name
+                    + " --show default, or statemesh deploy APP --bucket " + name);
+        }
+        print(bucket);
+        return 0;
+    }
+}

@@ -1,0 +1,127 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.cli.buckets;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
+import net.statemesh.api.ApiGroup;
+import net.statemesh.api.Hostnames;
+import net.statemesh.api.bucket.Bucket;
+import net.statemesh.api.bucket.BucketKey;
+import net.statemesh.api.bucket.ObjectServerNames;
+import net.statemesh.api.error.StateMeshException;
+import net.statemesh.cli.client.ApiClient;
+import net.statemesh.cli.client.ApiPaths;
+import net.statemesh.cli.client.Conflicts;
+import net.statemesh.cli.projects.ProjectLookup;
+import net.statemesh.cli.text.Nearest;
+
+/** The buckets of a project, through the API. */
+public record ProjectBuckets(ApiClient api, String project) {
+    /** Refuses the deletion of a project that has buckets. */
+    public void requireNone() {
+        List<String> names = api.find(path()).stream()
+                .flatMap(list -> list.path("items").valueStream())
+                .map(bucket -> new BucketView(bucket).name())
+                .toList();
+        if (!names.isEmpty()) {
+            throw new StateMeshException(
+                    BucketErrors.IN_USE,
+                    "Project '" + project + "' still has buckets.",
+                    names,
+                    List.of("statemesh buckets delete " + names.getFirst() + " --project " + project));
+        }
+    }
+
+    /** Protects the application of an object server, whose changes the master would undo. */
+    public static void rejectChange(JsonNode application) {
+        if (application.at("/metadata/labels").has(ObjectServerNames.LABEL)) {
+            throw BucketErrors.of(
+                    BucketErrors.IN_USE,
+                    "'" + ObjectServerNames.NAME
+                            + "' serves the project's buckets. It is removed with the last bucket.",
+                    "statemesh buckets list");
+        }
+    }
+
+    String path() {
+        return "/apis/" + ApiGroup.API_VERSION + "/namespaces/" + ApiPaths.encode(project) + "/buckets";
+    }
+
+    String path(String name) {
+        return path() + "/" + ApiPaths.encode(name);
+    }
+
+    List<BucketView> all() {
+        List<BucketView> all = api.list(path()).stream().map(BucketView::new).toList();
+        if (all.isEmpty()) {
+            ProjectLookup.require(api, project);
+        }
+        return all;
+    }
+
+    BucketView find(String name) {
+        return Optional.of(name)
+                .filter(Hostnames::isDnsName)
+                .flatMap(_ -> api.find(path(name)))
+                .map(BucketView::new)
+                .orElseThrow(() -> new StateMeshException(
+                        BucketErrors.NOT_FOUND,
+                        "Project '" + project + "' has no bucket '" + name + "'.",
+                        Nearest.didYouMean(
+                                name, all().stream().map(BucketView::name).toList()),
+                        List.of("statemesh buckets list")));
+    }
+
+    BucketView create(String name, ObjectNode spec) {
+        ObjectNode bucket = BucketView.JSON
+                .createObjectNode()
+                .put("apiVersion", ApiGroup.API_VERSION)
+                .put("kind", "Bucket");
+        bucket.putObject("metadata").put("name", name);
+        return new BucketView(api.create(path(), bucket.set("spec", spec)));
+    }
+
+    /** Applies a merge patch of the spec, which {@code change} derives from the latest state. */
+    BucketView change(String name, BiConsumer<BucketView, ObjectNode> change) {
+        return Conflicts.retry(() -> {
+            BucketView current = find(name);
+            ObjectNode patch = BucketView.JSON.createObjectNode();
+            patch.putObject("metadata")
+                    .set("resourceVersion", current.document().at("/metadata/resourceVersion"));
+            change.accept(current, patch.putObject("spec"));
+            return new BucketView(api.mergePatch(path(name), patch));
+        });
+    }
+
+    /** Asks the master for a new status, because the last one can be seconds old. */
+    void requestRefresh(String name) {
+        ObjectNode patch = BucketView.JSON.createObjectNode();
+        patch.withObject("/metadata/annotations")
+                .put(Bucket.REFRESH, UUID.randomUUID().toString());
+        api.mergePatch(path(name), patch);
+    }
+
+    /** Returns the applications that refer to a Secret whose name matches. */
+    List<String> users(Predicate<String> secretName) {
+        return api.list(ApiPaths.applications(project)).stream()
+                .filter(application -> application.path("spec").findValues("secret").stream()
+                        .anyMatch(reference ->
+                                secretName.test(reference.path("name").asText())))
+                .map(application -> application.at("/metadata/name").asText())
+                .toList();
+    }
+
+    static BucketKey key(BucketView bucket, String name) {
+        return bucket.spec()
+                .key(name)
+                .orElseThrow(() -> BucketErrors.of(
+                        BucketErrors.NOT_FOUND,
+                        "The bucket '" + bucket.name() + "' has no key '" + name + "'.",
+                        "statemesh buckets keys " + bucket.name()));
+    }
+}

@@ -1,0 +1,45 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.cli.buckets;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import net.statemesh.api.bucket.BucketStatus;
+import net.statemesh.cli.CliErrors;
+import net.statemesh.cli.Session;
+import net.statemesh.cli.WaitOptions;
+import net.statemesh.cli.output.Console;
+import picocli.CommandLine.Mixin;
+
+/** {@code buckets update}. */
+final class UpdateBucket extends BucketVerb {
+    @Mixin
+    private final SettingFlags settings = new SettingFlags();
+
+    @Mixin
+    private final WaitOptions wait = new WaitOptions();
+
+    UpdateBucket(Session session) {
+        super(session);
+    }
+
+    @Override
+    int run(ProjectBuckets buckets, Console console) {
+        ObjectNode patch = settings.patch();
+        if (patch.isEmpty()) {
+            throw BucketErrors.of(CliErrors.USAGE, "No setting was given.", "statemesh buckets update --help");
+        }
+        BucketView changed = buckets.change(name, (current, spec) -> {
+            boolean setsQuota = patch.hasNonNull("quota") || patch.hasNonNull("maxObjects");
+            if (setsQuota && current.status().backend() == BucketStatus.Backend.EXTERNAL) {
+                throw BucketErrors.of(
+                        BucketErrors.INVALID,
+                        "The bucket '" + name
+                                + "' is on an external S3 cluster, where the zone cannot enforce a quota.");
+            }
+            spec.setAll(patch);
+        });
+        BucketView bucket = inForce(buckets, changed, wait);
+        console.done("updated  bucket " + name);
+        print(bucket);
+        return 0;
+    }
+}

@@ -1,0 +1,41 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.api.bucket;
+
+import java.util.List;
+import net.statemesh.api.ApiGroup;
+
+/** The Secret of one access key. Its entries have the names of the environment variables that AWS SDKs read. */
+public final class BucketSecret {
+    /** The label of each such Secret. Its value is the bucket's name. */
+    public static final String LABEL = ApiGroup.GROUP + "/bucket";
+
+    public static final String ACCESS_KEY_ID = "AWS_ACCESS_KEY_ID";
+    public static final String SECRET_ACCESS_KEY = "AWS_SECRET_ACCESS_KEY";
+    public static final String REGION = "AWS_REGION";
+    public static final String DEFAULT_REGION = "AWS_DEFAULT_REGION";
+    public static final String ENDPOINT = "AWS_ENDPOINT_URL";
+    public static final String S3_ENDPOINT = "AWS_ENDPOINT_URL_S3";
+    public static final String BUCKET_NAME = "BUCKET_NAME";
+    public static final String PUBLIC_ENDPOINT = "BUCKET_PUBLIC_ENDPOINT";
+
+    public static final List<String> ENTRIES = List.of(
+            ACCESS_KEY_ID,
+            SECRET_ACCESS_KEY,
+            REGION,
+            DEFAULT_REGION,
+            ENDPOINT,
+            S3_ENDPOINT,
+            BUCKET_NAME,
+            PUBLIC_ENDPOINT);
+
+    private BucketSecret() {}
+
+    public static String name(String bucket, String key) {
+        return prefix(bucket) + key;
+    }
+
+    /** Returns the text with which the names of all Secrets of a bucket begin. */
+    public static String prefix(String bucket) {
+        return "bucket." + bucket + ".";
+    }
+}

@@ -1,0 +1,48 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.api.bucket;
+
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.regex.Pattern;
+import net.statemesh.api.ApiGroup;
+import net.statemesh.api.Hostnames;
+import net.statemesh.api.ZoneSettings;
+
+/** The names of the server that holds a project's buckets. */
+public final class ObjectServerNames {
+    /** The name of its Application, Service, volume and Secret. */
+    public static final String NAME = "statemesh-objects";
+
+    /** Marks the Application that the master maintains. */
+    public static final String LABEL = ApiGroup.GROUP + "/object-server";
+
+    public static final int PORT = 9000;
+
+    private static final Pattern HOST_LABEL = Pattern.compile("s3-[0-9a-f]{24}");
+
+    private ObjectServerNames() {}
+
+    /** Returns the public host, which depends only on the names of the project and the zone. */
+    public static String host(String project, ZoneSettings zone) {
+        return hostLabel(project) + "." + Hostnames.suffix(zone);
+    }
+
+    /** Whether a host is, or is below, the public host of another project's server, even if that has no buckets yet. */
+    public static boolean isReservedAgainst(String project, String host) {
+        return host.contains("s3-")
+                && Arrays.stream(host.split("\\.", -1))
+                        .anyMatch(label -> HOST_LABEL.matcher(label).matches() && !label.equals(hostLabel(project)));
+    }
+
+    private static String hostLabel(String project) {
+        try {
+            byte[] digest = MessageDigest.getInstance("SHA-256").digest(project.getBytes(StandardCharsets.UTF_8));
+            return "s3-" + HexFormat.of().formatHex(digest, 0, 12);
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every Java platform has SHA-256", e);
+        }
+    }
+}

@@ -1,0 +1,238 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.zone.bucket;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.informers.cache.Cache;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import net.statemesh.api.ConsistentIndex;
+import net.statemesh.api.Labels;
+import net.statemesh.api.Reason;
+import net.statemesh.api.ZoneSettings;
+import net.statemesh.api.application.Absent;
+import net.statemesh.api.bucket.Bucket;
+import net.statemesh.api.bucket.BucketStatus;
+import net.statemesh.api.bucket.ObjectServerNames;
+import net.statemesh.machine.Parts;
+import net.statemesh.zone.cache.ChangeHandler;
+import net.statemesh.zone.cache.ZoneCache;
+import net.statemesh.zone.event.EventRecorder;
+import net.statemesh.zone.image.ServiceImages;
+import net.statemesh.zone.install.ServicePermissions;
+import net.statemesh.zone.plan.bucket.Obstacle;
+import net.statemesh.zone.queue.WorkQueue;
+import net.statemesh.zone.queue.Workers;
+import org.jspecify.annotations.Nullable;
+
+/** Reconciles the buckets of each project together, because they share one object server. */
+public final class BucketController implements AutoCloseable {
+    /** A server that does not respond holds a worker for seconds. */
+    private static final int WORKERS = 16;
+
+    /** Secrets, claims and images are not watched, so they are read again after this time. */
+    private static final Duration RESYNC = Duration.ofMinutes(1);
+
+    private static final Obstacle NO_PROJECT = new Obstacle(
+            Reason.INVALID, "The namespace is not a project. Create one with: statemesh projects create NAME");
+
+    private final KubernetesClient client;
+    private final ZoneCache cache;
+    private final Supplier<ZoneSettings> settings;
+    private final ServiceImages images;
+    private final BucketWriter writer;
+    private final ServerClient servers = new ServerClient();
+    private final WorkQueue<String> queue = new WorkQueue<>();
+    private final Set<String> changed = ConcurrentHashMap.newKeySet();
+    private final Map<String, ProjectState> projects = new ConcurrentHashMap<>();
+    private final Parts parts = new Parts();
+
+    /** What this leader remembers of a project between passes. */
+    private final class ProjectState {
+        private final String project;
+        private final ZoneBuckets inZone;
+        private boolean hasPermissions;
+        private long resyncNanos = System.nanoTime();
+
+        ProjectState(String project) {
+            this.project = project;
+            Runnable wake = () -> enqueue(project);
+            this.inZone = new ZoneBuckets(
+                    writer,
+                    new ServerWorkload(client, cache, project),
+                    servers,
+                    () -> images.find(ServiceImages.OBJECTS, wake));
+        }
+
+        void grantPermissions() {
+            if (!hasPermissions) {
+                ServicePermissions.grant(client, project);
+                hasPermissions = true;
+            }
+        }
+    }
+
+    public BucketController(
+            KubernetesClient client,
+            ZoneCache cache,
+            Supplier<ZoneSettings> settings,
+            ServiceImages images,
+            EventRecorder events) {
+        this.client = client;
+        this.cache = cache;
+        this.settings = settings;
+        this.images = images;
+        this.writer = new BucketWriter(client, events);
+        cache.buckets().addEventHandler(ChangeHandler.comparing(this::bucketChanged, this::enqueueProjectOf));
+        cache.applications().addEventHandler(ChangeHandler.of(this::partChanged, this::partChanged));
+        cache.services().addEventHandler(ChangeHandler.of(this::partChanged, this::partChanged));
+        cache.pods().addEventHandler(ChangeHandler.of(this::partChanged, this::partChanged));
+        parts.keep(servers);
+        parts.keep(Workers.start("bucket", WORKERS, queue, this::work));
+    }
+
+    /** The controller's own status writes cause no pass. Otherwise a bucket in use would be reconciled without a pause. */
+    private void bucketChanged(@Nullable Bucket before, Bucket bucket) {
+        if (before == null
+                || !before.getMetadata().getUid().equals(bucket.getMetadata().getUid())
+                || !before.getSpec().equals(bucket.getSpec())
+                || before.isMarkedForDeletion() != bucket.isMarkedForDeletion()
+                || !Objects.equals(before.refreshRequest(), bucket.refreshRequest())) {
+            enqueueProjectOf(bucket);
+        }
+    }
+
+    private void partChanged(HasMetadata part) {
+        ObjectMeta metadata = part.getMetadata();
+        if (ObjectServerNames.NAME.equals(
+                Absent.map(metadata.getLabels()).getOrDefault(Labels.APPLICATION, metadata.getName()))) {
+            enqueueProjectOf(part);
+        }
+    }
+
+    private void enqueueProjectOf(HasMetadata object) {
+        enqueue(object.getMetadata().getNamespace());
+    }
+
+    private void enqueue(String project) {
+        changed.add(project);
+        queue.add(project);
+    }
+
+    private void work(String project) throws InterruptedException {
+        ProjectState state = projects.computeIfAbsent(project, ProjectState::new);
+        boolean isDue = changed.remove(project) || System.nanoTime() - state.resyncNanos >= 0;
+        if (!isDue && state.inZone.isUnchanged()) {
+            queue.addAfter(project, ZoneBuckets.POLL);
+            return;
+        }
+        try {
+            Optional<Duration> next = reconcile(state);
+            state.resyncNanos = System.nanoTime() + RESYNC.toNanos();
+            next.ifPresentOrElse(pause -> queue.addAfter(project, pause), () -> projects.remove(project));
+        } catch (RuntimeException e) {
+            changed.add(project);
+            // The binding may have been deleted.
+            state.hasPermissions &= !(e instanceof KubernetesClientException refused && refused.getCode() == 403);
+            throw e;
+        }
+    }
+
+    /** Returns the time until the next pass, or nothing for a project without buckets. */
+    private Optional<Duration> reconcile(ProjectState state) throws InterruptedException {
+        List<Bucket> all =
+                ConsistentIndex.read(cache.buckets().getIndexer(), Cache.NAMESPACE_INDEX, state.project).stream()
+                        .filter(bucket -> !bucket.isMarkedForDeletion() || bucket.hasFinalizer(Bucket.FINALIZER))
+                        .sorted(Comparator.comparing(Bucket::name))
+                        .toList();
+        if (!isActive(state.project)) {
+            all.forEach(this::abandon);
+            return all.isEmpty() ? Optional.empty() : Optional.of(ZoneBuckets.POLL);
+        }
+        List<Bucket> admitted = admit(all);
+        List<Bucket> inZone = having(admitted, BucketStatus.Backend.ZONE);
+        List<Bucket> external = having(admitted, BucketStatus.Backend.EXTERNAL);
+        if (!admitted.isEmpty()) {
+            state.grantPermissions();
+        }
+        Duration next = RESYNC;
+        if (inZone.isEmpty()) {
+            state.inZone.remove(state::grantPermissions);
+        } else {
+            next = state.inZone.reconcile(inZone, settings.get());
+        }
+        if (!external.isEmpty() && !new ExternalBuckets(writer).reconcile(state.project, external)) {
+            changed.add(state.project);
+            next = Collections.min(List.of(next, ZoneBuckets.POLL));
+        }
+        return all.isEmpty() ? Optional.empty() : Optional.of(next);
+    }
+
+    private boolean isActive(String project) {
+        return Stream.of(
+                        cache.projects().getIndexer().getByKey(project),
+                        cache.namespaces().getIndexer().getByKey(project))
+                .allMatch(object -> object != null && !object.isMarkedForDeletion());
+    }
+
+    /** Nothing is erased with a project: its volume stays restorable, and an external bucket keeps its objects. */
+    private void abandon(Bucket bucket) {
+        if (!bucket.isMarkedForDeletion()) {
+            writer.block(bucket, NO_PROJECT);
+        } else if (bucket.state().backend() == BucketStatus.Backend.EXTERNAL) {
+            new ExternalBuckets(writer).abandon(bucket);
+        } else {
+            writer.release(bucket);
+        }
+    }
+
+    /** Gives each new bucket a backend, or a status that says why it gets none. */
+    private List<Bucket> admit(List<Bucket> all) {
+        List<Bucket> admitted = new ArrayList<>();
+        all.stream()
+                .filter(bucket -> bucket.state().backend() != null)
+                .map(writer::hold)
+                .forEach(admitted::add);
+        for (Bucket bucket : having(all, null)) {
+            if (bucket.isMarkedForDeletion()) {
+                writer.release(bucket);
+            } else if (!Bucket.isValidName(bucket.name())) {
+                writer.block(bucket, new Obstacle(Reason.INVALID, "The name must have " + Bucket.NAME_RULE + "."));
+            } else if (admitted.size() >= Bucket.MAX_PER_PROJECT) {
+                writer.block(
+                        bucket,
+                        new Obstacle(
+                                Reason.QUOTA_EXCEEDED, "A project can have " + Bucket.MAX_PER_PROJECT + " buckets."));
+            } else {
+                boolean isExternal = ExternalSettings.secret(client).isPresent();
+                admitted.add(
+                        writer.admit(bucket, isExternal ? BucketStatus.Backend.EXTERNAL : BucketStatus.Backend.ZONE));
+            }
+        }
+        admitted.sort(Comparator.comparing(Bucket::name));
+        return admitted;
+    }
+
+    private static List<Bucket> having(List<Bucket> buckets, BucketStatus.@Nullable Backend backend) {
+        return buckets.stream()
+                .filter(bucket -> bucket.state().backend() == backend)
+                .toList();
+    }
+
+    @Override
+    public void close() {
+        parts.close();
+    }
+}

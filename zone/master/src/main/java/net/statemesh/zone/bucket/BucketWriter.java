@@ -1,0 +1,80 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.zone.bucket;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import java.util.stream.Stream;
+import net.statemesh.api.bucket.Bucket;
+import net.statemesh.api.bucket.BucketStatus;
+import net.statemesh.zone.event.EventRecorder;
+import net.statemesh.zone.plan.bucket.BucketStatuses;
+import net.statemesh.zone.plan.bucket.Obstacle;
+
+/** Writes the status and the finalizer of buckets. Every write fails if the Bucket has changed since it was read. */
+record BucketWriter(KubernetesClient client, EventRecorder events) {
+    /** Adds the finalizer, and records the backend. */
+    Bucket admit(Bucket bucket, BucketStatus.Backend backend) {
+        return write(hold(bucket), BucketStatuses.assigned(bucket, backend));
+    }
+
+    /** Adds the finalizer if a client has replaced the list. */
+    Bucket hold(Bucket bucket) {
+        return bucket.hasFinalizer(Bucket.FINALIZER) || bucket.isMarkedForDeletion()
+                ? bucket
+                : setFinalizers(bucket, Stream.concat(bucket.getFinalizers().stream(), Stream.of(Bucket.FINALIZER)));
+    }
+
+    /** Lets a deleted Bucket go. */
+    void release(Bucket bucket) {
+        if (bucket.hasFinalizer(Bucket.FINALIZER)) {
+            setFinalizers(bucket, bucket.getFinalizers().stream().filter(name -> !name.equals(Bucket.FINALIZER)));
+        }
+    }
+
+    void block(Bucket bucket, Obstacle obstacle) {
+        report(bucket, BucketStatuses.blocked(bucket, obstacle));
+    }
+
+    void report(Bucket bucket, BucketStatus status) {
+        if (status.equals(bucket.getStatus())) {
+            return;
+        }
+        write(bucket, status);
+        String reason = status.reason();
+        if (status.wasProvisioned()
+                && reason != null
+                && !reason.equals(bucket.state().reason())) {
+            events.record(bucket, EventRecorder.WARNING, reason, String.valueOf(status.message()));
+        }
+    }
+
+    /** Call this before erasing objects. The write proves that this master leads, and that it has seen the latest Bucket. */
+    Bucket confirmErasure(Bucket bucket, Obstacle progress) {
+        Bucket written = write(bucket, BucketStatuses.blocked(bucket, progress));
+        if (!progress.reason().equals(bucket.state().reason())) {
+            events.record(bucket, EventRecorder.NORMAL, progress.reason(), progress.message());
+        }
+        return written;
+    }
+
+    private Bucket write(Bucket bucket, BucketStatus status) {
+        Bucket changed = new Bucket();
+        changed.setMetadata(bucket.getMetadata());
+        changed.setSpec(bucket.getSpec());
+        changed.setStatus(status);
+        return client.resource(changed).updateStatus();
+    }
+
+    private Bucket setFinalizers(Bucket bucket, Stream<String> finalizers) {
+        ObjectNode patch = JsonNodeFactory.instance.objectNode();
+        ArrayNode list = patch.putObject("metadata")
+                .put("resourceVersion", bucket.getMetadata().getResourceVersion())
+                .putArray("finalizers");
+        finalizers.forEach(list::add);
+        return client.resource(bucket).patch(PatchContext.of(PatchType.JSON_MERGE), patch.toString());
+    }
+}

@@ -1,0 +1,185 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.zone.bucket;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import net.statemesh.api.Reason;
+import net.statemesh.api.bucket.Bucket;
+import net.statemesh.api.bucket.BucketKey;
+import net.statemesh.api.bucket.BucketSpec;
+import net.statemesh.api.bucket.BucketStatus;
+import net.statemesh.zone.cache.ObjectKey;
+import net.statemesh.zone.plan.bucket.BucketStatuses;
+import net.statemesh.zone.plan.bucket.Credentials;
+import net.statemesh.zone.plan.bucket.ExternalPolicies;
+import net.statemesh.zone.plan.bucket.IssuedKey;
+import net.statemesh.zone.plan.bucket.Obstacle;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import software.amazon.awssdk.core.exception.SdkException;
+
+/** Maintains buckets on the administrator's S3 cluster. Each key is an IAM user whose policy names one bucket. */
+record ExternalBuckets(BucketWriter writer) {
+    /** Bounds one pass, so that a large bucket does not hold up the project's other buckets. */
+    private static final int MAX_ERASED_PAGES = 20;
+
+    private static final Obstacle MISSING = new Obstacle(
+            Reason.BUCKET_DATA_MISSING,
+            "The external S3 cluster no longer has this bucket. Ask the zone's administrator.");
+
+    private static final Obstacle NO_QUOTAS = new Obstacle(
+            Reason.INVALID,
+            "This zone keeps buckets on an external S3 cluster, where it cannot enforce quota or maxObjects.");
+
+    private static final Logger LOG = LoggerFactory.getLogger(ExternalBuckets.class);
+
+    @FunctionalInterface
+    private interface Step {
+        boolean run(ExternalCluster cluster);
+    }
+
+    /** Returns false if a bucket needs another pass soon. */
+    boolean reconcile(String project, List<Bucket> buckets) {
+        KeySecrets secrets = new KeySecrets(writer.client(), project);
+        boolean isSettled = true;
+        for (Bucket bucket : buckets) {
+            if (bucket.isMarkedForDeletion()) {
+                isSettled &= attempt(bucket, cluster -> delete(cluster, bucket, secrets));
+            } else if (!isCurrent(bucket, secrets)) {
+                isSettled &= attempt(bucket, cluster -> provision(cluster, bucket, secrets));
+            }
+        }
+        return isSettled;
+    }
+
+    /** Revokes the keys of a deleted project's bucket. Objects stay for the administrator, unless the bucket has none. */
+    void abandon(Bucket bucket) {
+        attempt(bucket, cluster -> {
+            String name = ExternalPolicies.bucketName(bucket);
+            revoke(cluster, bucket, knownKeys(bucket));
+            if (cluster.exists(name)) {
+                if (cluster.isEmpty(name)) {
+                    cluster.delete(name);
+                } else {
+                    cluster.configure(name, BucketSpec.of(false));
+                    LOG.warn(
+                            "event=external-bucket-kept project={} bucket={}",
+                            bucket.getMetadata().getNamespace(),
+                            name);
+                }
+            }
+            writer.release(bucket);
+            return true;
+        });
+    }
+
+    private static boolean isCurrent(Bucket bucket, KeySecrets secrets) {
+        BucketStatus status = bucket.state();
+        return status.phase() == BucketStatus.Phase.READY
+                && status.observedGeneration().equals(bucket.getMetadata().getGeneration())
+                && Objects.equals(status.refreshed(), bucket.refreshRequest())
+                && bucket.getSpec().keys().stream()
+                        .allMatch(key -> secrets.current(bucket, key).isPresent());
+    }
+
+    private boolean attempt(Bucket bucket, Step step) {
+        String problem;
+        try (ExternalCluster cluster = new ExternalCluster(ExternalSettings.read(writer.client()))) {
+            return step.run(cluster);
+        } catch (IOException e) {
+            problem = String.valueOf(e.getMessage());
+        } catch (SdkException e) {
+            problem = ExternalCluster.describe(e);
+            if (!String.valueOf(bucket.state().message()).startsWith(problem)) {
+                LOG.warn("event=external-store-failed bucket={} cause={}", ObjectKey.of(bucket), e.toString());
+            }
+        }
+        writer.block(bucket, new Obstacle(Reason.EXTERNAL_STORE_FAILED, problem + " Ask the zone's administrator."));
+        return false;
+    }
+
+    private boolean provision(ExternalCluster cluster, Bucket bucket, KeySecrets secrets) {
+        String name = ExternalPolicies.bucketName(bucket);
+        BucketSpec spec = bucket.getSpec();
+        boolean hasQuota = spec.quota() != null || spec.maxObjects() != null;
+        if (hasQuota && !bucket.state().wasProvisioned()) {
+            writer.block(bucket, NO_QUOTAS);
+            return true;
+        }
+        if (!cluster.exists(name)) {
+            if (bucket.state().wasProvisioned()) {
+                writer.block(bucket, MISSING);
+                return true;
+            }
+            cluster.create(name, spec.objectLock());
+        }
+        serve(cluster, bucket, secrets, hasQuota ? NO_QUOTAS : null);
+        return true;
+    }
+
+    private void serve(ExternalCluster cluster, Bucket bucket, KeySecrets secrets, @Nullable Obstacle notice) {
+        String name = ExternalPolicies.bucketName(bucket);
+        BucketSpec spec = bucket.getSpec();
+        revoke(
+                cluster,
+                bucket,
+                Stream.concat(knownKeys(bucket), secrets.keyNames(bucket))
+                        .filter(key -> spec.key(key).isEmpty()));
+        secrets.deleteRevoked(bucket);
+        List<IssuedKey> keys = new ArrayList<>();
+        for (BucketKey key : spec.keys()) {
+            Credentials credentials = cluster.authorize(
+                    ExternalPolicies.userName(bucket, key.name()),
+                    ExternalPolicies.ofKey(name, key.permission()),
+                    secrets.current(bucket, key));
+            keys.add(secrets.store(bucket, key, credentials, cluster.address(name)));
+        }
+        cluster.configure(name, spec);
+        BucketStatuses.Content content = new BucketStatuses.Content(null, null, cluster.isEmpty(name));
+        writer.report(bucket, BucketStatuses.serving(bucket, cluster.address(name), keys, content, notice));
+    }
+
+    private boolean delete(ExternalCluster cluster, Bucket bucket, KeySecrets secrets) {
+        String name = ExternalPolicies.bucketName(bucket);
+        boolean exists = cluster.exists(name);
+        if (exists && !bucket.getSpec().deleteObjects() && !cluster.isEmpty(name)) {
+            serve(cluster, bucket, secrets, Obstacle.notEmpty(bucket));
+            return true;
+        }
+        boolean wasLocked = Reason.OBJECTS_LOCKED.equals(bucket.state().reason());
+        Bucket confirmed = writer.confirmErasure(bucket, wasLocked ? Obstacle.LOCKED : Obstacle.ERASING);
+        // Without keys, nothing can be uploaded between the last listing and the deletion.
+        revoke(cluster, bucket, Stream.concat(knownKeys(bucket), secrets.keyNames(bucket)));
+        for (int pages = 0; exists && !cluster.isEmpty(name); pages++) {
+            if (!bucket.getSpec().deleteObjects() || pages == MAX_ERASED_PAGES) {
+                return false;
+            }
+            if (!cluster.eraseSome(name)) {
+                writer.block(confirmed, Obstacle.LOCKED);
+                return true;
+            }
+        }
+        if (exists) {
+            cluster.delete(name);
+        }
+        writer.release(confirmed);
+        return true;
+    }
+
+    private static Stream<String> knownKeys(Bucket bucket) {
+        return Stream.concat(
+                bucket.getSpec().keys().stream().map(BucketKey::name),
+                bucket.state().keys().stream().map(BucketStatus.Key::name));
+    }
+
+    /** The owner can create Secrets with any name, so names that no key can have are skipped. */
+    private static void revoke(ExternalCluster cluster, Bucket bucket, Stream<String> keys) {
+        keys.distinct()
+                .filter(key -> key.matches(BucketKey.NAME_PATTERN))
+                .forEach(key -> cluster.revoke(ExternalPolicies.userName(bucket, key)));
+    }
+}

@@ -1,0 +1,96 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.zone.bucket;
+
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.SecretBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.NonDeletingOperation;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import net.statemesh.api.ApiGroup;
+import net.statemesh.api.application.Absent;
+import net.statemesh.api.bucket.Bucket;
+import net.statemesh.api.bucket.BucketKey;
+import net.statemesh.api.bucket.BucketSecret;
+import net.statemesh.zone.exact.ExactDeletion;
+import net.statemesh.zone.plan.bucket.BucketAddress;
+import net.statemesh.zone.plan.bucket.Credentials;
+import net.statemesh.zone.plan.bucket.IssuedKey;
+
+/** The Secrets of a project's access keys, as they were when this was created. They are the only record of the credentials. */
+final class KeySecrets {
+    private static final String NONCE = ApiGroup.GROUP + "/nonce";
+
+    private final KubernetesClient client;
+    private final Map<String, Secret> present = new HashMap<>();
+
+    KeySecrets(KubernetesClient client, String project) {
+        this.client = client;
+        client.secrets()
+                .inNamespace(project)
+                .withLabel(BucketSecret.LABEL)
+                .list()
+                .getItems()
+                .forEach(secret -> present.put(secret.getMetadata().getName(), secret));
+    }
+
+    /** Returns nothing for a key that is new or rotated, or whose Secret belongs to an earlier bucket of this name. */
+    Optional<Credentials> current(Bucket bucket, BucketKey key) {
+        return Optional.ofNullable(present.get(BucketSecret.name(bucket.name(), key.name())))
+                .filter(secret -> secret.hasOwnerReferenceFor(bucket))
+                .filter(secret -> key.nonce()
+                        .equals(Absent.map(secret.getMetadata().getAnnotations())
+                                .getOrDefault(NONCE, "")))
+                .map(secret -> new Credentials(
+                        Secrets.entry(secret, BucketSecret.ACCESS_KEY_ID),
+                        Secrets.entry(secret, BucketSecret.SECRET_ACCESS_KEY)));
+    }
+
+    /** Returns the names of the bucket's keys that have a Secret. */
+    Stream<String> keyNames(Bucket bucket) {
+        String prefix = BucketSecret.prefix(bucket.name());
+        return present.keySet().stream()
+                .filter(name -> name.startsWith(prefix))
+                .map(name -> name.substring(prefix.length()));
+    }
+
+    IssuedKey store(Bucket bucket, BucketKey key, Credentials credentials, BucketAddress address) {
+        String name = BucketSecret.name(bucket.name(), key.name());
+        Secret wanted = new SecretBuilder()
+                .withNewMetadata()
+                .withNamespace(bucket.getMetadata().getNamespace())
+                .withName(name)
+                .addToLabels(BucketSecret.LABEL, bucket.name())
+                .addToAnnotations(NONCE, key.nonce())
+                .addNewOwnerReference()
+                .withApiVersion(ApiGroup.API_VERSION)
+                .withKind(bucket.getKind())
+                .withName(bucket.name())
+                .withUid(bucket.getMetadata().getUid())
+                .withController(true)
+                .endOwnerReference()
+                .endMetadata()
+                .withData(Secrets.encode(address.secretEntries(credentials)))
+                .build();
+        Secret before = present.get(name);
+        if (before == null) {
+            // The name is reserved. An owner who removed the label must not be able to block the revocation of other
+            // keys.
+            client.resource(wanted).createOr(NonDeletingOperation::update);
+        } else if (current(bucket, key).isEmpty() || !wanted.getData().equals(before.getData())) {
+            wanted.getMetadata().setResourceVersion(before.getMetadata().getResourceVersion());
+            client.resource(wanted).update();
+        }
+        return new IssuedKey(bucket.name(), key, credentials);
+    }
+
+    /** Deletes the Secrets of keys that the bucket's spec no longer has. */
+    void deleteRevoked(Bucket bucket) {
+        keyNames(bucket)
+                .filter(name -> bucket.getSpec().key(name).isEmpty())
+                .flatMap(name -> Stream.ofNullable(present.get(BucketSecret.name(bucket.name(), name))))
+                .forEach(secret -> ExactDeletion.delete(client, secret));
+    }
+}

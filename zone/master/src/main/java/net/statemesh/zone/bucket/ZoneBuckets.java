@@ -1,0 +1,299 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.zone.bucket;
+
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import net.statemesh.api.Reason;
+import net.statemesh.api.ZoneSettings;
+import net.statemesh.api.bucket.Bucket;
+import net.statemesh.api.bucket.BucketKey;
+import net.statemesh.api.bucket.ObjectServerNames;
+import net.statemesh.zone.image.ServiceImages;
+import net.statemesh.zone.plan.bucket.BucketAddress;
+import net.statemesh.zone.plan.bucket.BucketStatuses;
+import net.statemesh.zone.plan.bucket.Credentials;
+import net.statemesh.zone.plan.bucket.IssuedKey;
+import net.statemesh.zone.plan.bucket.Obstacle;
+import net.statemesh.zone.plan.bucket.ServerBlueprint;
+import net.statemesh.zone.plan.bucket.ServerDeclaration;
+import net.statemesh.zone.plan.bucket.ServerReport;
+import net.statemesh.zone.plan.bucket.Treatment;
+import org.jspecify.annotations.Nullable;
+
+/** Keeps one project's object server in line with its buckets. Only one thread at a time uses an instance. */
+final class ZoneBuckets {
+    /** Shorter than the time for which the server lets a write wait for space. */
+    static final Duration POLL = Duration.ofSeconds(4);
+
+    private static final Duration SOON = Duration.ofMillis(500);
+
+    private static final Obstacle VOLUME_MISSING = new Obstacle(
+            Reason.BUCKET_DATA_MISSING,
+            "The volume that holds the project's buckets was deleted. Restore it with: statemesh volumes restore "
+                    + ObjectServerNames.NAME);
+
+    private static final Obstacle NAME_TAKEN = new Obstacle(
+            Reason.INVALID,
+            "The project has its own application named " + ObjectServerNames.NAME + ". Delete it to use buckets.");
+
+    private final String project;
+    private final BucketWriter writer;
+    private final ServerWorkload workload;
+    private final ServerClient servers;
+    private final Supplier<ServiceImages.State> image;
+
+    private @Nullable ServerDeclaration declared;
+    private @Nullable Settled settled;
+    private boolean hasToken;
+
+    /** The server and its report when nothing was left to do. */
+    private record Settled(ServerClient.Target server, ServerReport report) {}
+
+    ZoneBuckets(
+            BucketWriter writer, ServerWorkload workload, ServerClient servers, Supplier<ServiceImages.State> image) {
+        this.project = workload.project();
+        this.writer = writer;
+        this.workload = workload;
+        this.servers = servers;
+        this.image = image;
+    }
+
+    /** Whether the server still reports what it did after the last pass. This costs no request to the API server. */
+    boolean isUnchanged() throws InterruptedException {
+        Settled last = settled;
+        try {
+            return last != null && servers.status(last.server()).equals(last.report());
+        } catch (IOException _) {
+            return false;
+        }
+    }
+
+    /** Returns the time until the next pass. */
+    Duration reconcile(List<Bucket> buckets, ZoneSettings zone) throws InterruptedException {
+        settled = null;
+        ServerVolume volume = new ServerVolume(writer.client(), project);
+        if (!workload.application().map(ServerBlueprint::isServer).orElse(true)) {
+            return withoutServer(buckets, NAME_TAKEN, volume);
+        }
+        String token = workload.token();
+        hasToken = true;
+        String host = ObjectServerNames.host(project, zone);
+        Optional<Obstacle> obstacle = provision(buckets, volume, host, token);
+        Optional<InetAddress> address = workload.readyAddress();
+        Optional<String> internalEndpoint = workload.internalEndpoint();
+        if (address.isEmpty() || internalEndpoint.isEmpty()) {
+            return withoutServer(buckets, obstacle.orElseGet(this::serverObstacle), volume);
+        }
+        Function<Bucket, BucketAddress> addresses = bucket ->
+                new BucketAddress(bucket.name(), zone.httpsUrl(host), internalEndpoint.get(), ServerDeclaration.REGION);
+        ServerClient.Target server = new ServerClient.Target(address.get(), token);
+        try {
+            return new Pass(buckets, volume, server, host, addresses, obstacle).run();
+        } catch (IOException e) {
+            Obstacle silent = Obstacle.server("The object server does not respond as expected: " + e.getMessage());
+            return withoutServer(buckets, silent, volume);
+        }
+    }
+
+    /** Removes the server of a project that has no buckets. A volume that may hold data stays. */
+    void remove(Runnable grantPermissions) {
+        settled = null;
+        declared = null;
+        ServerVolume volume = new ServerVolume(writer.client(), project);
+        if (workload.application().map(ServerBlueprint::isServer).orElse(hasToken || volume.isMarkedEmpty())) {
+            grantPermissions.run();
+            volume.deleteIfMarkedEmpty();
+            workload.delete();
+            hasToken = false;
+        }
+    }
+
+    private Optional<Obstacle> provision(List<Bucket> buckets, ServerVolume volume, String host, String token) {
+        if (!volume.isUsable()
+                && buckets.stream().anyMatch(bucket -> bucket.state().wasProvisioned())) {
+            // A new volume would make the buckets look empty, and take the name that a restore needs.
+            return Optional.of(VOLUME_MISSING);
+        }
+        boolean isOldServerLeft = workload.application()
+                .map(application -> application.isMarkedForDeletion())
+                .orElseGet(workload::hasPods);
+        if (isOldServerLeft || (volume.exists() && !volume.isUsable())) {
+            return Optional.of(Obstacle.server("The project's previous object server is being removed."));
+        }
+        try {
+            if (!volume.exists()) {
+                volume.create();
+            }
+            ServiceImages.State state = image.get();
+            Optional<String> name = state instanceof ServiceImages.Ready(String ready)
+                    ? Optional.of(ready)
+                    : workload.application()
+                            .map(current ->
+                                    current.getSpec().containers().getFirst().image());
+            if (name.isEmpty()) {
+                return Optional.of(
+                        state instanceof ServiceImages.Failed(String message)
+                                ? new Obstacle(Reason.IMAGE_PULL_FAILED, message)
+                                : Obstacle.server("The zone is preparing the image of the object server."));
+            }
+            workload.apply(name.get(), host, buckets, token);
+            return Optional.empty();
+        } catch (KubernetesClientException e) {
+            String refusal = ServerVolume.refusalIn(e);
+            return Optional.of(new Obstacle(
+                    refusal.contains("quota") ? Reason.QUOTA_EXCEEDED : Reason.INVALID,
+                    "The object server cannot be created: " + refusal));
+        }
+    }
+
+    private Obstacle serverObstacle() {
+        return workload.application()
+                .map(ServerBlueprint::obstacleOf)
+                .orElseGet(() -> Obstacle.server("The object server is starting."));
+    }
+
+    private Duration withoutServer(List<Bucket> buckets, Obstacle obstacle, ServerVolume volume) {
+        // A paused project cannot run a server, but must be able to stop paying for the volume.
+        boolean dropsVolume = obstacle.isPause() && buckets.stream().allMatch(ZoneBuckets::mayBeDropped);
+        if (dropsVolume) {
+            volume.markEmpty(true);
+        }
+        for (Bucket bucket : buckets) {
+            boolean hasNoData = !bucket.state().wasProvisioned()
+                    || (obstacle.equals(VOLUME_MISSING) && bucket.getSpec().deleteObjects());
+            if (bucket.isMarkedForDeletion() && (hasNoData || dropsVolume)) {
+                writer.release(bucket);
+            } else {
+                writer.block(bucket, isLocked(bucket) ? Obstacle.LOCKED : obstacle);
+            }
+        }
+        return POLL;
+    }
+
+    private static boolean mayBeDropped(Bucket bucket) {
+        return bucket.isMarkedForDeletion()
+                && bucket.state().wasProvisioned()
+                && bucket.getSpec().deleteObjects()
+                && !bucket.getSpec().objectLock()
+                && !isLocked(bucket);
+    }
+
+    private static boolean isLocked(Bucket bucket) {
+        return Reason.OBJECTS_LOCKED.equals(bucket.state().reason());
+    }
+
+    /** One exchange with a running server. */
+    private final class Pass {
+        private final List<Bucket> buckets;
+        private final ServerVolume volume;
+        private final ServerClient.Target server;
+        private final String host;
+        private final Function<Bucket, BucketAddress> addresses;
+        private final Optional<Obstacle> obstacle;
+
+        Pass(
+                List<Bucket> buckets,
+                ServerVolume volume,
+                ServerClient.Target server,
+                String host,
+                Function<Bucket, BucketAddress> addresses,
+                Optional<Obstacle> obstacle) {
+            this.buckets = buckets;
+            this.volume = volume;
+            this.server = server;
+            this.host = host;
+            this.addresses = addresses;
+            this.obstacle = obstacle;
+        }
+
+        Duration run() throws IOException, InterruptedException {
+            ServerReport before = servers.status(server);
+            List<IssuedKey> keys = issueKeys(before);
+            for (Bucket bucket : buckets) {
+                if (Treatment.of(bucket, before) == Treatment.ERASE) {
+                    boolean isLocked = before.of(bucket)
+                            .filter(ServerReport.StoredBucket::isLocked)
+                            .isPresent();
+                    writer.confirmErasure(bucket, isLocked ? Obstacle.LOCKED : Obstacle.ERASING);
+                }
+            }
+            ServerDeclaration wanted = ServerDeclaration.of(host, buckets, keys, before);
+            volume.markEmpty(wanted.buckets().isEmpty() && before.buckets().isEmpty());
+            ServerReport after = before;
+            if (!wanted.equals(declared)) {
+                declared = null;
+                after = servers.declare(server, wanted.next());
+                declared = wanted.next();
+            }
+            Optional<Obstacle> full = volume.grow(after);
+            boolean isSettled = true;
+            for (Bucket bucket : buckets) {
+                isSettled &= conclude(bucket, Treatment.of(bucket, before), after, keys, obstacle.or(() -> full));
+            }
+            if (isSettled && obstacle.isEmpty() && full.isEmpty()) {
+                settled = new Settled(server, after);
+            }
+            return isSettled ? POLL : SOON;
+        }
+
+        private List<IssuedKey> issueKeys(ServerReport report) {
+            KeySecrets secrets = new KeySecrets(writer.client(), project);
+            Set<String> ids = new HashSet<>();
+            List<IssuedKey> keys = new ArrayList<>();
+            for (Bucket bucket : buckets) {
+                if (Treatment.of(bucket, report) == Treatment.SERVE) {
+                    secrets.deleteRevoked(bucket);
+                    for (BucketKey key : bucket.getSpec().keys()) {
+                        Credentials credentials = secrets.current(bucket, key)
+                                .filter(stored -> RandomKeys.isWellFormed(stored) && ids.add(stored.accessKeyId()))
+                                .orElseGet(RandomKeys::credentials);
+                        keys.add(secrets.store(bucket, key, credentials, addresses.apply(bucket)));
+                    }
+                }
+            }
+            return keys;
+        }
+
+        /** Returns false if the bucket needs another pass soon. */
+        private boolean conclude(
+                Bucket bucket,
+                Treatment treatment,
+                ServerReport report,
+                List<IssuedKey> keys,
+                Optional<Obstacle> notice) {
+            ServerReport.StoredBucket stored = report.of(bucket).orElse(null);
+            if (treatment == Treatment.RELEASE) {
+                writer.release(bucket);
+                return true;
+            }
+            if (treatment != Treatment.SERVE) {
+                return stored != null && stored.isLocked() && isLocked(bucket);
+            }
+            boolean isRouted = workload.application()
+                    .filter(application -> ServerBlueprint.routes(application, host, bucket))
+                    .isPresent();
+            if (stored == null || !isRouted) {
+                writer.block(bucket, obstacle.orElseGet(ZoneBuckets.this::serverObstacle));
+                return true;
+            }
+            writer.report(
+                    bucket,
+                    BucketStatuses.serving(
+                            bucket,
+                            addresses.apply(bucket),
+                            keys,
+                            new BucketStatuses.Content(stored.bytes(), stored.objects(), stored.isEmpty()),
+                            bucket.isMarkedForDeletion() ? Obstacle.notEmpty(bucket) : notice.orElse(null)));
+            return true;
+        }
+    }
+}

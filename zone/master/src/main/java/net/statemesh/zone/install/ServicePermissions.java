@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.zone.install;
+
+import io.fabric8.kubernetes.api.model.rbac.ClusterRole;
+import io.fabric8.kubernetes.api.model.rbac.RoleBinding;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import net.statemesh.api.SystemNames;
+import net.statemesh.zone.exact.ServerSideApply;
+
+/**
+ * The permissions that the master needs in a project for which it runs a service, such as an object server. The master binds them in
+ * that project only, so it cannot read Secrets outside of projects.
+ */
+public final class ServicePermissions {
+    /** The name of the ClusterRole and of each RoleBinding. */
+    public static final String NAME = "statemesh-project-services";
+
+    private ServicePermissions() {}
+
+    static ClusterRole role() {
+        return Roles.clusterRole(
+                NAME,
+                Roles.rule("", "secrets", "get", "list", "create", "update", "delete"),
+                Roles.rule("", "persistentvolumeclaims", "delete"));
+    }
+
+    /** Binds the role to the master. The API server can still deny the next request, until its cache has the binding. */
+    public static void grant(KubernetesClient master, String project) {
+        RoleBinding binding = Roles.roleBinding(project, NAME)
+                .withNewRoleRef(Roles.RBAC, "ClusterRole", NAME)
+                .addNewSubject(Roles.RBAC, "Group", SystemNames.MASTERS_GROUP, null)
+                .addNewSubject("", "ServiceAccount", Roles.MASTER, SystemNames.NAMESPACE)
+                .build();
+        master.resource(binding).patch(ServerSideApply.as(NAME), binding);
+    }
+}

@@ -1,0 +1,115 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.zone.plan.bucket;
+
+import io.fabric8.kubernetes.api.model.Quantity;
+import java.util.List;
+import java.util.stream.Stream;
+import net.statemesh.api.Condition;
+import net.statemesh.api.ConditionTypes;
+import net.statemesh.api.Reason;
+import net.statemesh.api.application.Absent;
+import net.statemesh.api.application.Application;
+import net.statemesh.api.application.ApplicationSpec;
+import net.statemesh.api.application.ApplicationStatus;
+import net.statemesh.api.application.ComputeResources;
+import net.statemesh.api.application.ContainerSpec;
+import net.statemesh.api.application.Entrypoint;
+import net.statemesh.api.application.EnvVariable;
+import net.statemesh.api.application.Mounts;
+import net.statemesh.api.application.PortSpec;
+import net.statemesh.api.application.ProbeSpec;
+import net.statemesh.api.bucket.Bucket;
+import net.statemesh.api.bucket.ObjectServerNames;
+
+/** Builds the Application of a project's object server, and interprets its status. */
+public final class ServerBlueprint {
+    /** The entry of the server's Secret that authenticates the master. */
+    public static final String TOKEN_KEY = "token";
+
+    private static final String DATA = "/data";
+    private static final String TOKEN_FILE = "/run/objects/token";
+    private static final int DRAIN_SECONDS = 1;
+    private static final int GRACE_SECONDS = 10;
+
+    private static final List<String> COMMAND = List.of(
+            "/opt/java/bin/java",
+            "-XX:+UseSerialGC",
+            "-Xms16m",
+            "-Xmx160m",
+            "-Xmn16m",
+            "-XX:MaxDirectMemorySize=96m",
+            "-Xss512k",
+            "-XX:-UsePerfData",
+            "-XX:+ExitOnOutOfMemoryError",
+            "--enable-native-access=ALL-UNNAMED",
+            "--sun-misc-unsafe-memory-access=allow",
+            "-cp",
+            "/opt/statemesh/lib/*",
+            "net.statemesh.objects.Main");
+
+    private static final ComputeResources RESOURCES = new ComputeResources(
+            new ComputeResources.Amounts(new Quantity("50m"), new Quantity("192Mi")),
+            new ComputeResources.Amounts(null, new Quantity("512Mi")));
+
+    private ServerBlueprint() {}
+
+    /**
+     * Returns the spec. Adding or removing a bucket changes only its entrypoints, which does not restart the server.
+     *
+     * @param tokenId changes with the token, which a running pod would not see
+     */
+    public static ApplicationSpec spec(String image, String host, List<Bucket> buckets, String tokenId) {
+        ContainerSpec container = ContainerSpec.of("objects", image)
+                .withCommand(COMMAND, List.of())
+                .withEnv(
+                        List.of(EnvVariable.of("OBJECTS_DATA", DATA), EnvVariable.of("OBJECTS_TOKEN_FILE", TOKEN_FILE)))
+                .withResources(RESOURCES)
+                .withPorts(List.of(PortSpec.tcp(ObjectServerNames.PORT)))
+                .withProbes(ProbeSpec.tcp(ObjectServerNames.PORT, 1), null, null);
+        return ApplicationSpec.of(container)
+                .entrypoints(Stream.concat(Stream.of(host), buckets.stream().map(bucket -> bucket.name() + "." + host))
+                        .map(name -> new Entrypoint(name, "/", Entrypoint.PathType.PREFIX, ObjectServerNames.PORT))
+                        .toList())
+                .volumes(List.of(new Mounts.Volume(ObjectServerNames.NAME, DATA, null, null)))
+                .secrets(List.of(new Mounts.Secret(
+                        TOKEN_FILE, new EnvVariable.SecretKey(ObjectServerNames.NAME, TOKEN_KEY), "0444")))
+                .restartNonce(tokenId)
+                .drainSeconds(DRAIN_SECONDS)
+                .terminationGracePeriodSeconds(GRACE_SECONDS)
+                .progressDeadlineSeconds(ApplicationSpec.MAX_PROGRESS_DEADLINE_SECONDS)
+                // An earlier version may not be able to open the data of a later one.
+                .automaticRollback(false)
+                .build();
+    }
+
+    /** Whether the master created this Application. */
+    public static boolean isServer(Application application) {
+        return Absent.map(application.getMetadata().getLabels()).containsKey(ObjectServerNames.LABEL);
+    }
+
+    /** Whether routers have been told the hosts of a bucket. */
+    public static boolean routes(Application application, String host, Bucket bucket) {
+        return statusOf(application).hosts().containsAll(List.of(host, bucket.name() + "." + host));
+    }
+
+    /** Returns why the server has no ready replica, or why its spec was rejected. */
+    public static Obstacle obstacleOf(Application application) {
+        return Stream.of(ConditionTypes.ACCEPTED, ConditionTypes.SERVING)
+                .flatMap(type -> statusOf(application).condition(type).stream())
+                .filter(condition -> !condition.holds() && !isStarting(condition))
+                .findFirst()
+                .map(condition -> new Obstacle(
+                        condition.reason(),
+                        "The object server " + ObjectServerNames.NAME + " is not running: " + condition.message()))
+                .orElseGet(() -> Obstacle.server("The object server is starting."));
+    }
+
+    private static boolean isStarting(Condition condition) {
+        return List.of(Reason.PORT_NOT_LISTENING, Reason.PROBE_FAILED, Reason.WAITING_FOR_READINESS)
+                .contains(condition.reason());
+    }
+
+    private static ApplicationStatus statusOf(Application application) {
+        return Absent.or(application.getStatus(), ApplicationStatus.NONE);
+    }
+}
