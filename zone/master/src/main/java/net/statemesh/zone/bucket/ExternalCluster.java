@@ -1,21 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.zone.bucket;
 
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.cert.Certificate;
-import java.security.cert.CertificateFactory;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import javax.net.ssl.TrustManager;
-import javax.net.ssl.TrustManagerFactory;
 import net.statemesh.api.bucket.BucketSpec;
+import net.statemesh.s3.S3Connection;
 import net.statemesh.zone.plan.bucket.BucketAddress;
 import net.statemesh.zone.plan.bucket.Credentials;
 import net.statemesh.zone.plan.bucket.ExternalPolicies;
@@ -213,16 +207,8 @@ final class ExternalCluster implements AutoCloseable {
 
     private static TrustManager[] trustManagers(String pem) throws IOException {
         try {
-            KeyStore roots = KeyStore.getInstance(KeyStore.getDefaultType());
-            roots.load(null, null);
-            for (Certificate certificate : CertificateFactory.getInstance("X.509")
-                    .generateCertificates(new ByteArrayInputStream(pem.getBytes(StandardCharsets.UTF_8)))) {
-                roots.setCertificateEntry("ca-" + roots.size(), certificate);
-            }
-            TrustManagerFactory factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-            factory.init(roots);
-            return factory.getTrustManagers();
-        } catch (GeneralSecurityException _) {
+            return S3Connection.trustManagers(pem);
+        } catch (IOException _) {
             throw ExternalSettings.invalid("must have PEM certificates in the entry caBundle");
         }
     }
