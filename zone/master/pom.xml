@@ -65,6 +65,14 @@
     </dependency>
     <dependency>
       <groupId>net.statemesh</groupId>
+      <artifactId>s3-client</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>software.amazon.awssdk</groupId>
+      <artifactId>iam</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>net.statemesh</groupId>
       <artifactId>kube-embedded</artifactId>
       <scope>test</scope>
     </dependency>

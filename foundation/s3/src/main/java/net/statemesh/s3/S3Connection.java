@@ -128,7 +128,8 @@ public class S3Connection {
         return code != null && code.matches("[\\w.]{1,64}") ? code : "HTTP " + response.statusCode();
     }
 
-    private static TrustManager[] trustManagers(String pem) throws IOException {
+    /** Trusts exactly the certificates in a PEM text. */
+    public static TrustManager[] trustManagers(String pem) throws IOException {
         try {
             KeyStore roots = KeyStore.getInstance(KeyStore.getDefaultType());
             roots.load(null, null);

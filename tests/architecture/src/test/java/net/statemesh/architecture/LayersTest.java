@@ -101,7 +101,7 @@ class LayersTest {
             Map.entry(
                     "node",
                     List.of("api", "api.error", "csi", "daemon", "datapath", "dns", "health", "identity", "machine")),
-            Map.entry("zone", List.of("api", "api.error", "cron", "daemon", "health", "identity", "machine")),
+            Map.entry("zone", List.of("api", "api.error", "cron", "daemon", "health", "identity", "machine", "s3")),
             Map.entry("ingress", List.of("api", "api.error", "daemon", "dns", "identity", "machine")),
             Map.entry(
                     "cli",

@@ -109,6 +109,20 @@ public final class Reason {
     public static final String INGRESS_NOT_SERVED = "IngressNotServed";
     public static final String GUARD_INCOMPLETE = "GuardIncomplete";
 
+    // buckets
+    /** The project's object server is starting, or does not respond. */
+    public static final String OBJECT_SERVER_UNAVAILABLE = "ObjectServerUnavailable";
+    /** The volume or the external bucket that held the objects no longer exists. */
+    public static final String BUCKET_DATA_MISSING = "BucketDataMissing";
+    /** The object server's volume is nearly full, and has not grown. */
+    public static final String BUCKET_VOLUME_FULL = "BucketVolumeFull";
+    /** A deleted bucket stays, because it has objects. */
+    public static final String BUCKET_NOT_EMPTY = "BucketNotEmpty";
+    /** A deleted bucket stays, because object lock protects some of its objects. */
+    public static final String OBJECTS_LOCKED = "ObjectsLocked";
+    /** The external S3 cluster is misconfigured, unreachable, or refused a request. */
+    public static final String EXTERNAL_STORE_FAILED = "ExternalStoreFailed";
+
     // releases
     public static final String RELEASED = "Released";
     public static final String ROLLED_BACK = "RolledBack";

@@ -37,6 +37,7 @@ import net.statemesh.cli.apps.TrafficCommand;
 import net.statemesh.cli.apps.UsageCommand;
 import net.statemesh.cli.bill.BillCommands;
 import net.statemesh.cli.bridge.BridgeCommands;
+import net.statemesh.cli.buckets.BucketCommands;
 import net.statemesh.cli.chain.ChainCommands;
 import net.statemesh.cli.chain.ListTowers;
 import net.statemesh.cli.chain.TowerStatus;
@@ -133,6 +134,7 @@ public final class StandardCommands implements CommandCatalog {
                 leaf("run", "Run a one-off command in an image or in an application's environment.", StartRun::new),
                 RUNS,
                 VmCommands.group(),
+                BucketCommands.group(),
                 VolumeCommands.group(),
                 DomainCommands.group(),
                 BillCommands.group(),

@@ -18,6 +18,7 @@ public final class Definitions {
             "volumes.yaml",
             "runs.yaml",
             "virtualmachines.yaml",
+            "buckets.yaml",
             "customdomains.yaml");
 
     private Definitions() {}

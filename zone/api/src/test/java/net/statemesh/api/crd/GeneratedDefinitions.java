@@ -23,6 +23,7 @@ import net.statemesh.api.Hostnames;
 import net.statemesh.api.Quantities;
 import net.statemesh.api.application.Application;
 import net.statemesh.api.application.Release;
+import net.statemesh.api.bucket.Bucket;
 import net.statemesh.api.domain.CustomDomain;
 import net.statemesh.api.history.History;
 import net.statemesh.api.project.Project;
@@ -78,6 +79,7 @@ final class GeneratedDefinitions {
                         Volume.class,
                         Run.class,
                         VirtualMachine.class,
+                        Bucket.class,
                         CustomDomain.class)
                 .generate();
         Map<String, String> byResource = new TreeMap<>();
@@ -111,6 +113,9 @@ final class GeneratedDefinitions {
             limitQuantities(root);
             if (definition.getSpec().getNames().getKind().equals("Volume")) {
                 allowEmptyTexts(root.getProperties().get("status"));
+            }
+            if (definition.getSpec().getNames().getKind().equals("Bucket")) {
+                keyedList(root, "name", "spec", "keys");
             }
             boolean application = definition.getSpec().getNames().getKind().equals("Application");
             boolean named = List.of("Application", "Project")

@@ -59,6 +59,10 @@ public final class Roles {
                 rule(ApiGroup.GROUP, "runs/status", "update"),
                 rule(ApiGroup.GROUP, "virtualmachines", "list", "watch", "patch", "delete"),
                 rule(ApiGroup.GROUP, "virtualmachines/status", "update"),
+                rule(ApiGroup.GROUP, "buckets", "list", "watch", "patch", "delete"),
+                rule(ApiGroup.GROUP, "buckets/status", "update"),
+                named(rule(RBAC, "rolebindings", "create", "patch"), ServicePermissions.NAME),
+                named(rule(RBAC, "clusterroles", "bind"), ServicePermissions.NAME),
                 rule(ApiGroup.GROUP, List.of("customdomains"), FOLLOW),
                 rule(ApiGroup.GROUP, "customdomains/status", "update"),
                 rule(
@@ -197,6 +201,7 @@ public final class Roles {
                 rule(ApiGroup.GROUP, "applications", "get", "list", "watch", "create", "patch", "delete"),
                 rule(ApiGroup.GROUP, "applications/scale", "patch"),
                 rule(ApiGroup.GROUP, "virtualmachines", "get", "list", "watch", "create", "patch", "delete"),
+                rule(ApiGroup.GROUP, "buckets", "get", "list", "watch", "create", "patch", "delete"),
                 rule(ApiGroup.GROUP, "releases", "get", "list"),
                 rule(ApiGroup.GROUP, "customdomains", "list", "watch", "create", "patch", "delete"),
                 rule(ApiGroup.GROUP, "runs", "list", "watch", "create", "patch"),
