@@ -2,135 +2,31 @@
 package net.statemesh.bridge.route;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.math.BigDecimal;
-import java.math.BigInteger;
 import java.time.Duration;
 import java.util.List;
-import net.statemesh.api.error.StateMeshException;
-import net.statemesh.bridge.BridgeErrors;
 import net.statemesh.evm.crypto.SigningKey;
 import net.statemesh.evm.type.Address;
-import net.statemesh.evm.type.Bytes;
 import net.statemesh.evm.type.Word;
-import net.statemesh.payments.PaymentErrors;
-import net.statemesh.payments.contract.PaymentsContract;
-import net.statemesh.payments.contract.Token;
 import net.statemesh.payments.evm.Call;
-import net.statemesh.payments.evm.Contract;
 import net.statemesh.payments.evm.Transactor;
-import net.statemesh.payments.evm.TypedData;
 
-/** Starts transfers. It first checks both chains, because the source contract cannot see whether the target will pay. */
+/** Starts transfers with the {@link TransferCalls} of a wallet whose key is at hand. */
 public record Sending(Bridge bridge, SigningKey sender) {
     private static final Duration VALIDITY = Duration.ofMinutes(10);
 
     /** Locks tokens in the vault, and returns the receipt. */
     public JsonNode deposit(Address recipient, long micros, Word zone) {
-        Gateway vault = bridge.vault();
-        BigInteger units = units(micros);
-        check(Direction.DEPOSIT, recipient, micros, units);
-        if (!zone.isZero()
-                && !new Contract(bridge.home(), bridge.route().payments(), PaymentsContract.ARTIFACT)
-                        .view("accepts", zone, micros)
-                        .asBoolean()) {
-            throw rejected("the zone's pot is closed or does not exist");
-        }
+        List<Call> calls = new TransferCalls(bridge, sender.address()).deposit(recipient, micros, zone);
         Transactor account = Transactor.shared(bridge.foreign(), sender);
-        vault.token().allow(account, vault.end().gateway(), units);
-        return account.send(
-                vault.contract().call("deposit", bridge.route().home().chainId(), recipient, micros, zone));
+        calls.subList(0, calls.size() - 1).forEach(account::send);
+        return account.send(calls.getLast());
     }
 
     /** Signs a call that burns tokens. Any account can send it, and it works once for each salt. */
     public Call withdrawal(Address recipient, long micros, Word salt) {
-        Gateway minter = bridge.minter();
-        check(Direction.WITHDRAWAL, recipient, micros, BigInteger.valueOf(micros));
-        Gateway.Status status = minter.status();
-        if (micros > status.receivedMicros() - status.sentMicros()) {
-            throw rejected("the vault backs only " + dollars(status.receivedMicros() - status.sentMicros()));
-        }
-        if (!vaultCanPay(recipient, micros)) {
-            throw rejected("the token does not let the vault pay " + recipient
-                    + "; it may be paused, or have one of them on its blacklist");
-        }
         long deadline = bridge.home().block().timeSeconds() + VALIDITY.toSeconds();
-        Word nonce = TypedData.hash(Word.of(bridge.route().foreign().chainId()), recipient.toWord(), salt);
-        Token.Authorization signed =
-                minter.token().authorize(sender, minter.end().gateway(), micros, deadline, nonce);
-        return minter.contract()
-                .call(
-                        "withdrawWithAuthorization",
-                        sender.address(),
-                        recipient,
-                        micros,
-                        deadline,
-                        salt,
-                        signed.v(),
-                        signed.r(),
-                        signed.s());
-    }
-
-    private boolean vaultCanPay(Address recipient, long micros) {
-        try {
-            Bytes output = bridge.foreign()
-                    .simulate(
-                            bridge.route().foreign().gateway(),
-                            bridge.vault().token().contract().call("transfer", recipient, units(micros)));
-            return output.isEmpty() || new BigInteger(1, output.shared()).equals(BigInteger.ONE);
-        } catch (StateMeshException e) {
-            if (!e.code().equals(PaymentErrors.REVERTED)) {
-                throw e;
-            }
-            return false;
-        }
-    }
-
-    private void check(Direction direction, Address recipient, long micros, BigInteger units) {
-        Route route = bridge.verified().route();
-        for (Gateway gateway : bridge.ends()) {
-            Gateway.Status status = gateway.status();
-            if (status.paused() || !status.backed()) {
-                throw rejected("the bridge is " + (status.paused() ? "paused" : "not fully backed") + " on chain "
-                        + gateway.end().chainId());
-            }
-            if (!status.policyHash().equals(route.policy().hash())) {
-                throw rejected("the attesters or limits in the route file are not those on chain "
-                        + gateway.end().chainId());
-            }
-            if (List.of(Address.ZERO, gateway.end().gateway(), gateway.end().token(), route.payments())
-                    .contains(recipient)) {
-                throw rejected("tokens that are sent to " + recipient + " are lost");
-            }
-        }
-        Policy.Limits limits = route.policy().limits();
-        if (micros < limits.minimumMicros() || micros > limits.perTransferMicros()) {
-            throw rejected("the amount is " + dollars(micros) + " and must be from " + dollars(limits.minimumMicros())
-                    + " to " + dollars(limits.perTransferMicros()));
-        }
-        Gateway source = bridge.source(direction);
-        long id = source.sentCount();
-        if (bridge.target(direction).nextIncomplete(id) != id && source.sentCount() == id) {
-            throw rejected(
-                    "chain " + route.target(direction).chainId() + " has already paid " + new TransferId(direction, id)
-                            + ", which would be this transfer's ID; either your node lags or that payment was forged");
-        }
-        if (source.token().balance(sender.address()).compareTo(units) < 0) {
-            throw rejected(sender.address() + " holds less than " + dollars(micros) + " on chain "
-                    + source.end().chainId());
-        }
-    }
-
-    private BigInteger units(long micros) {
-        return BigInteger.valueOf(micros)
-                .multiply(bridge.vault().contract().view("scale").asWord().toBigInteger());
-    }
-
-    private static String dollars(long micros) {
-        return "$" + BigDecimal.valueOf(micros, 6).stripTrailingZeros().toPlainString();
-    }
-
-    private static StateMeshException rejected(String reason) {
-        return PaymentErrors.error(
-                BridgeErrors.REJECTED, "Nothing was sent, because " + reason + ".", "statemesh bridge status");
+        return new TransferCalls(bridge, sender.address())
+                .withdrawal(recipient, micros, salt, deadline)
+                .signedBy(sender);
     }
 }

@@ -2,6 +2,7 @@
 package net.statemesh.payments.contract;
 
 import java.math.BigInteger;
+import java.util.List;
 import net.statemesh.evm.crypto.SigningKey;
 import net.statemesh.evm.type.Address;
 import net.statemesh.evm.type.Word;
@@ -11,6 +12,7 @@ import net.statemesh.payments.evm.Chain;
 import net.statemesh.payments.evm.Contract;
 import net.statemesh.payments.evm.Transactor;
 import net.statemesh.payments.evm.TypedData;
+import net.statemesh.payments.evm.TypedMessage;
 
 /** An ERC-20 token. Amounts are in its own units. */
 public record Token(Contract contract) {
@@ -35,30 +37,33 @@ public record Token(Contract contract) {
         return contract.view("balanceOf", wallet).asWord().toBigInteger();
     }
 
-    /** Raises an allowance if it is too low. Tokens such as USDT require a reset to zero first. */
+    /** Raises an allowance if it is too low. */
     public void allow(Transactor owner, Address spender, BigInteger amount) {
-        BigInteger allowed =
-                contract.view("allowance", owner.address(), spender).asWord().toBigInteger();
-        if (allowed.compareTo(amount) < 0) {
-            if (allowed.signum() > 0) {
-                owner.send(contract.call("approve", spender, 0));
-            }
-            owner.send(contract.call("approve", spender, amount));
+        approvals(owner.address(), spender, amount).forEach(owner::send);
+    }
+
+    /** The calls that raise an allowance if it is too low. Tokens such as USDT require a reset to zero first. */
+    public List<Call> approvals(Address owner, Address spender, BigInteger amount) {
+        BigInteger allowed = contract.view("allowance", owner, spender).asWord().toBigInteger();
+        if (allowed.compareTo(amount) >= 0) {
+            return List.of();
         }
+        Call approve = contract.call("approve", spender, amount);
+        return allowed.signum() > 0 ? List.of(contract.call("approve", spender, 0), approve) : List.of(approve);
     }
 
     /** Lets a contract take an amount of a {@code Stablecoin} once. */
     public Authorization authorize(SigningKey owner, Address receiver, long micros, long deadline, Word nonce) {
-        TypedData domain =
-                new TypedData(contract.view("name").asText(), contract.chain().id(), contract.address());
-        SigningKey.Signature signature = owner.sign(domain.digest(
-                AUTHORIZATION,
-                owner.address().toWord(),
-                receiver.toWord(),
-                Word.of(micros),
-                Word.ZERO,
-                Word.of(deadline),
-                nonce));
+        SigningKey.Signature signature = owner.sign(authorization(owner.address(), receiver, micros, deadline, nonce)
+                .digest());
         return new Authorization(FIRST_RECOVERY_ID + signature.yParity(), signature.r(), signature.s());
+    }
+
+    /** The message that {@link #authorize} signs. */
+    public TypedMessage authorization(Address owner, Address receiver, long micros, long deadline, Word nonce) {
+        return new TypedMessage(
+                new TypedData(contract.view("name").asText(), contract.chain().id(), contract.address()),
+                AUTHORIZATION,
+                List.of(owner.toWord(), receiver.toWord(), Word.of(micros), Word.ZERO, Word.of(deadline), nonce));
     }
 }

@@ -10,8 +10,7 @@ import net.statemesh.evm.type.Word;
 
 /** An EIP-712 domain of version 1. */
 public record TypedData(String name, long chainId, Address contract) {
-    private static final String DOMAIN =
-            "EIP712Domain(string name,string version,uint256 chainId,address verifyingContract)";
+    static final String DOMAIN = "EIP712Domain(string name,string version,uint256 chainId,address verifyingContract)";
 
     /** The digest to sign for a struct such as {@code Mail(address to,uint256 amount)}, with each field encoded as one word. */
     public Word digest(String type, Word... fields) {

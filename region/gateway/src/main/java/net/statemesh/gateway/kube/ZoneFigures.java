@@ -1,71 +1,22 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.gateway.kube;
 
-import io.fabric8.kubernetes.api.model.Node;
-import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.api.model.Quantity;
-import java.util.Comparator;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
-import net.statemesh.api.ConditionTypes;
-import net.statemesh.api.Quantities;
-import net.statemesh.api.StatusConditions;
-import net.statemesh.api.node.NodeLife;
-import net.statemesh.api.node.NodeUse;
 import net.statemesh.api.price.PriceList;
-import net.statemesh.api.price.Reservation;
 import net.statemesh.directory.Capacity;
-import net.statemesh.directory.Capacity.Size;
+import net.statemesh.directory.ClusterCapacity;
 
 /** The capacity and the prices in a zone's report. */
 public final class ZoneFigures {
-    private static final int MIB_BITS = 20;
-
     private ZoneFigures() {}
 
     public static Capacity capacity(ZoneWatch watch) {
-        Map<String, Size> reserved = new HashMap<>();
-        for (Pod pod : watch.pods.getStore().list()) {
-            if (pod.getSpec().getNodeName() != null && !StatusConditions.isFinished(pod)) {
-                Reservation size = Reservation.of(pod);
-                reserved.merge(
-                        pod.getSpec().getNodeName(),
-                        new Size(size.cpuMillis(), size.memoryMib() << MIB_BITS),
-                        Size::plus);
-            }
-        }
-        List<Node> nodes = watch.nodes.getStore().list();
-        List<Node> available = nodes.stream().filter(ZoneFigures::isAvailable).toList();
-        List<Size> free = available.stream()
-                .map(node -> allocatable(node)
-                        .minus(reserved.getOrDefault(node.getMetadata().getName(), Size.ZERO)))
-                .sorted(Comparator.comparingLong(Size::memoryBytes).reversed())
-                .toList();
-        return new Capacity(
-                nodes.size(),
-                available.size(),
-                available.stream().map(ZoneFigures::allocatable).reduce(Size.ZERO, Size::plus),
-                free.stream().reduce(Size.ZERO, Size::plus),
-                free.stream().limit(Capacity.MAX_LISTED_NODES).toList());
+        return ClusterCapacity.of(
+                watch.nodes.getStore().list(), watch.pods.getStore().list());
     }
 
     public static String prices(ZoneWatch watch) {
         return ZoneWatch.only(watch.prices)
                 .map(map -> PriceList.of(map.getData()).cap().text())
                 .orElse("");
-    }
-
-    private static boolean isAvailable(Node node) {
-        return NodeLife.of(node) == NodeLife.READY
-                && NodeUse.of(node).isOpen()
-                && StatusConditions.of(node, ConditionTypes.ELECTED)
-                        .filter(elected -> "False".equals(elected.getStatus()))
-                        .isEmpty();
-    }
-
-    private static Size allocatable(Node node) {
-        Map<String, Quantity> amounts = node.getStatus().getAllocatable();
-        return new Size(Quantities.cpuMillis(amounts.get("cpu")), Quantities.bytes(amounts.get("memory")));
     }
 }
