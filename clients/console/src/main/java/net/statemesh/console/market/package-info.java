@@ -1,0 +1,9 @@
+// SPDX-License-Identifier: Apache-2.0
+/**
+ * The console's public data and payments: zones, towers, blocks, wallets and the bridge. Nothing here needs a login, because the data is public and
+ * the contracts verify the wallet's signature on every payment. Start with {@link net.statemesh.console.market.Market}.
+ */
+@NullMarked
+package net.statemesh.console.market;
+
+import org.jspecify.annotations.NullMarked;

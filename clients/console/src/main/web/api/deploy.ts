@@ -1,0 +1,37 @@
+// SPDX-License-Identifier: Apache-2.0
+import { parseWithAmounts } from "../core/money";
+import { Problem, problemFrom } from "../core/problem";
+import { pathOf } from "../core/route";
+import { readLines, send } from "./http";
+import type { Plan } from "./types";
+
+type Step =
+  | { type: "progress" | "done" | "build"; text: string }
+  | { type: "alive" }
+  | { type: "result"; result: Plan }
+  | { type: "error"; error: unknown };
+
+/** Runs a deploy or a rollback until its release serves, and reports each line of its progress. */
+export async function rollOut(
+  project: string,
+  verb: "deploy" | "rollback",
+  body: object,
+  progress: (line: string) => void,
+  signal?: AbortSignal,
+): Promise<Plan> {
+  let result: Plan | undefined;
+  const response = await send("POST", pathOf("projects", project, verb), body, signal);
+  await readLines(response, (lines) => {
+    for (const step of lines.filter(Boolean).map((line) => parseWithAmounts(line) as Step)) {
+      if (step.type === "error") throw problemFrom(step.error, 500);
+      if (step.type === "result") result = step.result;
+      if ("text" in step) progress(step.text);
+    }
+  }).catch((thrown) => {
+    if (!(thrown instanceof Problem && thrown.transient)) throw thrown;
+  });
+  if (result) return result;
+  throw new Problem("The connection ended before the rollout did.", {
+    next: ["open the application to see its state; a rollout that has started continues, but a build does not"],
+  });
+}

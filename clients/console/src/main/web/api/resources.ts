@@ -1,0 +1,129 @@
+// SPDX-License-Identifier: Apache-2.0
+// The fields of Kubernetes resources that the console uses. docs/reference/resources.md describes them.
+
+export interface Resource<Spec = unknown, Status = unknown> {
+  metadata: {
+    name: string;
+    namespace: string;
+    uid: string;
+    resourceVersion: string;
+    creationTimestamp: string;
+    deletionTimestamp?: string;
+    labels?: Record<string, string>;
+    ownerReferences?: { kind: string; name: string }[];
+  };
+  spec: Spec;
+  status?: Partial<Status>;
+}
+
+interface Phase {
+  phase: string;
+  reason: string;
+  message: string;
+}
+
+export interface Condition {
+  type: string;
+  status: string;
+  reason?: string;
+  message?: string;
+}
+
+export interface Failure {
+  release: number;
+  message: string;
+  logLines?: string[];
+  rolledBackTo?: number;
+}
+
+export interface Replica {
+  name: string;
+  state: string;
+  node?: string;
+  restarts?: number;
+  since?: string;
+  message?: string;
+}
+
+type Amounts = { cpu?: string; memory?: string };
+
+export interface ApplicationSpec {
+  replicas?: number;
+  stopped?: boolean;
+  containers: {
+    name: string;
+    image: string;
+    env?: { name: string; value?: string; secret?: { name: string; key: string } }[];
+    resources?: { requests?: Amounts; limits?: Amounts };
+  }[];
+  entrypoints?: { port: number }[];
+  volumes?: { name: string; path: string; size?: string }[];
+  shared?: { name: string; path: string }[];
+}
+
+export type Application = Resource<
+  ApplicationSpec,
+  Phase & {
+    id: string;
+    replicas: number;
+    readyReplicas: number;
+    urls: string[];
+    conditions: Condition[];
+    replicaStatuses: Replica[];
+    release: { number: number; failure?: Failure };
+  }
+>;
+
+export type Release = Resource<
+  { number: number; changedBy?: string; template: ApplicationSpec },
+  { state: string; servedAt: string; failure: Failure }
+>;
+
+export interface HistoryEntry {
+  reason: string;
+  message?: string;
+  actor?: string;
+  about?: string;
+  count?: number;
+  last: string;
+  warning?: boolean;
+}
+
+export type History = Resource<{ kind: string; name: string; entries?: HistoryEntry[] }>;
+
+export type Pod = Resource<
+  { containers: { name: string }[]; volumes?: { persistentVolumeClaim?: { claimName: string } }[] },
+  { phase: string; containerStatuses: { restartCount: number }[] }
+>;
+
+export type Domain = Resource<{ application?: string }, Phase & { missing: string[]; certificateUntil: string }>;
+
+export type Claim = Resource<{ volumeName?: string; resources: { requests: { storage: string } } }, Phase>;
+
+export type Volume = Resource<
+  { snapshots?: string[] } | undefined,
+  Phase & {
+    claim: string;
+    sizeBytes: number;
+    filesBytes: number;
+    usedOn: string;
+    wantedCopies: number;
+    copies: { node: string; whole: boolean }[];
+    snapshots: { name: string; sizeBytes: number; takenAt: string }[];
+    backup: { provenAt?: string; failure?: string };
+  }
+>;
+
+export type Bucket = Resource<
+  { quota?: string; publicRead?: boolean; versioning?: boolean } | undefined,
+  Phase & { endpoint: string; sizeBytes: number; objects: number; keys: { name: string; permission: string; secret: string }[] }
+>;
+
+export type FileSystem = Resource<{ size?: string; bucket?: { url: string } } | undefined, Phase>;
+
+export type VirtualMachine = Resource<
+  { cpus?: number; memory?: string; stopped?: boolean; image?: { source: string }; disks: { name: string; size: string }[] },
+  Phase & { node: string; pod: string; emulated: boolean; urls: string[] }
+>;
+
+export type KubeNode = Resource<{ unschedulable?: boolean }, { allocatable: Amounts; conditions: Condition[] }>;

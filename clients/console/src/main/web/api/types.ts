@@ -1,0 +1,99 @@
+// SPDX-License-Identifier: Apache-2.0
+// The responses of the console's server and of the billing API.
+import type { Resource } from "./resources";
+
+export interface Session {
+  user: string;
+  displayName?: string;
+  wallet: string | null;
+  administrator: boolean;
+  login: string;
+}
+
+export interface Zone {
+  name: string;
+  url: string;
+  signIn: { wallet: boolean; oidc: { name: string } | null; token: boolean };
+  selfService: { projectsPerUser: number } | null;
+  billing: boolean;
+  chain: boolean;
+}
+
+type Limits = { cpu?: string; memory?: string; applications?: number };
+
+export interface Project extends Resource<{ displayName?: string; owner?: string; quota?: Limits }, { phase: string; usage: Limits }> {
+  role: "administrator" | "owner" | "developer" | "viewer";
+}
+
+export interface Plan {
+  applications: { name: string; change: string; changes?: string[]; url?: string }[];
+  objects?: { kind: string; name: string; change: string }[];
+  maxHourlyMicros?: bigint | null;
+  notes?: string[];
+}
+
+export interface Account {
+  zone: string;
+  project: string;
+  state: string;
+  wallet: string;
+  sponsored: boolean;
+  availableMicros: bigint;
+  heldMicros: bigint;
+  creditMicros: bigint;
+  hourlyMicros: bigint;
+  requiredMicros: bigint;
+  monthMicros: bigint;
+  limitMicros: bigint | null;
+  linkChallenge: string;
+}
+
+export interface WalletSummary {
+  wallet: string;
+  tokenMicros: bigint;
+  availableMicros: bigint;
+  heldMicros: bigint;
+  spentMicros: bigint;
+  withdrawingMicros: bigint;
+  earnedMicros: bigint;
+  claimedMicros: bigint;
+  claimableMicros: bigint;
+  autoClaimMicros: bigint;
+  hourlyCapMicros: bigint;
+  /** Null if the zone decides disputes itself. */
+  arbiter: string | null;
+  pot: object;
+}
+
+export interface Bridge {
+  enabled: boolean;
+  paused: boolean;
+  attesters: number;
+  threshold: number;
+  developmentRpc: string | null;
+  foreign: { chainId: number; token: string };
+  limits: { minimumMicros: bigint; perTransferMicros: bigint; largeMicros: bigint; delaySeconds: number };
+}
+
+export interface Tower {
+  node: string;
+  operator: string;
+  owner: string;
+  height: number;
+  growing: boolean;
+  slotsSinceProof: number;
+  state: string;
+  why: string;
+  odds: number;
+  earnedWei: bigint;
+}
+
+export interface Election {
+  epoch: number;
+  time: string;
+  epochEnd: string;
+  elected: number;
+  maxNodes: number;
+  slotSeconds: number;
+  towers: Tower[];
+}

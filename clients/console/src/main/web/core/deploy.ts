@@ -1,0 +1,47 @@
+// SPDX-License-Identifier: Apache-2.0
+import { parseVariables } from "./variables";
+
+export type Source = "image" | "git" | "compose";
+export type Fields = Partial<Record<string, string>>;
+
+/** A valid application name from the last part of an image or a repository. */
+export function suggestName(source: string): string {
+  const path = source.trim().replace(/(#|@sha256:).*/, "");
+  const last =
+    path
+      .replace(/(\.git)?\/*$/, "")
+      .split("/")
+      .pop() ?? "";
+  const name = last
+    .replace(/:.*/, "")
+    .toLowerCase()
+    .replace(/[^a-z0-9]+/g, "-");
+  return name
+    .replace(/^[^a-z]+/, "")
+    .slice(0, 40)
+    .replace(/-+$/, "");
+}
+
+/** The request for a form, or nothing while a required field is empty. Empty settings keep their current or default values. */
+export function deployRequest(source: Source, fields: Fields, existing?: string): object | undefined {
+  const text = (name: string) => fields[name]?.trim() || undefined;
+  const number = (name: string) => (text(name) === undefined ? undefined : Number(text(name)));
+  if (source === "compose") {
+    return text("compose") ? { compose: fields.compose, files: { ".env": fields.dotEnv ?? "" } } : undefined;
+  }
+  const origin = text(source);
+  if (!origin && !existing) return undefined;
+  return {
+    name: existing ?? text("name") ?? suggestName(origin ?? ""),
+    [source]: origin,
+    port: number("port"),
+    replicas: number("replicas"),
+    cpu: text("cpu"),
+    memory: text("memory"),
+    env: parseVariables("Variables", fields.env ?? ""),
+    secretEnv: parseVariables("Secrets", fields.secretEnv ?? ""),
+    unsetEnv: text("unsetEnv")?.split(/[\s,]+/),
+    volumes: text("volumePath") && [{ name: "data", path: text("volumePath"), size: text("volumeSize") ?? "1Gi" }],
+    onlyNew: !existing,
+  };
+}

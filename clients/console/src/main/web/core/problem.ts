@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: Apache-2.0
+/** A failure as the console shows it: one sentence, the evidence, and what to do next. */
+export class Problem extends Error {
+  status = 0;
+  code = "";
+  evidence: string[] = [];
+  next: string[] = [];
+  /** The banner or the sign-in dialog already explains this failure, and requests are repeated by themselves. */
+  transient = false;
+
+  constructor(message: string, details: Partial<Pick<Problem, "status" | "code" | "evidence" | "next" | "transient">> = {}) {
+    super(message);
+    Object.assign(this, details);
+  }
+}
+
+const lines = (value: unknown) => (Array.isArray(value) ? value.map(String) : []);
+
+/** Reads an error of the console's server, of the billing API or of Kubernetes. */
+export function problemFrom(body: unknown, status: number): Problem {
+  const { code, message, evidence, next } = (body ?? {}) as Record<string, unknown>;
+  return new Problem(typeof message === "string" && message ? message : `The server responded with status ${status}.`, {
+    status,
+    code: typeof code === "string" ? code : "",
+    evidence: lines(evidence),
+    next: lines(next),
+    transient: status === 401,
+  });
+}
+
+/** Wallets throw plain objects, so this accepts anything. */
+export const asProblem = (thrown: unknown) =>
+  thrown instanceof Problem ? thrown : new Problem(String((thrown as Error | undefined)?.message ?? thrown));

@@ -1,0 +1,55 @@
+// SPDX-License-Identifier: Apache-2.0
+import { kubePath } from "../../api/kube";
+import type { Application } from "../../api/resources";
+import { link } from "../../core/route";
+import type { Scope } from "../../shell/scope";
+import { Empty, Loaded } from "../../ui/feedback";
+import { useWatch } from "../../ui/hooks";
+import { Icon } from "../../ui/Icon";
+import { Page } from "../../ui/layout";
+import { Table } from "../../ui/Table";
+import { Status, Time, WebLink } from "../../ui/values";
+import { FundsNotice } from "../money/FundsNotice";
+
+/** The zone runs virtual machines, buckets and file systems as applications, which have their own pages. */
+export const isManaged = ({ metadata }: Application) => Boolean(metadata.ownerReferences?.length) || metadata.name === "statemesh-objects";
+
+export const phaseOf = ({ metadata, status }: Application) => (metadata.deletionTimestamp ? "Deleting" : status?.phase);
+
+export const replicasOf = ({ status }: Application) => `${status?.readyReplicas ?? 0} of ${status?.replicas ?? 0}`;
+
+export function Applications({ scope }: { scope: Scope }) {
+  const applications = useWatch<Application>(kubePath(scope.name, "applications"));
+  const deploy = scope.canEdit && (
+    <a class="button primary" href={link("projects", scope.name, "deploy")}>
+      <Icon name="plus" /> Deploy
+    </a>
+  );
+  return (
+    <Page title="Applications" actions={deploy}>
+      <FundsNotice scope={scope} />
+      <Loaded from={applications}>
+        {(items) => (
+          <Table
+            label="applications"
+            rows={items.filter((item) => !isManaged(item))}
+            id={(row) => row.metadata.name}
+            text={(row) => `${row.metadata.name} ${phaseOf(row)} ${row.spec.containers[0]?.image}`}
+            columns={[
+              { title: "Name", cell: ({ metadata }) => <a href={link("projects", scope.name, "apps", metadata.name)}>{metadata.name}</a> },
+              { title: "Status", cell: (row) => <Status value={phaseOf(row)} /> },
+              { title: "Ready", cell: replicasOf },
+              { title: "Address", kind: "wide", cell: ({ status }) => status?.urls?.[0] && <WebLink url={status.urls[0]} /> },
+              { title: "Created", kind: "wide number", cell: (row) => <Time value={row.metadata.creationTimestamp} /> },
+            ]}
+            empty={
+              <Empty icon="apps" title="No applications yet">
+                Deploy a container image, a Git repository or a Compose file. You see the price before anything starts.
+              </Empty>
+            }
+          />
+        )}
+      </Loaded>
+    </Page>
+  );
+}

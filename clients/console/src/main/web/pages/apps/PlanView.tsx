@@ -1,0 +1,79 @@
+// SPDX-License-Identifier: Apache-2.0
+import { useEffect, useState } from "preact/hooks";
+import { request as send } from "../../api/http";
+import { recovered } from "../../api/state";
+import type { Plan } from "../../api/types";
+import { dollars } from "../../core/money";
+import { asProblem } from "../../core/problem";
+import { pathOf } from "../../core/route";
+import { ProblemView } from "../../ui/feedback";
+import { type Remote, useStore } from "../../ui/hooks";
+
+const TYPING_PAUSE_MILLIS = 500;
+const HOURS_IN_30_DAYS = 720n;
+
+type Planned = Remote<Plan> & { request?: object };
+
+/** Has the server validate and price a request whenever the user pauses. A plan for older input is never returned. */
+export function usePlan(project: string, build: () => object | undefined): Planned {
+  let input: Planned;
+  try {
+    input = { request: build() };
+  } catch (thrown) {
+    input = { problem: asProblem(thrown) };
+  }
+  const key = JSON.stringify(input.request ?? input.problem?.message);
+  const [result, setResult] = useState<Planned & { key?: string }>({});
+  useEffect(() => {
+    const controller = new AbortController();
+    const settle = (outcome: Planned) => controller.signal.aborted || setResult({ ...outcome, key });
+    const timer = setTimeout(() => {
+      if (!input.request) return void settle(input);
+      send<Plan>("POST", pathOf("projects", project, "plan"), input.request, controller.signal).then(
+        (data) => settle({ data }),
+        (thrown) => settle({ problem: asProblem(thrown) }),
+      );
+    }, TYPING_PAUSE_MILLIS);
+    return () => {
+      clearTimeout(timer);
+      controller.abort();
+    };
+  }, [key, useStore(recovered)]);
+  return { ...(result.key === key ? result : {}), request: input.request };
+}
+
+export function PlanView({ plan: { data, problem, request } }: { plan: Planned }) {
+  const hourly = data?.maxHourlyMicros ?? undefined;
+  const objects = [...(data?.applications ?? []), ...(data?.objects ?? [])];
+  return (
+    <div class="stack" aria-live="polite">
+      <ProblemView problem={problem} />
+      {!data && !problem && <p class="muted">{request ? "Checking…" : "Choose what to deploy to see its price."}</p>}
+      {data && hourly === undefined && <p class="muted">No price applies, because this zone does not bill.</p>}
+      {hourly !== undefined && (
+        <div>
+          <p>
+            <span class="figure">{dollars(hourly)}</span> per hour at most
+          </p>
+          <p class="muted">That is {dollars(hourly * HOURS_IN_30_DAYS)} in 30 days, plus traffic to clients.</p>
+        </div>
+      )}
+      {objects.map((object) => (
+        <details key={`${"kind" in object && object.kind}/${object.name}`} open={object.change === "updated"}>
+          <summary>
+            <strong>{object.name}</strong> {object.change === "unchanged" ? "stays unchanged" : `will be ${object.change}`}
+          </summary>
+          <pre class="plain">{"kind" in object ? object.kind : object.changes?.join("\n")}</pre>
+        </details>
+      ))}
+      {data?.notes
+        ?.map((note) => note.trim())
+        .filter((note) => /^(!|Balance:)/.test(note))
+        .map((note) => (
+          <p key={note} class={note.startsWith("!") ? "notice warn" : "muted"}>
+            {note.replace(/^! /, "")}
+          </p>
+        ))}
+    </div>
+  );
+}

@@ -1,0 +1,78 @@
+// SPDX-License-Identifier: Apache-2.0
+import { useState } from "preact/hooks";
+import { rollOut } from "../../api/deploy";
+import { kubePath, withLabel } from "../../api/kube";
+import type { Release } from "../../api/resources";
+import { changesBetween } from "../../core/changes";
+import { FormButton } from "../../ui/actions";
+import { Loaded } from "../../ui/feedback";
+import { useWatch } from "../../ui/hooks";
+import { Table } from "../../ui/Table";
+import { Name, Status, Time } from "../../ui/values";
+import type { TabProps } from "./Overview";
+
+const MAX_LISTED_CHANGES = 5;
+
+function Changes({ before, after }: { before: object; after: object }) {
+  const changes = changesBetween(before, after);
+  const more = changes.length - MAX_LISTED_CHANGES;
+  return <pre class="plain">{[...changes.slice(0, MAX_LISTED_CHANGES), ...(more > 0 ? [`and ${more} more`] : [])].join("\n")}</pre>;
+}
+
+function Rollback({ scope, application, release }: TabProps & { release: Release }) {
+  const [progress, setProgress] = useState("");
+  const { number, template } = release.spec;
+  const body = { name: application.metadata.name, release: number };
+  const work = () => rollOut(scope.name, "rollback", body, setProgress).then(() => `The settings of release ${number} are serving again.`);
+  return (
+    <FormButton label="Roll back" title={`Roll back to release ${number}?`} submit={`Roll back to ${number}`} work={work}>
+      <p>This makes a new release with the image and settings of release {number}. The number of replicas and all data stay as they are.</p>
+      <code>{template.containers[0]?.image}</code>
+      <p class="muted" role="status">
+        {progress}
+      </p>
+    </FormButton>
+  );
+}
+
+export function Releases({ scope, application }: TabProps) {
+  const id = application.status?.id;
+  const releases = useWatch<Release>(id && withLabel(kubePath(scope.name, "releases"), "application-id", id));
+  return (
+    <Loaded from={releases}>
+      {(items) => {
+        const sorted = items.toSorted((a, b) => b.spec.number - a.spec.number);
+        const changes = ({ spec, status }: Release) => {
+          const before = sorted.find((other) => other.spec.number < spec.number);
+          return (
+            <>
+              {before ? <Changes before={before.spec.template} after={spec.template} /> : <code>{spec.template.containers[0]?.image}</code>}
+              {status?.failure && <p class="muted">{status.failure.message}</p>}
+            </>
+          );
+        };
+        const canReturnTo = ({ status }: Release) => scope.canEdit && status?.servedAt && status.state !== "Serving";
+        return (
+          <Table
+            label="releases"
+            rows={sorted}
+            id={(row) => row.spec.number}
+            columns={[
+              { title: "Release", cell: (row) => <strong>{row.spec.number}</strong> },
+              { title: "State", cell: (row) => <Status value={row.status?.state} /> },
+              { title: "Changes", kind: "wide", cell: changes },
+              { title: "By", kind: "wide", cell: (row) => <Name value={row.spec.changedBy} /> },
+              { title: "Created", cell: (row) => <Time value={row.metadata.creationTimestamp} /> },
+              {
+                title: "Actions",
+                kind: "actions",
+                cell: (row) => canReturnTo(row) && <Rollback {...{ scope, application }} release={row} />,
+              },
+            ]}
+            empty={<p class="muted">The zone has not accepted a release of this application yet.</p>}
+          />
+        );
+      }}
+    </Loaded>
+  );
+}

@@ -1,0 +1,85 @@
+// SPDX-License-Identifier: Apache-2.0
+import { request } from "../../api/http";
+import type { Account } from "../../api/types";
+import { dollars, lasts } from "../../core/money";
+import type { Scope } from "../../shell/scope";
+import { FormButton } from "../../ui/actions";
+import { Loaded, Notice } from "../../ui/feedback";
+import { Field } from "../../ui/fields";
+import { usePoll } from "../../ui/hooks";
+import { Card, Facts, Page, Stats } from "../../ui/layout";
+import { Copyable, Status } from "../../ui/values";
+import { connect } from "../../wallet/choice";
+import { accountPath, amountOf, linkWallet } from "../../wallet/payments";
+import { DepositButton } from "./Deposit";
+import { balanceOf, NoBilling, warningOf } from "./FundsNotice";
+import { Statement } from "./Statement";
+import { WalletChoice } from "./WalletChoice";
+
+function Settings({ project }: { project: string }) {
+  const limit = (amount = "") => request("POST", accountPath(project, "limit"), { amount: amount.trim() ? amountOf(amount) : "none" });
+  return (
+    <>
+      <FormButton label="Spend limit" title="Limit monthly spending" submit="Save" work={({ amount }) => limit(amount)}>
+        <Field
+          label="Dollars per calendar month"
+          name="amount"
+          inputMode="decimal"
+          hint="The project is paused when it reaches the limit. Leave this empty for no limit."
+        />
+      </FormButton>
+      <FormButton
+        label="Link wallet"
+        title="Pay from your wallet"
+        submit="Sign and link"
+        work={async () => linkWallet(await connect(), project)}
+      >
+        <p>The account that is selected in your wallet signs a consent. Its billing balance then pays for this project.</p>
+        <WalletChoice />
+      </FormButton>
+    </>
+  );
+}
+
+export function Billing({ scope }: { scope: Scope }) {
+  const account = usePoll<Account>(scope.zone.billing ? accountPath(scope.name) : undefined);
+  const { data } = account;
+  const payer = data?.wallet && !data.sponsored ? data.wallet : undefined;
+  const deposit = data && scope.isOwner && <DepositButton wallet={payer} linkTo={payer ? undefined : scope.name} />;
+  return (
+    <Page title="Billing" status={data?.wallet && <Status value={data.state} />} actions={deposit}>
+      {scope.zone.billing ? <Loaded from={account}>{(loaded) => <Funds scope={scope} account={loaded} />}</Loaded> : <NoBilling />}
+    </Page>
+  );
+}
+
+function Funds({ scope, account }: { scope: Scope; account: Account }) {
+  const warning = warningOf(account);
+  const runway = lasts(balanceOf(account), account.hourlyMicros);
+  return (
+    <>
+      {warning && <Notice tone="warn">{warning}</Notice>}
+      <Stats
+        items={[
+          ["Balance", dollars(balanceOf(account)), runway && `Lasts ${runway}`],
+          ["Cost per hour", dollars(account.hourlyMicros), "At the zone's highest prices"],
+          ["This month", dollars(account.monthMicros), account.limitMicros === null ? "No limit" : `Limit ${dollars(account.limitMicros)}`],
+        ]}
+      />
+      <Statement project={scope.name} />
+      <Card title="Payment" actions={scope.isOwner && <Settings project={scope.name} />}>
+        <Facts
+          items={[
+            [
+              "Paid by",
+              account.sponsored ? "The zone's wallet" : account.wallet ? <Copyable text={account.wallet} label="address" /> : "No wallet",
+            ],
+            ["Available", `${dollars(account.availableMicros)}, shared by all projects of the wallet`],
+            ["Held", `${dollars(account.heldMicros)}, reserved for the next two billing periods`],
+            ["Credit", account.creditMicros > 0n && `${dollars(account.creditMicros)}, which is spent first`],
+          ]}
+        />
+      </Card>
+    </>
+  );
+}

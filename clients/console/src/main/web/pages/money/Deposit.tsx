@@ -1,0 +1,92 @@
+// SPDX-License-Identifier: Apache-2.0
+import { useEffect, useState } from "preact/hooks";
+import { request } from "../../api/http";
+import type { Account, WalletSummary } from "../../api/types";
+import { dollars } from "../../core/money";
+import { link, pathOf } from "../../core/route";
+import { DialogButton, Form } from "../../ui/actions";
+import { download } from "../../ui/download";
+import { Loaded, Notice, ProblemView } from "../../ui/feedback";
+import { AmountField } from "../../ui/fields";
+import { useAction, usePoll, useStore } from "../../ui/hooks";
+import { Facts } from "../../ui/layout";
+import { Name } from "../../ui/values";
+import { chosenWallet, connect } from "../../wallet/choice";
+import { accountPath, amountOf, linkWallet, pay } from "../../wallet/payments";
+import { WalletChoice } from "./WalletChoice";
+
+export const walletPath = (address: string) => pathOf("market", "wallets", address);
+
+/** What a customer trusts the zone with. It stands before every deposit. */
+export const Terms = ({ summary }: { summary: WalletSummary }) => (
+  <small>
+    The zone can charge all of its customers together {dollars(summary.hourlyCapMicros)} per hour at most.{" "}
+    {summary.arbiter ? `${summary.arbiter} decides disputes.` : "It decides disputes itself."} Keep the{" "}
+    <button type="button" class="link" onClick={() => download("pot.json", JSON.stringify(summary.pot))}>
+      description of its pot
+    </button>
+    , which you need to recover your balance if the zone disappears.
+  </small>
+);
+
+interface Props {
+  /** The account that must pay. Without it, the account that is selected in the wallet pays. */
+  wallet?: string;
+  /** A project that has no wallet yet, and gets this one. */
+  linkTo?: string;
+}
+
+function Deposit({ wallet, linkTo, close }: Props & { close: () => void }) {
+  const [address, setAddress] = useState(wallet);
+  const { problem, run } = useAction();
+  useEffect(() => {
+    if (!wallet) void run(async () => setAddress((await connect()).address));
+  }, [useStore(chosenWallet)]);
+  const summary = usePoll<WalletSummary>(address && walletPath(address));
+
+  // The link comes first, so that an attempt after a refused signature never repeats a deposit.
+  async function deposit(typed?: string) {
+    const amount = amountOf(typed);
+    const signer = await connect(address);
+    if (linkTo && (await request<Account>("GET", accountPath(linkTo))).wallet !== address) await linkWallet(signer, linkTo);
+    await pay(signer, "deposit", amount);
+    return `Deposited $${amount}. It appears in the balance in a few seconds.`;
+  }
+
+  return (
+    <Form submit="Sign and deposit" work={({ amount }) => deposit(amount)} close={close}>
+      <WalletChoice />
+      <ProblemView problem={problem} />
+      <AmountField hint={`The zone pays the gas. ${linkTo ? "Your wallet asks twice: to pay for this project, and to deposit." : ""}`} />
+      {address && (
+        <Loaded from={summary}>
+          {(loaded) => (
+            <>
+              <Facts
+                items={[
+                  ["From", <Name value={address} />],
+                  ["It holds", dollars(loaded.tokenMicros)],
+                ]}
+              />
+              {loaded.tokenMicros === 0n && (
+                <Notice>
+                  <p>
+                    This wallet has no stablecoins on the zone's chain. <a href={link("wallet")}>Bring some through the bridge</a>, or have
+                    them sent to your address.
+                  </p>
+                </Notice>
+              )}
+              <Terms summary={loaded} />
+            </>
+          )}
+        </Loaded>
+      )}
+    </Form>
+  );
+}
+
+export const DepositButton = (props: Props) => (
+  <DialogButton label="Add funds" title="Add funds" tone="primary">
+    {(close) => <Deposit {...props} close={close} />}
+  </DialogButton>
+);

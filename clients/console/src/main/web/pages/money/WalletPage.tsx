@@ -1,0 +1,80 @@
+// SPDX-License-Identifier: Apache-2.0
+import { useState } from "preact/hooks";
+import type { Session, WalletSummary, Zone } from "../../api/types";
+import { dollars, plainDollars } from "../../core/money";
+import { ActionButton, FormButton } from "../../ui/actions";
+import { Empty, Loaded } from "../../ui/feedback";
+import { AmountField } from "../../ui/fields";
+import { usePoll } from "../../ui/hooks";
+import { Page, Stats } from "../../ui/layout";
+import { Copyable } from "../../ui/values";
+import { connect } from "../../wallet/choice";
+import { amountOf, pay } from "../../wallet/payments";
+import { BridgeCard } from "./BridgeCard";
+import { DepositButton, walletPath } from "./Deposit";
+import { NoBilling } from "./FundsNotice";
+import { WalletChoice } from "./WalletChoice";
+
+function Withdraw({ wallet, availableMicros }: WalletSummary) {
+  async function withdraw(typed = "") {
+    const amount = typed.trim() === "all" ? plainDollars(availableMicros) : amountOf(typed);
+    await pay(await connect(wallet), "withdraw", amount);
+    return `Requested $${amount}. The zone pays it when the current billing period is settled.`;
+  }
+  return (
+    <FormButton label="Withdraw" title="Withdraw to your wallet" submit="Sign and withdraw" work={({ amount }) => withdraw(amount)}>
+      <WalletChoice />
+      <AmountField hint={`Up to ${dollars(availableMicros)}, or "all". Projects without funds are paused.`} />
+    </FormButton>
+  );
+}
+
+export function WalletPage({ zone, session, transfer }: { zone: Zone; session: Session; transfer: string | null }) {
+  const [address, setAddress] = useState(session.wallet ?? undefined);
+  const summary = usePoll<WalletSummary>(zone.billing && address ? walletPath(address) : undefined);
+  if (!zone.billing || !address) {
+    const button = (
+      <>
+        <WalletChoice />
+        <ActionButton tone="primary" work={async () => setAddress((await connect()).address)}>
+          Connect wallet
+        </ActionButton>
+      </>
+    );
+    return (
+      <Page title="Wallet">
+        {zone.billing ? (
+          <Empty icon="wallet" title="No wallet is connected" action={button}>
+            Connect an Ethereum wallet to deposit stablecoins. One balance pays for all projects that you link to it.
+          </Empty>
+        ) : (
+          <NoBilling />
+        )}
+      </Page>
+    );
+  }
+  const actions = summary.data && [<Withdraw key="out" {...summary.data} />, <DepositButton key="in" wallet={address} />];
+  return (
+    <Page title="Wallet" about={<Copyable text={address} label="address" />} actions={actions}>
+      <Loaded from={summary}>
+        {(loaded) => (
+          <>
+            <Stats
+              items={[
+                ["In your wallet", dollars(loaded.tokenMicros), "Stablecoins on the chain"],
+                [
+                  "Available",
+                  dollars(loaded.availableMicros),
+                  loaded.withdrawingMicros > 0n ? `Withdrawing ${dollars(loaded.withdrawingMicros)}` : "Billing balance in this zone",
+                ],
+                ["Held", dollars(loaded.heldMicros), "Reserved for running projects"],
+                ["Spent", dollars(loaded.spentMicros), "By all projects, in total"],
+              ]}
+            />
+            <BridgeCard summary={loaded} transfer={transfer} />
+          </>
+        )}
+      </Loaded>
+    </Page>
+  );
+}

@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: Apache-2.0
+import { pathOf } from "../../core/route";
+import type { Scope } from "../../shell/scope";
+import { Empty, Loaded } from "../../ui/feedback";
+import { usePoll } from "../../ui/hooks";
+import { Page } from "../../ui/layout";
+import { Table } from "../../ui/Table";
+import { Name, Time } from "../../ui/values";
+
+interface Entry {
+  time: string;
+  user: string;
+  verb: string;
+  resource: string;
+  name: string;
+  count: number;
+}
+
+export function Audit({ scope }: { scope: Scope }) {
+  const trail = usePoll<{ items: Entry[] }>(`${pathOf("projects", scope.name, "audit")}?limit=500`);
+  return (
+    <Page title="Audit trail" about="Who changed what in this project, through the console, the CLI or kubectl.">
+      <Loaded from={trail}>
+        {({ items }) => (
+          <Table
+            label="entries"
+            rows={items.map((entry, index) => ({ ...entry, index }))}
+            id={(row) => row.index}
+            text={(row) => `${row.user} ${row.verb} ${row.resource} ${row.name}`}
+            columns={[
+              { title: "Time", cell: (row) => <Time value={row.time} /> },
+              { title: "User", cell: (row) => <Name value={row.user} /> },
+              { title: "Action", cell: (row) => (row.count > 1 ? `${row.verb} (${row.count} times)` : row.verb) },
+              { title: "Object", cell: (row) => <code>{[row.resource, row.name].filter(Boolean).join("/")}</code> },
+            ]}
+            empty={
+              <Empty icon="audit" title="Nothing has been recorded yet">
+                Changes by members appear here.
+              </Empty>
+            }
+          />
+        )}
+      </Loaded>
+    </Page>
+  );
+}

@@ -1,0 +1,88 @@
+// SPDX-License-Identifier: Apache-2.0
+import { request } from "../../api/http";
+import { words } from "../../core/format";
+import { link, pathOf } from "../../core/route";
+import { go } from "../../shell/location";
+import type { Scope } from "../../shell/scope";
+import { DeleteButton, FormButton } from "../../ui/actions";
+import { Empty, Loaded } from "../../ui/feedback";
+import { Field, SelectField } from "../../ui/fields";
+import { usePoll } from "../../ui/hooks";
+import { Card, Page } from "../../ui/layout";
+import { Table } from "../../ui/Table";
+import { Name } from "../../ui/values";
+
+interface Member {
+  user: string;
+  role: string;
+  primary: boolean;
+}
+
+const RoleField = () => (
+  <SelectField
+    label="Role"
+    name="role"
+    options={["viewer", "developer", "owner"].map((role) => [role, words(role)])}
+    hint="A viewer reads everything except Secrets. A developer also deploys. An owner also manages members and billing."
+  />
+);
+
+export function Members({ scope }: { scope: Scope }) {
+  const path = (...user: string[]) => pathOf("projects", scope.name, "members", ...user);
+  const members = usePoll<{ items: Member[] }>(path());
+  const setRole = (user = "", role = "") => request("PUT", path(user.trim()), { role }).then(() => `${user} now has the role ${role}.`);
+  const actions = ({ user }: Member) => (
+    <>
+      <FormButton label="Change role" title={`Change the role of ${user}`} submit="Save" work={({ role }) => setRole(user, role)}>
+        <RoleField />
+      </FormButton>
+      <FormButton label="Remove" title={`Remove ${user}?`} tone="danger" submit="Remove member" work={() => request("DELETE", path(user))}>
+        <p>They lose access to this project. Replace any Secrets and keys that they have seen.</p>
+      </FormButton>
+    </>
+  );
+  const add = (
+    <FormButton label="Add member" title="Add a member" tone="primary" submit="Add" work={({ user, role }) => setRole(user, role)}>
+      <Field label="User name or wallet address" name="user" required />
+      <RoleField />
+    </FormButton>
+  );
+  return (
+    <Page title="Members" about="The people who can use this project." actions={scope.isOwner && add}>
+      <Loaded from={members}>
+        {({ items }) => (
+          <Table
+            label="members"
+            rows={items}
+            id={(row) => row.user}
+            text={(row) => row.user}
+            columns={[
+              { title: "User", cell: (row) => <Name value={row.user} /> },
+              { title: "Role", cell: (row) => (row.primary ? "Primary owner" : words(row.role)) },
+              { title: "Actions", kind: "actions", cell: (row) => scope.isOwner && !row.primary && actions(row) },
+            ]}
+            empty={
+              <Empty icon="members" title="No members">
+                Only the zone's administrators can use this project.
+              </Empty>
+            }
+          />
+        )}
+      </Loaded>
+      {scope.isOwner && (
+        <Card title="Delete the project">
+          <div class="row">
+            <p class="muted grow">This deletes all of its applications, virtual machines and data.</p>
+            <DeleteButton
+              kind="project"
+              name={scope.name}
+              work={() => request("DELETE", pathOf("projects", scope.name)).then(() => go(link()))}
+            >
+              <p>All applications, virtual machines, volumes, buckets and Secrets of the project are deleted with it.</p>
+            </DeleteButton>
+          </div>
+        </Card>
+      )}
+    </Page>
+  );
+}

@@ -1,0 +1,106 @@
+// SPDX-License-Identifier: Apache-2.0
+import { useEffect, useState } from "preact/hooks";
+import { change, create, kubePath, readSecret, remove } from "../../api/kube";
+import type { Bucket } from "../../api/resources";
+import type { Fields } from "../../core/deploy";
+import { bytes, count, quantity } from "../../core/format";
+import { Problem } from "../../core/problem";
+import type { Scope } from "../../shell/scope";
+import { DeleteButton, DialogButton, FormButton } from "../../ui/actions";
+import { Empty, Loaded, ProblemView } from "../../ui/feedback";
+import { Checkbox, NameField, SizeField } from "../../ui/fields";
+import { useAction, useWatch } from "../../ui/hooks";
+import { Facts, Page } from "../../ui/layout";
+import { Table } from "../../ui/Table";
+import { Copyable, Phase } from "../../ui/values";
+
+/** The entries of a Secret. Secret values can be copied, but are not displayed. */
+function Credentials({ project, secret }: { project: string; secret: string }) {
+  const [entries, setEntries] = useState<[string, string][]>([]);
+  const { problem, run } = useAction();
+  useEffect(() => void run(() => readSecret(project, secret).then(setEntries)), [secret]);
+  const value = (key: string, text: string) => (
+    <Copyable text={text} label={key}>
+      {key.includes("SECRET") ? "••••••••••••" : text}
+    </Copyable>
+  );
+  return problem ? <ProblemView problem={problem} /> : <Facts items={entries.map(([key, text]) => [key, value(key, text)])} />;
+}
+
+async function deleteBucket(bucket: Bucket, { objects }: Fields) {
+  if (!objects && bucket.status?.objects)
+    throw new Problem(`Nothing was deleted, because the bucket has ${count(bucket.status.objects, "object")}.`);
+  if (objects) await change("buckets", bucket, { deleteObjects: true });
+  await remove("buckets", bucket);
+}
+
+function Actions({ bucket }: { bucket: Bucket }) {
+  const { name, namespace } = bucket.metadata;
+  const keys = bucket.status?.phase === "Ready" ? (bucket.status.keys ?? []) : [];
+  return (
+    <>
+      {keys.length > 0 && (
+        <DialogButton label="Credentials" title={`Credentials of ${name}`}>
+          {(close) => (
+            <div class="stack credentials">
+              {keys.map((key) => [
+                <h3 key={key.name}>{`Key ${key.name} (${key.permission})`}</h3>,
+                <Credentials key={key.secret} project={namespace} secret={key.secret} />,
+              ])}
+              <button type="button" onClick={close}>
+                Close
+              </button>
+            </div>
+          )}
+        </DialogButton>
+      )}
+      <DeleteButton kind="bucket" name={name} work={(fields) => deleteBucket(bucket, fields)}>
+        <Checkbox name="objects" label="Also erase all of its objects. They cannot be restored." />
+      </DeleteButton>
+    </>
+  );
+}
+
+export function Buckets({ scope }: { scope: Scope }) {
+  const buckets = useWatch<Bucket>(kubePath(scope.name, "buckets"));
+  const add = ({ name = "", quota, versioning, publicRead }: Fields) =>
+    create(scope.name, "Bucket", name, { quota: quota || undefined, versioning: Boolean(versioning), publicRead: Boolean(publicRead) });
+  const button = (
+    <FormButton label="New bucket" title="Create a bucket" tone="primary" submit="Create bucket" work={add}>
+      <NameField minLength={3} maxLength={40} />
+      <SizeField label="Quota" name="quota" hint="Optional, such as 10Gi." />
+      <Checkbox name="versioning" label="Keep earlier versions of objects" />
+      <Checkbox name="publicRead" label="Let anyone read its objects" />
+      <p class="muted">The project's first bucket starts an S3 server with a volume. Both are charged like any application.</p>
+    </FormButton>
+  );
+  const size = ({ spec, status }: Bucket) => `${bytes(status?.sizeBytes ?? 0)}${spec?.quota ? ` of ${bytes(quantity(spec.quota))}` : ""}`;
+  const isOwn = ({ metadata }: Bucket) => !metadata.ownerReferences?.length;
+  return (
+    <Page title="Buckets" about="Object storage with the S3 API." actions={scope.canEdit && button}>
+      <Loaded from={buckets}>
+        {(items) => (
+          <Table
+            label="buckets"
+            rows={items}
+            id={(row) => row.metadata.uid}
+            text={(row) => row.metadata.name}
+            columns={[
+              { title: "Name", cell: (row) => <strong>{row.metadata.name}</strong> },
+              { title: "Status", cell: (row) => <Phase of={row} /> },
+              { title: "Access", kind: "wide", cell: (row) => (row.spec?.publicRead ? "Public" : "Private") },
+              { title: "Objects", kind: "wide number", cell: (row) => (row.status?.objects ?? 0).toLocaleString("en-US") },
+              { title: "Size", kind: "wide number", cell: size },
+              { title: "Actions", kind: "actions", cell: (row) => scope.canEdit && isOwn(row) && <Actions bucket={row} /> },
+            ]}
+            empty={
+              <Empty icon="buckets" title="No buckets yet">
+                A bucket stores uploads, backups and static files, and works with any S3 client.
+              </Empty>
+            }
+          />
+        )}
+      </Loaded>
+    </Page>
+  );
+}

@@ -1,0 +1,42 @@
+// SPDX-License-Identifier: Apache-2.0
+// The terminal emulator. It is larger than the rest of the console, and is loaded when a terminal opens.
+import { Terminal } from "xterm";
+
+const FONT = { fontFamily: "ui-monospace, Menlo, Consolas, 'DejaVu Sans Mono', monospace", fontSize: 13 };
+
+// xterm.js assigns this one constant to innerHTML for screen readers. The policy refuses all other markup.
+type PolicyFactory = { createPolicy(name: string, rules: { createHTML(html: string): string | null }): unknown };
+(globalThis as { trustedTypes?: PolicyFactory }).trustedTypes?.createPolicy("default", {
+  createHTML: (html) => (html === "&nbsp;" ? html : null),
+});
+
+/** Opens a terminal that fills an element. It captures Tab, so Ctrl+] calls `leave`. */
+export function openScreen(element: HTMLElement, leave: () => void) {
+  const terminal = new Terminal({
+    ...FONT,
+    scrollback: 5000,
+    screenReaderMode: true,
+    theme: { background: "#101118", foreground: "#e4e5ee" },
+  });
+  terminal.open(element);
+  terminal.attachCustomKeyEventHandler((event) => {
+    if (!(event.ctrlKey && event.key === "]")) return true;
+    leave();
+    return false;
+  });
+  const observer = new ResizeObserver(() => {
+    const screen = element.querySelector(".xterm-screen")?.getBoundingClientRect();
+    if (!screen?.width) return;
+    const scrollbarPixels = 16;
+    const columns = Math.floor(((element.clientWidth - scrollbarPixels) * terminal.cols) / screen.width);
+    terminal.resize(Math.max(2, columns), Math.max(1, Math.floor((element.clientHeight * terminal.rows) / screen.height)));
+  });
+  observer.observe(element);
+  return {
+    terminal,
+    close() {
+      observer.disconnect();
+      terminal.dispose();
+    },
+  };
+}

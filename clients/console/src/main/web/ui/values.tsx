@@ -1,0 +1,79 @@
+// SPDX-License-Identifier: Apache-2.0
+import type { ComponentChildren } from "preact";
+import type { Resource } from "../api/resources";
+import { isWebUrl, relativeTime, short, words } from "../core/format";
+import { asProblem } from "../core/problem";
+import { Store } from "../core/store";
+import { notify, report } from "./feedback";
+import { useStore } from "./hooks";
+import { Icon } from "./Icon";
+
+const TONES = {
+  good: "Serving Ready Running Healthy Funded Elected Bound Live Complete Succeeded",
+  busy: "Deploying Pending Starting Stopping RollingOut Certifying Importing Filling Deleting Terminating New",
+  warn: "Degraded NotReady Waiting FundsLow PausePending Outranked Cordoned TooFewProofs BalanceTooLow RolledBack",
+  bad: "Failed CrashLooping Unavailable OutOfFunds SpendLimitReached Jailed Offline Refused Reverted",
+};
+
+/** A state as a coloured word. An object that the zone has not looked at yet is pending. */
+export function Status({ value = "Pending" }: { value?: string }) {
+  const tone = Object.entries(TONES).find(([, states]) => states.split(" ").includes(value))?.[0] ?? "";
+  return <span class={`status ${tone}`}>{words(value)}</span>;
+}
+
+/** The phase of a resource, with its explanation unless all is well. */
+export function Phase({ of: { metadata, status } }: { of: Resource<unknown, { phase: string; message: string }> }) {
+  return (
+    <>
+      <Status value={metadata.deletionTimestamp ? "Deleting" : status?.phase} />
+      {status?.message && !["Ready", "Running"].includes(status.phase ?? "") && <p class="muted">{status.message}</p>}
+    </>
+  );
+}
+
+const now = new Store(Date.now());
+setInterval(() => now.set(Date.now()), 1000);
+
+export function Time({ value }: { value?: string | number }) {
+  const nowMillis = useStore(now);
+  const date = new Date(value ?? Number.NaN);
+  if (Number.isNaN(date.getTime())) return null;
+  return (
+    <time dateTime={date.toISOString()} title={date.toString()}>
+      {relativeTime(date.getTime(), nowMillis)}
+    </time>
+  );
+}
+
+export const WebLink = ({ url }: { url: string }) =>
+  isWebUrl(url) ? (
+    <a href={url} target="_blank" rel="noopener noreferrer">
+      {url.replace(/^https:\/\//, "").replace(/\/$/, "")}
+    </a>
+  ) : (
+    <code>{url}</code>
+  );
+
+/** Text with a button that copies all of it. */
+export function Copyable({ text, label, children }: { text: string; label: string; children?: ComponentChildren }) {
+  const copy = () =>
+    navigator.clipboard.writeText(text).then(
+      () => notify(`Copied the ${label}.`),
+      (thrown) => report(asProblem(thrown)),
+    );
+  return (
+    <span class="copyable">
+      <code>{children ?? text}</code>
+      <button type="button" class="quiet" aria-label={`Copy the ${label}`} onClick={copy}>
+        <Icon name="copy" />
+      </button>
+    </span>
+  );
+}
+
+/** A user name, an address or a hash. */
+export const Name = ({ value = "" }: { value?: string }) => (short(value) === value ? value : <code title={value}>{short(value)}</code>);
+
+export const Meter = ({ label, used, total }: { label: string; used: number; total: number }) => (
+  <progress aria-label={label} value={used} max={total || 1} />
+);

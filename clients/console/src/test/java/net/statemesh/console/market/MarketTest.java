@@ -1,0 +1,95 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.console.market;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import net.statemesh.api.error.StateMeshException;
+import net.statemesh.payments.evm.Json;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+/** A zone without a chain. The browser test covers payments against real contracts. */
+class MarketTest implements Market.Sources {
+    private static final String WALLET = "0x" + "ab".repeat(20);
+    private static final Map<String, String> OBJECTS = Map.of("/api/v1/nodes", """
+            {"items": [{"metadata": {"name": "node-1"}, "spec": {},
+              "status": {"allocatable": {"cpu": "4", "memory": "8Gi"}, "conditions": [{"type": "Ready", "status": "True"}]}}]}
+            """, "/api/v1/pods", """
+            {"items": [{"metadata": {"name": "secret-name", "namespace": "secret-project"}, "status": {"phase": "Running"},
+              "spec": {"nodeName": "node-1", "containers": [{"name": "web", "resources": {"requests": {"cpu": "500m", "memory": "1Gi"}}}]}}]}
+            """);
+
+    private final List<String> reads = new ArrayList<>();
+    private final Market market = new Market(this);
+
+    @Test
+    void visitorsShareOneReadingThatHasOnlySums() {
+        JsonNode zones = get("/zones");
+
+        assertThat(zones.at("/own/capacity/free/cpuMillis").asLong()).isEqualTo(3500);
+        assertThat(zones.toString()).doesNotContain("secret", "node-1");
+        assertThat(get("/zones")).isSameAs(zones);
+        assertThat(reads).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void missingServicesAreExplained() {
+        assertThat(get("/bridge").path("enabled").asBoolean(true)).isFalse();
+        assertThatThrownBy(() -> get("/towers")).hasMessage("This zone has no chain.");
+        assertThatThrownBy(() -> get("/transfers/0x" + "00".repeat(32))).hasMessage("This zone has no bridge.");
+    }
+
+    @Test
+    void malformedValuesAreRefusedByName() {
+        assertThatThrownBy(() -> get("/wallets/" + WALLET + "/../../projects/shop"))
+                .hasMessageStartingWith("The wallet is '0xabab");
+        assertThatThrownBy(() -> get("/transactions/7")).hasMessageContaining("64 hexadecimal digits");
+        assertThatThrownBy(() -> get("/payments")).isInstanceOf(StateMeshException.class);
+        assertThatThrownBy(() -> pay("0x12", "1")).hasMessageStartingWith("The signature is '0x12'");
+        assertThatThrownBy(() -> pay("0x" + "00".repeat(65), "-1")).hasMessageStartingWith("The deadline is '-1'");
+    }
+
+    private JsonNode get(String path) {
+        return market.handle("GET", path, Json.object());
+    }
+
+    private void pay(String signature, String deadline) {
+        market.handle(
+                "POST",
+                "/payments",
+                Json.object().put("wallet", WALLET).put("signature", signature).put("deadline", deadline));
+    }
+
+    @Override
+    public String zone() {
+        return "local-1";
+    }
+
+    @Override
+    public Optional<String> chainUrl() {
+        return Optional.empty();
+    }
+
+    @Override
+    public Optional<JsonNode> billing(String method, String path, @Nullable JsonNode body) {
+        return Optional.empty();
+    }
+
+    @Override
+    public Optional<JsonNode> read(String path) {
+        reads.add(path);
+        return Optional.ofNullable(OBJECTS.get(path)).map(json -> Json.parse(path, json, JsonNode.class));
+    }
+
+    @Override
+    public Optional<Path> bridgeFolder() {
+        return Optional.empty();
+    }
+}

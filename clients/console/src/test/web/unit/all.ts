@@ -1,0 +1,9 @@
+// SPDX-License-Identifier: Apache-2.0
+import { test } from "uvu";
+import "./money.test";
+import "./text.test";
+import "./logs.test";
+import "./forms.test";
+import "./views.test";
+
+test.run();

@@ -1,0 +1,58 @@
+// SPDX-License-Identifier: Apache-2.0
+import { test } from "uvu";
+import { equal, is, throws } from "uvu/assert";
+import { deployRequest, suggestName } from "../../../main/web/core/deploy";
+import { decodeFile, parseVariables } from "../../../main/web/core/variables";
+
+test("variables are read as .env files have them", () => {
+  equal(parseVariables("Variables", '\ufeff# note\r\nexport A=1\r\n\r\nB = "two words"\rC=a=b#c\nD='), {
+    A: "1",
+    B: "two words",
+    C: "a=b#c",
+    D: "",
+  });
+});
+
+test("a wrong variable is refused by its line, without its value", () => {
+  const refusal = (text: string) => (thrown: Error) => thrown.message === `Secrets, line 2, ${text}`;
+  throws(() => parseVariables("Secrets", "A=1\nhunter2"), refusal("does not have the form NAME=value."));
+  throws(() => parseVariables("Secrets", "A=1\nA=2"), refusal("sets A a second time."));
+  throws(() => parseVariables("Secrets", 'A=1\nB="open'), refusal("starts with a quote, but does not end with it."));
+});
+
+test("files are read as editors save them", () => {
+  for (const encoding of ["utf8", "utf16le"] as const) is(decodeFile("a", Buffer.from("\ufeffgröße", encoding)), "größe");
+  throws(() => decodeFile("a.yaml", Buffer.from("größe", "latin1")), /a.yaml is not UTF-8/);
+});
+
+test("a name is suggested from the source", () => {
+  const names = {
+    "nginx:1.27": "nginx",
+    "10.0.0.1:5000/team/My_App@sha256:abc": "my-app",
+    "https://example.com/team/shop.git#feature/a:web/site": "shop",
+    "git@example.com:team/2shop.git": "shop",
+    "https://example.com/team/shop/": "shop",
+  };
+  equal(Object.keys(names).map(suggestName), Object.values(names));
+});
+
+test("a new application never replaces one, and empty fields change nothing", () => {
+  const sent = (request?: object) => JSON.parse(JSON.stringify(request));
+  is(deployRequest("image", { name: "shop" }), undefined);
+  equal(sent(deployRequest("image", { image: " web:1 ", replicas: "0", port: "", volumePath: "/data" })), {
+    name: "web",
+    image: "web:1",
+    replicas: 0,
+    env: {},
+    secretEnv: {},
+    volumes: [{ name: "data", path: "/data", size: "1Gi" }],
+    onlyNew: true,
+  });
+  equal(sent(deployRequest("git", { unsetEnv: "A, B" }, "shop")), {
+    name: "shop",
+    env: {},
+    secretEnv: {},
+    unsetEnv: ["A", "B"],
+    onlyNew: false,
+  });
+});

@@ -1,0 +1,34 @@
+// SPDX-License-Identifier: Apache-2.0
+import { test } from "uvu";
+import { equal } from "uvu/assert";
+import { changesBetween } from "../../../main/web/core/changes";
+import { axisTop, type Point, shapes } from "../../../main/web/core/chart";
+
+test("a release lists what has changed, by name and not by position", () => {
+  const spec = (image: string, ...names: string[]) => ({
+    containers: [{ name: "web", image, env: names.map((name) => ({ name, value: "1" })) }],
+  });
+  equal(changesBetween(spec("a", "OLD", "KEPT"), spec("b", "KEPT")), [
+    'containers[web].image = "b"',
+    "containers[web].env[OLD].value removed",
+  ]);
+});
+
+test("the axis ends at a round number that fits", () => {
+  equal(
+    [0, 0.03, 1, 5.1, 180].map((value) => axisTop([[0, value]])),
+    [1, 0.05, 1, 10, 200],
+  );
+});
+
+test("missing samples are a gap, and not a line", () => {
+  const points: Point[] = [
+    [0, 0],
+    [10, 2],
+    [100, 1],
+  ];
+  equal(
+    shapes(points, { from: 0, to: 100, maxGap: 15 }, 2).map(({ line }) => line),
+    ["M0,100L10,0h0", "M100,50h0"],
+  );
+});
