@@ -1,0 +1,113 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.objects.s3;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import net.statemesh.objects.auth.Caller;
+import net.statemesh.objects.auth.Payload;
+import net.statemesh.objects.auth.RequestHead;
+import net.statemesh.objects.declaration.Declaration;
+import net.statemesh.objects.declaration.Permission;
+import net.statemesh.objects.protocol.Dates;
+import net.statemesh.objects.protocol.Numbers;
+import net.statemesh.objects.protocol.S3Error;
+import net.statemesh.objects.protocol.Xml;
+import net.statemesh.objects.protocol.XmlWriter;
+import net.statemesh.objects.store.Bucket;
+import net.statemesh.objects.store.Buckets;
+
+/** ListBuckets and CreateBucket, which need no existing bucket and to which no bucket policy applies. */
+final class ServiceOperations {
+    private static final List<String> LIST_OPTIONS =
+            List.of("prefix", "max-buckets", "continuation-token", "bucket-region");
+    private static final List<String> CREATE_OPTIONS =
+            List.of("x-amz-acl", "x-amz-bucket-object-lock-enabled", "x-amz-object-ownership");
+
+    private final Buckets buckets;
+
+    ServiceOperations(Buckets buckets) {
+        this.buckets = buckets;
+    }
+
+    void listBuckets(RequestHead request, Caller caller) throws IOException {
+        Declaration.Key key = signer(caller);
+        if (!request.method().equals("GET") || !request.key().isEmpty()) {
+            throw Routes.notImplemented(request);
+        }
+        Route.refuseUnknown(request, LIST_OPTIONS);
+        Map<String, String> query = request.query();
+        String region = buckets.declaration().region();
+        int limit = (int) Numbers.parse("max-buckets", query.getOrDefault("max-buckets", "10000"), 1, 10_000);
+        List<Bucket> visible = buckets.all().stream()
+                .filter(bucket -> key.permits(bucket.name(), Permission.READ)
+                        && region.equals(query.getOrDefault("bucket-region", region)))
+                .filter(bucket -> bucket.name().startsWith(query.getOrDefault("prefix", ""))
+                        && bucket.name().compareTo(query.getOrDefault("continuation-token", "")) > 0)
+                .toList();
+        XmlWriter xml =
+                Owner.add(new XmlWriter("ListAllMyBucketsResult"), "Owner").open("Buckets");
+        visible.stream()
+                .limit(limit)
+                .forEach(bucket -> xml.open("Bucket")
+                        .add("Name", bucket.name())
+                        .add("CreationDate", Dates.iso(bucket.createdMillis()))
+                        .add("BucketRegion", region)
+                        .close());
+        xml.close()
+                .add("Prefix", query.get("prefix"))
+                .add(
+                        "ContinuationToken",
+                        visible.size() > limit ? visible.get(limit - 1).name() : null);
+        request.exchange().respond(200, Call.XML, xml.finish());
+    }
+
+    static boolean isCreateBucket(RequestHead request) {
+        return request.method().equals("PUT")
+                && request.key().isEmpty()
+                && request.query().keySet().stream().allMatch(Route::isCommon);
+    }
+
+    /** Succeeds for an existing bucket that the key may write, because many tools call it before they upload. */
+    void createBucket(RequestHead request, Caller caller) throws IOException {
+        Declaration.Key key = signer(caller);
+        String name = request.bucket();
+        Route.refuseUnknown(request, CREATE_OPTIONS);
+        Owner.requirePrivate(request.header("x-amz-acl"));
+        if (!request.headers()
+                .getOrDefault("x-amz-object-ownership", "BucketOwnerEnforced")
+                .equals("BucketOwnerEnforced")) {
+            throw S3Error.NOT_IMPLEMENTED.with("Only the object ownership BucketOwnerEnforced is implemented.");
+        }
+        if (!Declaration.isBucketName(name)) {
+            throw S3Error.INVALID_BUCKET_NAME.with(
+                    "The bucket name '" + name + "' must have 3 to 63 lowercase letters, digits, dots or dashes.");
+        }
+        if (buckets.find(name) == null
+                ? !(key.createBuckets() && key.permits(name, Permission.ADMIN))
+                : !key.permits(name, Permission.WRITE)) {
+            throw S3Error.ACCESS_DENIED.with("The access key " + key + " is not allowed to create the bucket " + name
+                    + ". Create it with `statemesh buckets create`.");
+        }
+        byte[] document = Call.document(Payload.of(request, caller, true), Call.MAX_SETTING_BYTES);
+        if (document.length > 0) {
+            Xml.parse(document, "CreateBucketConfiguration").only("LocationConstraint");
+        }
+        boolean wantsLock = "true".equalsIgnoreCase(request.header("x-amz-bucket-object-lock-enabled"));
+        if (key.createBuckets() && key.permits(name, Permission.ADMIN)) {
+            buckets.create(name, wantsLock);
+        }
+        if (wantsLock && !buckets.get(name).hasObjectLock()) {
+            throw S3Error.INVALID_BUCKET_STATE.with(
+                    "The bucket already exists without object lock. Enable it with PutObjectLockConfiguration.");
+        }
+        request.exchange().set("Location", "/" + name).respond(200);
+    }
+
+    private static Declaration.Key signer(Caller caller) {
+        if (caller.key() == null) {
+            throw S3Error.ACCESS_DENIED.with("This request must be signed with an access key.");
+        }
+        return caller.key();
+    }
+}

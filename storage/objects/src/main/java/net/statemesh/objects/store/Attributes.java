@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.objects.store;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import java.util.Map;
+import net.statemesh.objects.protocol.Checksum;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What is stored with a version beside its content.
+ *
+ * @param headers The content headers and the user's metadata, by lowercase name.
+ * @param uploadId The multipart upload that created the version, or null.
+ * @param parts The number of parts, or 0 for a version that is not multipart.
+ */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record Attributes(
+        Map<String, String> headers,
+        Map<String, String> tags,
+        @Nullable Checksum checksum,
+        @Nullable String uploadId,
+        int parts) {
+    public static final Attributes NONE = new Attributes(Map.of(), Map.of(), null, null, 0);
+
+    public Attributes withTags(Map<String, String> newTags) {
+        return new Attributes(headers, newTags, checksum, uploadId, parts);
+    }
+}
