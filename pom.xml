@@ -48,6 +48,7 @@
     <module>storage/service</module>
     <module>tests/storage-cluster</module>
     <module>storage/volumes</module>
+    <module>storage/objects</module>
     <module>storage/files</module>
     <module>node/datapath</module>
     <module>region/mesh</module>
@@ -415,6 +416,11 @@
       <dependency>
         <groupId>net.statemesh</groupId>
         <artifactId>volumes</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>net.statemesh</groupId>
+        <artifactId>objects</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -81,6 +81,7 @@ class LayersTest {
                     List.of("contracts", "evm", "lachesis", "ledger", "simulator", "validator", "vdf")),
             Map.entry("storage.cluster", List.of("block", "csi", "identity", "machine", "storage")),
             Map.entry("csi", List.of()),
+            Map.entry("objects", List.of("machine")),
             Map.entry("storage", List.of("block", "csi", "daemon", "identity", "machine")),
             Map.entry("volumes", List.of("api", "block", "daemon", "identity", "machine", "s3", "storage")),
             Map.entry("dns", List.of()),
