@@ -49,6 +49,11 @@ public final class DockerfileBuild {
 
     private DockerfileBuild() {}
 
+    /** Throws if buildah is not installed. */
+    public static void requireBuildah() {
+        Buildah.require();
+    }
+
     /** As {@link #build}; gives the image's name alone. */
     public static String push(Path folder, String registry, String repository, Credentials credentials) {
         return build(folder, registry, repository, credentials).name();

@@ -3,11 +3,13 @@ package net.statemesh.images;
 
 import java.io.FileNotFoundException;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublisher;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -15,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import javax.net.ssl.SSLContext;
 import net.statemesh.api.error.StateMeshException;
 import org.jspecify.annotations.Nullable;
@@ -40,8 +43,12 @@ public final class Registry implements AutoCloseable {
 
     private Registry(
             String hostAndPort, @Nullable SSLContext tls, @Nullable String apiToken, RegistryExchange.Pause pause) {
+        this(hostAndPort, new RegistryHttp(hostAndPort, tls, apiToken), pause);
+    }
+
+    private Registry(String hostAndPort, RegistryHttp http, RegistryExchange.Pause pause) {
         this.hostAndPort = hostAndPort;
-        this.http = new RegistryHttp(hostAndPort, tls, apiToken);
+        this.http = http;
         this.exchange = new RegistryExchange(http, hostAndPort, pause);
         this.blobs = new RegistryBlobs(http, exchange);
     }
@@ -56,10 +63,70 @@ public final class Registry implements AutoCloseable {
         return new Registry(hostAndPort, tls, apiToken, TimeUnit.MILLISECONDS::sleep);
     }
 
+    /** For public images. It presents no credentials, so {@code tls} must have no client certificate. */
+    public static Registry anonymous(String hostAndPort, SSLContext tls) {
+        return new Registry(
+                hostAndPort,
+                new RegistryHttp(hostAndPort, tls, null, new TokenSource.Anonymous(), null),
+                TimeUnit.MILLISECONDS::sleep);
+    }
+
+    /**
+     * A zone's registry, for a client that has no credentials of the zone.
+     *
+     * @param tokens returns a registry token for a scope such as {@code repository:shop/web:pull}
+     * @param proxy an HTTP proxy; null to connect directly
+     */
+    public static Registry delegated(
+            String hostAndPort, SSLContext tls, UnaryOperator<String> tokens, @Nullable InetSocketAddress proxy) {
+        return new Registry(
+                hostAndPort,
+                new RegistryHttp(hostAndPort, tls, null, new TokenSource.Delegated(tokens), proxy),
+                TimeUnit.MILLISECONDS::sleep);
+    }
+
+    /** Returns a short-lived token of the zone's registry that is valid for one repository only. */
+    public String token(String repository, boolean push) {
+        ImageReference target = new ImageReference(repository, "latest");
+        String scope = "repository:" + repository + (push ? ":pull,push" : ":pull");
+        HttpResponse<byte[]> issued = exchange.attempt(target, () -> {
+            BearerChallenge service =
+                    http.zoneChallenge().orElseThrow(() -> new IOException("it has no token service of the zone"));
+            return http.requestToken(new BearerChallenge(service.realm(), service.service(), scope));
+        });
+        exchange.expect(target, issued, 200);
+        return RegistryHttp.tokenIn(issued);
+    }
+
+    /**
+     * Downloads the image for this machine's architecture and verifies its digests.
+     *
+     * @param version a tag or a digest
+     * @param folder holds the layers, named by their digests; those that it has are not downloaded
+     */
+    public LayeredImage pull(String repository, String version, Path folder) throws IOException {
+        return new ImagePull(http, exchange, new ImageReference(repository, "latest")).pull(version, folder);
+    }
+
+    /** Uploads the layers that are missing, then points the tag at the image. */
+    public Digest push(LayeredImage image, String reference) {
+        ImageReference target = ImageReference.parse(reference);
+        byte[] config = image.config().toString().getBytes(StandardCharsets.UTF_8);
+        return publish(target, () -> {
+            List<LayerDescriptor> layers = new ArrayList<>();
+            for (LayeredImage.LayerFile layer : image.layers()) {
+                blobs.ensure(target, layer.digest(), layer.sizeBytes(), () -> content(layer.file()));
+                layers.add(layer.descriptor());
+            }
+            ensureConfig(target, config);
+            return OciJson.manifest(config, layers);
+        });
+    }
+
     /** Whether this is a zone's own registry, which accepts API tokens. False also if it cannot be reached or verified. */
     public boolean acceptsApiTokens() {
         try {
-            return http.usesZoneTokens();
+            return http.zoneChallenge().isPresent();
         } catch (IOException _) {
             return false;
         } catch (InterruptedException _) {
@@ -70,7 +137,7 @@ public final class Registry implements AutoCloseable {
 
     /** Without encryption: for tests on loopback. */
     public static Registry plain(String hostAndPort) {
-        return new Registry(hostAndPort, null, TimeUnit.MILLISECONDS::sleep);
+        return new Registry(hostAndPort, (SSLContext) null, TimeUnit.MILLISECONDS::sleep);
     }
 
     /** {@code host:port/repository@sha256:…}, as nodes pull it: what it names never changes. */

@@ -1,13 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.images;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.ProxySelector;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandler;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.net.http.HttpResponse.BodySubscribers;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.Optional;
@@ -30,6 +37,7 @@ final class RegistryHttp implements AutoCloseable {
     private final URI root;
     private final HttpClient registry;
     private final @Nullable String apiToken;
+    private final TokenSource tokens;
     private @Nullable HttpClient elsewhere;
 
     /** The last challenge, and the registry token that was issued for it. */
@@ -42,9 +50,20 @@ final class RegistryHttp implements AutoCloseable {
      * @param apiToken authenticates to the zone's token service; null if the client certificate does
      */
     RegistryHttp(String hostAndPort, @Nullable SSLContext tls, @Nullable String apiToken) {
+        this(hostAndPort, tls, apiToken, TokenSource.ZONE, null);
+    }
+
+    /** @param proxy an HTTP proxy for the registry itself; null to connect directly */
+    RegistryHttp(
+            String hostAndPort,
+            @Nullable SSLContext tls,
+            @Nullable String apiToken,
+            TokenSource tokens,
+            @Nullable InetSocketAddress proxy) {
         this.apiToken = apiToken;
+        this.tokens = tokens;
         this.root = URI.create((tls == null ? "http://" : "https://") + hostAndPort + "/v2/");
-        HttpClient.Builder builder = builder();
+        HttpClient.Builder builder = proxy == null ? builder() : builder().proxy(ProxySelector.of(proxy));
         this.registry = (tls == null ? builder : builder.sslContext(tls)).build();
     }
 
@@ -53,47 +72,83 @@ final class RegistryHttp implements AutoCloseable {
         return root;
     }
 
-    /** Sends a request. If the registry asks for a token of the zone, fetches one and repeats the request once. */
+    /** Sends a request. If the registry asks for a token, fetches one and repeats the request once. */
     HttpResponse<byte[]> send(HttpRequest request) throws IOException, InterruptedException {
+        return send(request, inMemory());
+    }
+
+    /** Writes a successful response of at most {@code maxBytes} to a file, and returns it without a body. */
+    HttpResponse<byte[]> download(HttpRequest request, Path file, long maxBytes)
+            throws IOException, InterruptedException {
+        Files.deleteIfExists(file);
+        BodyHandler<Path> toFile = BodyHandlers.limiting(BodyHandlers.ofFile(file), maxBytes);
+        return send(
+                request,
+                head -> head.statusCode() == 200
+                        ? BodySubscribers.mapping(toFile.apply(head), _ -> new byte[0])
+                        : inMemory().apply(head));
+    }
+
+    private HttpResponse<byte[]> send(HttpRequest request, BodyHandler<byte[]> body)
+            throws IOException, InterruptedException {
         BearerChallenge known = challenge;
-        boolean isStream =
-                request.bodyPublisher().filter(body -> body.contentLength() < 0).isPresent();
+        boolean isStream = request.bodyPublisher()
+                .filter(content -> content.contentLength() < 0)
+                .isPresent();
         if (isStream && known != null) {
             // A streamed body cannot be sent twice, so its token must not be about to expire.
-            fetchToken(known);
+            renewToken(known);
         }
-        HttpResponse<byte[]> response = follow(request);
-        Optional<BearerChallenge> asked = zoneChallenge(response);
+        HttpResponse<byte[]> response = follow(request, body);
+        Optional<BearerChallenge> asked = acceptedChallenge(response);
         if (asked.isEmpty() || isStream) {
             return response;
         }
-        HttpResponse<byte[]> issued = fetchToken(asked.get());
-        return issued.statusCode() == 200 ? follow(request) : issued;
+        Optional<HttpResponse<byte[]>> refusal = renewToken(asked.get());
+        return refusal.isPresent() ? refusal.get() : follow(request, body);
     }
 
-    /** Whether the registry delegates authentication to the zone's token service. */
-    boolean usesZoneTokens() throws IOException, InterruptedException {
-        return zoneChallenge(exchange(
-                        HttpRequest.newBuilder(root).timeout(TOKEN_TIMEOUT).build(), registry))
-                .isPresent();
+    /** The challenge of a registry that delegates authentication to the zone's token service. */
+    Optional<BearerChallenge> zoneChallenge() throws IOException, InterruptedException {
+        return acceptedChallenge(exchange(
+                        HttpRequest.newBuilder(root).timeout(TOKEN_TIMEOUT).build(), registry, inMemory()))
+                .filter(asked -> asked.isOfZone(root));
     }
 
-    private Optional<BearerChallenge> zoneChallenge(HttpResponse<?> response) {
+    private Optional<BearerChallenge> acceptedChallenge(HttpResponse<?> response) {
         return BearerChallenge.of(response)
-                .filter(asked -> isRegistry(response.request().uri()) && asked.isOfZone(root));
+                .filter(asked -> isRegistry(response.request().uri()))
+                .filter(asked -> tokens instanceof TokenSource.Anonymous
+                        ? "https".equals(asked.realm().getScheme())
+                        : asked.isOfZone(root));
     }
 
-    private HttpResponse<byte[]> fetchToken(BearerChallenge asked) throws IOException, InterruptedException {
+    /** Returns the token service's response if it refuses. */
+    private Optional<HttpResponse<byte[]>> renewToken(BearerChallenge asked) throws IOException, InterruptedException {
+        if (tokens instanceof TokenSource.Delegated delegated) {
+            token = delegated.forScope().apply(asked.scope());
+        } else {
+            HttpResponse<byte[]> response = requestToken(asked);
+            if (response.statusCode() != 200) {
+                return Optional.of(response);
+            }
+            token = tokenIn(response);
+        }
+        challenge = asked;
+        return Optional.empty();
+    }
+
+    HttpResponse<byte[]> requestToken(BearerChallenge asked) throws IOException, InterruptedException {
         HttpRequest.Builder request = HttpRequest.newBuilder(asked.tokenUrl()).timeout(TOKEN_TIMEOUT);
         if (apiToken != null) {
             request.header(AUTHORIZATION, "Basic " + basic(apiToken));
         }
-        HttpResponse<byte[]> response = exchange(request.build(), registry);
-        if (response.statusCode() == 200) {
-            challenge = asked;
-            token = RegistryExchange.json(response.body()).path("token").asText();
-        }
-        return response;
+        return exchange(request.build(), registry, inMemory());
+    }
+
+    static String tokenIn(HttpResponse<byte[]> response) {
+        JsonNode issued = RegistryExchange.json(response.body());
+        return issued.path("token").asText(issued.path("access_token").asText());
     }
 
     /** The credentials of HTTP Basic authentication for an API token. The token service ignores the user name. */
@@ -114,15 +169,20 @@ final class RegistryHttp implements AutoCloseable {
         return origin(uri).equals(origin(root));
     }
 
-    private static HttpResponse<byte[]> exchange(HttpRequest request, HttpClient client)
+    private static HttpResponse<byte[]> exchange(HttpRequest request, HttpClient client, BodyHandler<byte[]> body)
             throws IOException, InterruptedException {
-        return client.send(request, BodyHandlers.limiting(BodyHandlers.ofByteArray(), MAX_ANSWER_BYTES));
+        return client.send(request, body);
     }
 
-    private HttpResponse<byte[]> follow(HttpRequest request) throws IOException, InterruptedException {
+    private static BodyHandler<byte[]> inMemory() {
+        return BodyHandlers.limiting(BodyHandlers.ofByteArray(), MAX_ANSWER_BYTES);
+    }
+
+    private HttpResponse<byte[]> follow(HttpRequest request, BodyHandler<byte[]> body)
+            throws IOException, InterruptedException {
         HttpRequest current = request;
         for (int redirects = 0; ; redirects++) {
-            HttpResponse<byte[]> answer = exchange(authorized(current), clientFor(current.uri()));
+            HttpResponse<byte[]> answer = exchange(authorized(current), clientFor(current.uri()), body);
             Optional<URI> next = REDIRECTS.contains(answer.statusCode()) ? location(answer) : Optional.empty();
             if (next.isEmpty() || redirects == MAX_REDIRECTS) {
                 return answer;

@@ -33,14 +33,7 @@ public final class StaticSite {
 
     /** The same, to be packed and sent layer by layer, however large it is. */
     public static ImageBuilder describe(Path folder, SiteOptions options) {
-        SiteFolder site = SiteFolder.read(folder);
-        if (!site.files().containsKey("index.html")) {
-            throw new StateMeshException(
-                    ImageErrors.FOLDER,
-                    "'" + folder + "' has no index.html and no Dockerfile.",
-                    List.of(site.files().isEmpty() ? "the folder is empty" : firstNames(site)),
-                    List.of("add an index.html to deploy it as a static site", "add a Dockerfile to have it built"));
-        }
+        SiteFolder site = read(folder);
         ImageBuilder image = new ImageBuilder()
                 .file("bin/busybox", HostProgram.statically(BUSYBOX, PACKAGES), 0755)
                 .file("bin/init", HostProgram.statically(PauseImage.CATATONIT, PACKAGES), 0755)
@@ -56,6 +49,31 @@ public final class StaticSite {
                 .expose(PORT)
                 .user(USER)
                 .workingDirectory("/" + ROOT);
+    }
+
+    /** Throws if the folder could not be packed. It needs none of the programs that go into the image. */
+    public static void check(Path folder) {
+        read(folder);
+    }
+
+    /** The executables and libraries of this machine that go into the image. Throws if one is missing. */
+    public static List<Path> hostFiles() {
+        List<Path> files = new ArrayList<>(List.of(
+                HostProgram.statically(BUSYBOX, PACKAGES), HostProgram.statically(PauseImage.CATATONIT, PACKAGES)));
+        files.addAll(WebServer.hostFiles());
+        return files;
+    }
+
+    private static SiteFolder read(Path folder) {
+        SiteFolder site = SiteFolder.read(folder);
+        if (!site.files().containsKey("index.html")) {
+            throw new StateMeshException(
+                    ImageErrors.FOLDER,
+                    "'" + folder + "' has no index.html and no Dockerfile.",
+                    List.of(site.files().isEmpty() ? "the folder is empty" : firstNames(site)),
+                    List.of("add an index.html to deploy it as a static site", "add a Dockerfile to have it built"));
+        }
+        return site;
     }
 
     private static String firstNames(SiteFolder site) {

@@ -31,6 +31,12 @@ final class WebServer {
     private WebServer() {}
 
     static void addTo(ImageBuilder image) {
+        hostFiles().forEach(file -> image.file(file.toString(), file, 0755));
+        image.file(CONFIGURATION, resource("httpd.conf"), 0644)
+                .file("etc/httpd/media-types", resource("media-types"), 0644);
+    }
+
+    static List<Path> hostFiles() {
         byte[] configuration = resource("httpd.conf");
         List<Path> files = Stream.concat(
                         Stream.of(PROGRAM),
@@ -46,8 +52,7 @@ final class WebServer {
                 .orElseThrow()
                 .resolveSibling(UNWINDER);
         libraries.add(HostProgram.present(unwinder, StaticSite.PACKAGES));
-        Stream.concat(files.stream(), libraries.stream()).forEach(file -> image.file(file.toString(), file, 0755));
-        image.file(CONFIGURATION, configuration, 0644).file("etc/httpd/media-types", resource("media-types"), 0644);
+        return Stream.concat(files.stream(), libraries.stream()).toList();
     }
 
     /** How it starts in an image. */

@@ -14,6 +14,7 @@ import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.CliErrors;
 import net.statemesh.cli.ProjectOption;
 import net.statemesh.cli.Session;
+import net.statemesh.cli.local.LocalFolder;
 import net.statemesh.cli.source.git.PushRemote;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -51,7 +52,7 @@ public final class AddRemote implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        String application = name == null ? new Sources.Folder(path).name() : name;
+        String application = name == null ? LocalFolder.of(path).name() : name;
         requireLabel("--name", application);
         requireLabel("--remote", remote);
         if (!Files.isDirectory(path)) {

@@ -11,6 +11,7 @@ import java.util.function.Predicate;
 import java.util.stream.Gatherers;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.Session;
+import net.statemesh.cli.application.ApplicationView;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.output.Format;
 import net.statemesh.cli.output.Listing;

@@ -1,18 +1,25 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.apps;
 
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.CliErrors;
-import net.statemesh.cli.source.Overrides;
+import net.statemesh.cli.Session;
+import net.statemesh.cli.build.BuildSettings;
+import net.statemesh.cli.build.SourceBuilder;
+import net.statemesh.cli.build.ZoneRegistry;
+import net.statemesh.cli.build.zone.BuildSize;
+import net.statemesh.cli.build.zone.ZoneBuilder;
+import net.statemesh.cli.client.ApiClient;
+import net.statemesh.cli.deploy.Deployer;
+import net.statemesh.cli.local.ClientBuilder;
 import net.statemesh.cli.source.SourceKind;
-import net.statemesh.images.BuildOptions;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -71,26 +78,47 @@ final class BuildFlags {
     @Nullable
     String pages;
 
+    @Option(
+            names = "--builder",
+            paramLabel = "PLACE",
+            description =
+                    "Where to build: local, zone, or auto (default), which uses the zone if this machine cannot build.")
+    ClientBuilder.Place place = ClientBuilder.Place.AUTO;
+
+    @Option(
+            names = "--build-cpu",
+            paramLabel = "CORES",
+            description = "CPU of a build in the zone (default: 1, or what the quota leaves).")
+    @Nullable
+    String cpu;
+
+    @Option(
+            names = "--build-memory",
+            paramLabel = "BYTES",
+            description = "Memory of a build in the zone (default: 2Gi, or what the quota leaves).")
+    @Nullable
+    String memory;
+
+    /** Whether no flag describes sources. The flags that choose the builder also apply to compose files. */
     boolean isEmpty() {
         return arguments.isEmpty()
                 && Stream.of(kind, dockerfile, target, buildCommand, startCommand, baseImage, buildImage, pages)
                         .allMatch(Objects::isNull);
     }
 
-    Overrides overrides(@Nullable Integer port, BuildOptions options) {
-        return new Overrides(
-                kind,
-                dockerfile,
-                startCommand,
-                buildCommand,
-                baseImage,
-                buildImage,
-                pages,
-                port,
-                List.copyOf(options.arguments().keySet()));
+    /** @param planIsResult whether a build plan goes to standard output */
+    Deployer deployer(Session zone, ApiClient api, String project, boolean planIsResult) {
+        SourceBuilder builder = new ClientBuilder(
+                new ZoneRegistry(api), zone.environment(), place, new ZoneBuilder(api, BuildSize.of(cpu, memory)));
+        return new Deployer(
+                api,
+                project,
+                builder,
+                Optional.of(zone.firstAnswer()),
+                new ConsoleListener(zone.console(), planIsResult));
     }
 
-    BuildOptions options(Map<String, String> environment) {
+    BuildSettings settings(Map<String, String> environment, boolean singlePage) {
         Map<String, String> values = new HashMap<>();
         for (String argument : arguments) {
             String[] parts = argument.split("=", 2);
@@ -104,7 +132,7 @@ final class BuildFlags {
             }
             values.put(parts[0], value);
         }
-        return new BuildOptions(
-                dockerfile == null ? BuildOptions.USUAL.dockerfile() : Path.of(dockerfile), target, values);
+        return new BuildSettings(
+                kind, dockerfile, target, values, buildCommand, startCommand, baseImage, buildImage, pages, singlePage);
     }
 }

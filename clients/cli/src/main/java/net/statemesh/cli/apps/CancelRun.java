@@ -9,6 +9,8 @@ import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.ProjectOption;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.WaitOptions;
+import net.statemesh.cli.application.RunErrors;
+import net.statemesh.cli.application.Runs;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.client.ApiPaths;
 import picocli.CommandLine.Command;

@@ -9,6 +9,12 @@ import net.statemesh.api.application.Phase;
 import net.statemesh.cli.ProjectOption;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.WaitOptions;
+import net.statemesh.cli.application.ApplicationView;
+import net.statemesh.cli.application.Applications;
+import net.statemesh.cli.application.Authorship;
+import net.statemesh.cli.application.Rollout;
+import net.statemesh.cli.application.UrlCheck;
+import net.statemesh.cli.application.VmOwnership;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.client.ApiPaths;
 import net.statemesh.cli.output.Documents;
@@ -68,13 +74,13 @@ abstract class ChangeVerb implements Callable<Integer> {
             ApplicationView after = ApplicationView.of(written);
             session.console().progress(after.name() + "  " + (patch.isEmpty() ? "unchanged: " : "") + done(after));
             if (wait.wanted()) {
-                after = new Rollout(applications, session.console())
+                after = new Rollout(applications, new ConsoleListener(session.console()))
                         .await(
                                 after.name(),
                                 written.at("/metadata/generation").asLong(),
                                 wanted(after),
                                 wait.timeout());
-                UrlCheck.await(session.firstAnswer(), after, session.console(), wait.timeout());
+                UrlCheck.await(session.firstAnswer(), after, new ConsoleListener(session.console()), wait.timeout());
                 session.console().done(after.phaseOrPending() + "  " + after.ready() + " replicas");
             }
             if (output.format().isDocument()) {

@@ -9,9 +9,16 @@ import net.statemesh.cli.Confirmation;
 import net.statemesh.cli.ProjectOption;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.WaitOptions;
+import net.statemesh.cli.application.ApplicationView;
+import net.statemesh.cli.application.Applications;
+import net.statemesh.cli.application.GivenSecrets;
+import net.statemesh.cli.application.Rollout;
+import net.statemesh.cli.application.VmOwnership;
+import net.statemesh.cli.application.Words;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.client.ApiPaths;
 import net.statemesh.cli.client.ClientErrors;
+import net.statemesh.cli.deploy.DeployedStack;
 import net.statemesh.cli.volumes.ProjectVolumes;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -63,7 +70,7 @@ public final class Delete implements Callable<Integer> {
             if (doomed.isEmpty() || !confirmation.given(session, question(doomed, applications.project()))) {
                 return 0;
             }
-            Rollout rollout = new Rollout(applications, session.console());
+            Rollout rollout = new Rollout(applications, new ConsoleListener(session.console()));
             for (ApplicationView application : doomed) {
                 api.delete(ApiPaths.application(applications.project(), application.name()));
             }

@@ -1,19 +1,31 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.apps;
 
+import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.CliErrors;
 import net.statemesh.cli.ProjectOption;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.WaitOptions;
+import net.statemesh.cli.build.BuildSource;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.compose.EnvFiles;
+import net.statemesh.cli.deploy.AppSettings;
+import net.statemesh.cli.deploy.DeployOptions;
+import net.statemesh.cli.deploy.DeployRequest;
+import net.statemesh.cli.deploy.DeployResult;
+import net.statemesh.cli.deploy.Deployer;
+import net.statemesh.cli.deploy.FileSettings;
+import net.statemesh.cli.local.DiskTree;
+import net.statemesh.cli.local.LocalFiles;
+import net.statemesh.cli.local.LocalFolder;
 import net.statemesh.cli.output.Format;
 import net.statemesh.cli.output.OutputOption;
 import net.statemesh.cli.source.git.GitAddress;
@@ -122,9 +134,6 @@ public final class Deploy implements Callable<Integer> {
                 description = "Git repository to build, with an optional branch, tag or commit, and a folder in it.")
         @Nullable
         String git;
-
-        @Nullable
-        SourceBuild build;
     }
 
     public Deploy(Session session) {
@@ -147,7 +156,7 @@ public final class Deploy implements Callable<Integer> {
                 .filter(text -> !flags.mounts.files.contains(text))
                 .map(Path::of)
                 .toList();
-        Optional<Sources> sources = sources();
+        Optional<BuildSource> sources = sources();
         if (!manifests.isEmpty() && (source.image != null || sources.isPresent())) {
             throw usage(
                     "--image, --path, --git and manifests (-f) are mutually exclusive.",
@@ -161,21 +170,19 @@ public final class Deploy implements Callable<Integer> {
             flags.fileVariables =
                     EnvFiles.read(fileFlags.absoluteEnvFiles(), Path.of("").toAbsolutePath(), new DiskTree());
         }
-        boolean forPeople = output.format() == Format.TABLE || output.format() == Format.WIDE;
-        sources.ifPresent(found ->
-                source.build = new SourceBuild(found, build, flags.site.options(), session.environment(), forPeople));
-        Deployment.Mode mode = new Deployment.Mode(onlyNew, dryRun, wait.wanted(), wait.timeout());
         DeployReport report = new DeployReport(session.console(), output.format(), dryRun);
         if (place.check(!manifests.isEmpty())) {
-            place.deploy(session, project.name(session), name(), flags, report, zone -> one(zone, mode));
+            place.deploy(
+                    session,
+                    project.name(session),
+                    name(sources),
+                    flags,
+                    report,
+                    zone -> one(zone, sources).applications().getFirst());
         } else if (manifests.isEmpty()) {
-            report.print(List.of(one(place.zone.apply(session), mode)));
+            report.print(one(place.zone.apply(session), sources));
         } else if (flags.isEmpty()) {
-            Session zone = place.zone.apply(session);
-            try (ApiClient api = zone.api()) {
-                new FileDeployment(zone, new Applications(api, project.name(session)), mode, output.format(), fileFlags)
-                        .run(manifests, given.value());
-            }
+            report.print(run(place.zone.apply(session), _ -> fromFiles(manifests)));
         } else {
             throw usage(
                     "-f describes the whole application, so it cannot be combined with flags that change it.",
@@ -184,7 +191,7 @@ public final class Deploy implements Callable<Integer> {
         return 0;
     }
 
-    private Optional<Sources> sources() {
+    private Optional<BuildSource> sources() {
         String name = given.value();
         if (name != null && name.matches("(?s).*(://|@.*:).*")) {
             throw usage("NAME is an address.", "statemesh deploy --git URL"); // and may have a password in it
@@ -195,30 +202,51 @@ public final class Deploy implements Callable<Integer> {
                         "NAME is the folder '" + name + "', which does not go with --image, --path or --git.",
                         "statemesh deploy NAME --path " + name);
             }
-            return Optional.of(new Sources.Folder(Path.of(name)));
+            return Optional.of(LocalFolder.of(Path.of(name)));
         }
         return source.git != null
-                ? Optional.of(new Sources.Commit(GitAddress.parse(source.git)))
-                : Optional.ofNullable(source.path).map(Sources.Folder::new);
+                ? Optional.of(new BuildSource.Git(GitAddress.parse(source.git)))
+                : Optional.ofNullable(source.path).map(LocalFolder::of);
     }
 
     /** No name of an application looks like that. */
     private static boolean namesFolder(String name) {
-        return name.equals(".") || name.equals("..") || name.contains("/");
+        return name.equals(".") || name.equals("..") || name.contains("/") || name.contains(File.separator);
     }
 
-    private Deployment.Outcome one(Session zone, Deployment.Mode mode) {
+    private DeployResult one(Session zone, Optional<BuildSource> sources) {
+        return run(zone, api -> {
+            AppSettings settings = flags.settings().build();
+            return sources.map(found -> DeployRequest.source(
+                            name(sources),
+                            found,
+                            build.settings(session.environment().variables(), flags.site.singlePage),
+                            settings))
+                    .orElseGet(() -> DeployRequest.image(name(sources), source.image, settings));
+        });
+    }
+
+    private DeployRequest fromFiles(List<Path> manifests) {
+        LocalFiles read = LocalFiles.read(manifests, fileFlags.absoluteEnvFiles(), session.environment());
+        if (!read.areCompose()) {
+            fileFlags.refuseForManifests();
+        }
+        return DeployRequest.files(read, new FileSettings(given.value(), fileFlags.profiles, fileFlags.removeOrphans));
+    }
+
+    private DeployResult run(Session zone, Function<ApiClient, DeployRequest> request) {
+        boolean forPeople = output.format() == Format.TABLE || output.format() == Format.WIDE;
         try (ApiClient api = zone.api()) {
-            Applications applications = new Applications(api, project.name(session));
-            return new Deployment(applications, session.console(), zone.firstAnswer(), mode)
-                    .fromFlags(name(), source, flags);
+            Deployer deployer = build.deployer(zone, api, project.name(session), dryRun && forPeople);
+            DeployRequest complete = request.apply(api).with(new DeployOptions(onlyNew, wait.wanted(), wait.timeout()));
+            return dryRun ? deployer.plan(complete) : deployer.deploy(complete);
         }
     }
 
-    private String name() {
+    private String name(Optional<BuildSource> sources) {
         String name = given.value();
-        if (source.build != null && (name == null || namesFolder(name))) {
-            name = source.build.sources().name();
+        if (sources.isPresent() && (name == null || namesFolder(name))) {
+            name = sources.get().name();
         }
         if (name == null) {
             throw usage("NAME is missing.", "statemesh deploy . for this folder, or statemesh deploy NAME --image REF");

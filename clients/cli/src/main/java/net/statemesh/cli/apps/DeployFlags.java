@@ -1,16 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.apps;
 
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.function.Function;
-import net.statemesh.api.application.ApplicationSpec;
-import net.statemesh.api.application.EnvVariable;
+import net.statemesh.api.application.ApplicationSpecBuilder;
+import net.statemesh.cli.deploy.AppSettings;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -76,26 +73,24 @@ final class DeployFlags {
     /** The variables of {@code --env-file}. They are stored in a Secret, because such files usually hold passwords. */
     Map<String, String> fileVariables = Map.of();
 
-    /** @param store names the Secret that will hold these values */
-    ApplicationSpec withFileVariables(ApplicationSpec spec, Function<Map<String, byte[]>, String> store) {
-        Map<String, byte[]> contents = new TreeMap<>();
-        fileVariables.forEach((name, value) -> contents.put(name, value.getBytes(StandardCharsets.UTF_8)));
-        contents.keySet().removeAll(env.keySet());
-        unsetEnv.forEach(contents::remove);
-        if (contents.isEmpty()) {
-            return spec;
-        }
-        String secret = store.apply(contents);
-        return SpecChange.withVariables(
-                spec,
-                contents.keySet().stream()
-                        .map(name -> new EnvVariable(name, null, new EnvVariable.SecretKey(secret, name)))
-                        .toList());
-    }
-
-    /** The value that {@code -e} or {@code --env-file} gives to a variable. */
-    Optional<String> variable(String name) {
-        return Optional.ofNullable(env.getOrDefault(name, fileVariables.get(name)));
+    /** A builder, so that a command can add edits that need the zone. */
+    AppSettings.Builder settings() {
+        return AppSettings.builder()
+                .port(port)
+                .protocol(route.protocol)
+                .replicas(replicas)
+                .cpu(cpu)
+                .memory(memory)
+                .env(env)
+                .secretEnv(fileVariables)
+                .unsetEnv(unsetEnv)
+                .pullSecrets(pullSecrets)
+                .edit((spec, secrets) -> {
+                    ApplicationSpecBuilder changed = spec.toBuilder();
+                    placement.change(Optional.of(spec), changed);
+                    tasks.change(spec.schedules(), changed);
+                    return mounts.change(route.change(changed.build()), secrets::place);
+                });
     }
 
     boolean isEmpty() {

@@ -18,7 +18,8 @@ final class DeployHelp {
             new Topic("Source", "--image --path --git --file"),
             new Topic(
                     "Build",
-                    "--as --dockerfile --target --build-arg --build-command --start-command --base-image --build-image --pages --single-page"),
+                    "--as --dockerfile --target --build-arg --build-command --start-command --base-image --build-image --pages --single-page"
+                            + " --builder --build-cpu --build-memory"),
             new Topic("Compose", "--profile --remove-orphans"),
             new Topic("Environment and secrets", "--env --env-file --unset-env --secret --pull-secret"),
             new Topic("Networking", "--port --protocol --rule"),

@@ -6,13 +6,24 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.util.ArrayList;
 import java.util.List;
+import net.statemesh.cli.deploy.ApplicationResult;
+import net.statemesh.cli.deploy.DeployResult;
+import net.statemesh.cli.deploy.ObjectChange;
 import net.statemesh.cli.output.Console;
 import net.statemesh.cli.output.Documents;
 import net.statemesh.cli.output.Format;
 
 /** The result of a deploy on standard output: where the applications are, or documents for programs. */
 record DeployReport(Console console, Format format, boolean dryRun) {
-    void print(List<Deployment.Outcome> outcomes) {
+    void print(DeployResult result) {
+        if (result.ofAnyKinds()) {
+            print(result.objects(), result.applications());
+        } else {
+            print(result.applications());
+        }
+    }
+
+    void print(List<ApplicationResult> outcomes) {
         switch (format) {
             case YAML -> console.result(dryRun ? manifests(outcomes) : Documents.text(document(outcomes), format));
             case JSON -> console.result(Documents.text(document(outcomes), format));
@@ -26,13 +37,13 @@ record DeployReport(Console console, Format format, boolean dryRun) {
     }
 
     /** Of a deploy with objects of other kinds. For programs it is always a list. */
-    void print(List<ObjectWrites.Write> objects, List<Deployment.Outcome> outcomes) {
+    private void print(List<ObjectChange> objects, List<ApplicationResult> outcomes) {
         ArrayNode all = JsonNodeFactory.instance.arrayNode();
         objects.forEach(object -> all.add(object.document()));
         outcomes.forEach(outcome -> all.add(outcome.document().put("kind", "Application")));
         if (format == Format.YAML && dryRun) {
             objects.stream()
-                    .map(ObjectWrites.Write::manifest)
+                    .map(ObjectChange::manifest)
                     .filter(manifest -> !manifest.kind().equals("Secret"))
                     .forEach(manifest -> console.result(Documents.text(manifest.object(), format) + "\n---"));
             print(outcomes);
@@ -47,12 +58,18 @@ record DeployReport(Console console, Format format, boolean dryRun) {
     }
 
     /** One application is the usual case and reads as one object. */
-    private static JsonNode document(List<Deployment.Outcome> outcomes) {
-        return outcomes.size() == 1 ? outcomes.getFirst().document() : Deployment.documents(outcomes);
+    private static JsonNode document(List<ApplicationResult> outcomes) {
+        return outcomes.size() == 1
+                ? outcomes.getFirst().document()
+                : JsonNodeFactory.instance
+                        .arrayNode()
+                        .addAll(outcomes.stream()
+                                .map(ApplicationResult::document)
+                                .toList());
     }
 
     /** What {@code deploy -f} would take. */
-    private static String manifests(List<Deployment.Outcome> outcomes) {
+    private static String manifests(List<ApplicationResult> outcomes) {
         List<String> documents = new ArrayList<>();
         outcomes.forEach(outcome -> documents.add(Documents.text(outcome.manifest(), Format.YAML)));
         return String.join("\n---\n", documents);

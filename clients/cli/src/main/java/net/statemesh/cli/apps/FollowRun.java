@@ -4,6 +4,7 @@ package net.statemesh.cli.apps;
 import java.util.concurrent.Callable;
 import net.statemesh.cli.ProjectOption;
 import net.statemesh.cli.Session;
+import net.statemesh.cli.application.Runs;
 import net.statemesh.cli.client.ApiClient;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -28,7 +29,7 @@ public final class FollowRun implements Callable<Integer> {
     public Integer call() {
         try (ApiClient api = session.api()) {
             Runs runs = new Runs(api, project.name(session));
-            return runs.follow(runs.find(name), session.console());
+            return runs.follow(runs.find(name), new ConsoleListener(session.console()), session.console()::result);
         }
     }
 }

@@ -6,6 +6,8 @@ import java.util.concurrent.Callable;
 import net.statemesh.api.Hostnames;
 import net.statemesh.cli.ProjectOption;
 import net.statemesh.cli.Session;
+import net.statemesh.cli.application.Applications;
+import net.statemesh.cli.application.WorkloadName;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.history.HistoryView;
 import net.statemesh.cli.output.OutputOption;

@@ -9,6 +9,9 @@ import net.statemesh.cli.ProjectOption;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.WaitOptions;
 import net.statemesh.cli.client.ApiClient;
+import net.statemesh.cli.deploy.DeployOptions;
+import net.statemesh.cli.deploy.DeployRequest;
+import net.statemesh.cli.deploy.Deployer;
 import net.statemesh.cli.output.OutputOption;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
@@ -48,16 +51,12 @@ public final class Install implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        Deploy.Source source = new Deploy.Source();
-        source.image = tagged(image, tag);
+        DeployRequest request = DeployRequest.image(
+                        name(), tagged(image, tag), flags.settings().build())
+                .with(new DeployOptions(true, wait.wanted(), wait.timeout()));
         try (ApiClient api = session.api()) {
-            Deployment deployment = new Deployment(
-                    new Applications(api, project.name(session)),
-                    session.console(),
-                    session.firstAnswer(),
-                    new Deployment.Mode(true, false, wait.wanted(), wait.timeout()));
-            Deployment.Outcome outcome = deployment.fromFlags(name(), source, flags);
-            new DeployReport(session.console(), output.format(), false).print(List.of(outcome));
+            Deployer deployer = new BuildFlags().deployer(session, api, project.name(session), false);
+            new DeployReport(session.console(), output.format(), false).print(deployer.deploy(request));
         }
         return 0;
     }

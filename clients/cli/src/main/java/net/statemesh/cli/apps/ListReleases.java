@@ -6,8 +6,10 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import net.statemesh.cli.ProjectOption;
 import net.statemesh.cli.Session;
+import net.statemesh.cli.application.Applications;
+import net.statemesh.cli.application.ReleaseView;
+import net.statemesh.cli.application.Releases;
 import net.statemesh.cli.client.ApiClient;
-import net.statemesh.cli.client.SelfReviews;
 import net.statemesh.cli.output.Ages;
 import net.statemesh.cli.output.Listing;
 import net.statemesh.cli.output.Listing.Column;
@@ -39,7 +41,8 @@ public final class ListReleases implements Callable<Integer> {
             Applications applications = new Applications(api, project.name(session));
             listing(Instant.now())
                     .print(
-                            of(applications, applications.find(name.value())),
+                            Releases.of(applications, applications.find(name.value()))
+                                    .all(),
                             output.format(),
                             session.console(),
                             "The zone has not accepted a spec of it yet.");
@@ -48,10 +51,6 @@ public final class ListReleases implements Callable<Integer> {
     }
 
     /** Newest first. */
-    static List<ReleaseView> of(Applications applications, ApplicationView application) {
-        return ReleaseView.all(new SelfReviews(applications.api()).releases(applications.project(), application.id()));
-    }
-
     private static Listing<ReleaseView> listing(Instant now) {
         return new Listing<>(
                 List.of(

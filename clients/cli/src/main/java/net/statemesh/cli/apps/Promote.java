@@ -4,6 +4,7 @@ package net.statemesh.cli.apps;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import net.statemesh.api.application.Phase;
 import net.statemesh.cli.Session;
+import net.statemesh.cli.application.ApplicationView;
 import picocli.CommandLine.Command;
 
 /** {@code apps promote}. */

@@ -13,6 +13,7 @@ import java.util.function.ToLongFunction;
 import net.statemesh.api.Quantities;
 import net.statemesh.cli.CliErrors;
 import net.statemesh.cli.Session;
+import net.statemesh.cli.deploy.ApplicationResult;
 import net.statemesh.cli.output.Documents;
 import net.statemesh.cli.output.Format;
 import net.statemesh.cli.regions.RegionChoice;
@@ -68,7 +69,7 @@ final class RegionFlags {
             String name,
             DeployFlags flags,
             DeployReport report,
-            Function<Session, Deployment.Outcome> deployment) {
+            Function<Session, ApplicationResult> deployment) {
         Capacity.Size replica = new Capacity.Size(
                 amount("--cpu", Objects.requireNonNullElse(flags.cpu, USUAL_CPU), Quantities::cpuMillis),
                 amount("--memory", Objects.requireNonNullElse(flags.memory, USUAL_MEMORY), Quantities::bytes));
@@ -76,7 +77,7 @@ final class RegionFlags {
         RegionChoice choice = new RegionChoice(session, Objects.requireNonNull(region), project, name);
         List<String> zones = choice.choose(paired, replica, Math.max(0, Objects.requireNonNullElse(flags.replicas, 1)));
         Optional<String> url = paired ? Optional.of(choice.regionalUrl(zones)) : Optional.empty();
-        List<Deployment.Outcome> outcomes = new ArrayList<>();
+        List<ApplicationResult> outcomes = new ArrayList<>();
         ArrayNode documents = JsonNodeFactory.instance.arrayNode();
         for (String each : zones) {
             session.console().progress("Zone " + each);

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import net.statemesh.api.application.ReplicaState;
 import net.statemesh.api.application.ReplicaStatus;
+import net.statemesh.cli.application.Words;
 import net.statemesh.cli.output.Console;
 import net.statemesh.cli.output.Table;
 

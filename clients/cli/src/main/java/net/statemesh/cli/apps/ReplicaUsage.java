@@ -13,6 +13,8 @@ import java.util.Map;
 import java.util.function.ToLongFunction;
 import net.statemesh.api.Quantities;
 import net.statemesh.api.error.StateMeshException;
+import net.statemesh.cli.application.ApplicationView;
+import net.statemesh.cli.application.Applications;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.client.ApiPaths;
 import net.statemesh.cli.client.ClientErrors;

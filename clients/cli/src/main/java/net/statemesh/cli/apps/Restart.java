@@ -5,6 +5,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Instant;
 import net.statemesh.api.application.Phase;
 import net.statemesh.cli.Session;
+import net.statemesh.cli.application.ApplicationView;
+import net.statemesh.cli.application.Words;
 import picocli.CommandLine.Command;
 
 /** {@code apps restart}. */

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.apps;
 
-import net.statemesh.images.SiteOptions;
 import picocli.CommandLine.Option;
 
 /** Mixin: how {@code deploy --path} serves a folder of web pages. */
@@ -10,8 +9,4 @@ final class SiteFlags {
             names = "--single-page",
             description = "Serve index.html for unknown paths, as single-page applications need.")
     boolean singlePage;
-
-    SiteOptions options() {
-        return new SiteOptions(singlePage);
-    }
 }

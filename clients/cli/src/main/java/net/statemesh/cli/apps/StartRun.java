@@ -20,8 +20,13 @@ import net.statemesh.cli.CliErrors;
 import net.statemesh.cli.ProjectOption;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.WaitOptions;
+import net.statemesh.cli.application.ApplicationView;
+import net.statemesh.cli.application.Applications;
+import net.statemesh.cli.application.RunView;
+import net.statemesh.cli.application.Runs;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.client.ApiPaths;
+import net.statemesh.cli.deploy.SpecChange;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -103,7 +108,8 @@ public final class StartRun implements Callable<Integer> {
                 return 0;
             }
             session.console().progress(run.name() + "  continues if you disconnect; statemesh runs cancel stops it");
-            return new Runs(api, applications.project()).follow(run, session.console());
+            return new Runs(api, applications.project())
+                    .follow(run, new ConsoleListener(session.console()), session.console()::result);
         }
     }
 

@@ -3,6 +3,9 @@ package net.statemesh.cli.apps;
 
 import java.util.List;
 import net.statemesh.api.error.StateMeshException;
+import net.statemesh.cli.application.ApplicationView;
+import net.statemesh.cli.application.Applications;
+import net.statemesh.cli.application.Logs;
 import net.statemesh.cli.client.ClientErrors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;

@@ -7,18 +7,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import net.statemesh.api.application.ApplicationSpec;
 import net.statemesh.api.application.ApplicationSpecBuilder;
 import net.statemesh.api.application.Schedule;
 import net.statemesh.api.application.Task;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.CliErrors;
+import net.statemesh.cli.deploy.SpecChange;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** Mixin: the release command and the schedules of an application. Commands are lines for the image's {@code sh}. */
 final class TaskFlags {
-    private static final String PROCFILE = "Procfile";
     private static final Pattern SCHEDULE =
             Pattern.compile("\\s*([^:\\s]+):\\s*(@every\\s+\\S+|@\\w+|(?:\\S+\\s+){4}\\S+)\\s+(\\S.*)", Pattern.DOTALL);
 
@@ -81,29 +80,6 @@ final class TaskFlags {
                                             : earlier.run().timeoutSeconds())));
         }
         spec.schedules(List.copyOf(byName.values()));
-    }
-
-    /**
-     * Makes the release command follow the Procfile, unless the flag is given. The shell's {@code $0} marks a command as the Procfile's, so
-     * that it is removed together with its line, and a command from another source is not.
-     *
-     * @param line empty where the Procfile has no release line
-     */
-    ApplicationSpec withProcfileRelease(ApplicationSpec spec, String line) {
-        Task before = spec.releaseCommand();
-        boolean fromProcfile = before != null
-                && before.command().size() == 4
-                && before.command().getLast().equals(PROCFILE);
-        if (releaseCommand != null || (line.isEmpty() && !fromProcfile)) {
-            return spec;
-        }
-        int timeoutSeconds = before == null ? Task.DEFAULT_TIMEOUT_SECONDS : before.timeoutSeconds();
-        return spec.toBuilder()
-                .releaseCommand(
-                        line.isEmpty()
-                                ? null
-                                : new Task(List.of("sh", "-c", SpecChange.asTyped(line), PROCFILE), timeoutSeconds))
-                .build();
     }
 
     private static Task task(String line, int timeoutSeconds) {

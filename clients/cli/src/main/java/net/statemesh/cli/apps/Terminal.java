@@ -8,6 +8,8 @@ import net.statemesh.cli.CliErrors;
 import net.statemesh.cli.Environment;
 import net.statemesh.cli.ProjectOption;
 import net.statemesh.cli.Session;
+import net.statemesh.cli.application.Applications;
+import net.statemesh.cli.application.Logs;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.client.RemoteCommand;
 import picocli.CommandLine.Command;

@@ -10,6 +10,7 @@ import java.util.stream.Collectors;
 import net.statemesh.api.Reason;
 import net.statemesh.cli.ProjectOption;
 import net.statemesh.cli.Session;
+import net.statemesh.cli.application.Applications;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.output.Ages;
 import net.statemesh.cli.output.Listing;

@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import net.statemesh.cli.ProjectOption;
 import net.statemesh.cli.Session;
+import net.statemesh.cli.application.ApplicationView;
+import net.statemesh.cli.application.Applications;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.output.Listing;
 import net.statemesh.cli.output.Listing.Column;

@@ -11,12 +11,12 @@ import net.statemesh.api.price.PriceErrors;
 import net.statemesh.api.price.PriceList;
 import net.statemesh.api.price.Prices;
 import net.statemesh.cli.CommandEntry;
+import net.statemesh.cli.billing.ZonePrices;
 import net.statemesh.cli.client.ApiClient;
-import net.statemesh.cli.client.ClientErrors;
 
 /** The {@code prices} group, and access to the zone's price list. */
 public final class PriceCommands {
-    static final String PATH = "/api/v1/namespaces/" + PriceList.NAMESPACE + "/configmaps/" + PriceList.NAME;
+    static final String PATH = ZonePrices.PATH;
 
     private PriceCommands() {}
 
@@ -30,14 +30,7 @@ public final class PriceCommands {
 
     /** Empty in a zone without billing, where nobody has the permission to read the list. */
     static Optional<PriceList> find(ApiClient api) {
-        try {
-            return api.findPath(PATH).map(found -> PriceList.of(strings(found.path("data"))));
-        } catch (StateMeshException e) {
-            if (e.code().equals(ClientErrors.FORBIDDEN)) {
-                return Optional.empty();
-            }
-            throw e;
-        }
+        return ZonePrices.find(api);
     }
 
     static PriceList require(ApiClient api) {

@@ -3,6 +3,7 @@ package net.statemesh.cli.projects;
 
 import net.statemesh.api.error.ErrorCode;
 import net.statemesh.api.error.ErrorKind;
+import net.statemesh.cli.application.Projects;
 
 /** What can go wrong with a project. */
 public final class ProjectErrors {
@@ -11,7 +12,7 @@ public final class ProjectErrors {
     /** The master did not do it within the time given. */
     public static final ErrorCode TIMEOUT = new ErrorCode("SM-PROJECT-002", ErrorKind.TIMEOUT);
     /** There is no such project. */
-    public static final ErrorCode UNKNOWN = new ErrorCode("SM-PROJECT-003", ErrorKind.USER);
+    public static final ErrorCode UNKNOWN = Projects.UNKNOWN;
 
     private ProjectErrors() {}
 }

@@ -2,7 +2,6 @@
 package net.statemesh.cli.volumes;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -22,15 +21,14 @@ import net.statemesh.api.application.Mounts;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.api.validation.Violation;
 import net.statemesh.api.volume.VolumeNames;
+import net.statemesh.cli.application.VolumeClaims;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.client.ApiPaths;
-import net.statemesh.cli.client.ClientErrors;
+import net.statemesh.cli.client.Conflicts;
 import net.statemesh.cli.client.ObjectStates;
 
 /** The volumes of a project, through the API. */
 public record ProjectVolumes(ApiClient api, String project) {
-    private static final int MAX_ATTEMPTS = 10;
-
     public static List<VolumeView> ofAllProjects(ApiClient api) {
         return new ProjectVolumes(api, "").all();
     }
@@ -110,20 +108,13 @@ public record ProjectVolumes(ApiClient api, String project) {
 
     /** On top of what is there at that moment. */
     void changeSpec(String name, BiConsumer<VolumeView, ObjectNode> change) {
-        for (int attempt = 1; ; attempt++) {
+        Conflicts.retry(() -> {
             VolumeView now = findOwn(name);
             ObjectNode patch = JsonNodeFactory.instance.objectNode();
             patch.putObject("metadata").set("resourceVersion", now.volume().at("/metadata/resourceVersion"));
             change.accept(now, patch.putObject("spec"));
-            try {
-                api.mergePatch(ApiPaths.volumes(project) + "/" + now.id(), patch);
-                return;
-            } catch (StateMeshException e) {
-                if (attempt == MAX_ATTEMPTS || !e.code().equals(ClientErrors.CONFLICT)) {
-                    throw e;
-                }
-            }
-        }
+            return api.mergePatch(ApiPaths.volumes(project) + "/" + now.id(), patch);
+        });
     }
 
     /** @param doing completes "The volume is not … after 5 s" */
@@ -169,58 +160,16 @@ public record ProjectVolumes(ApiClient api, String project) {
 
     /** What only the zone's other objects show: a volume that is not there, or is another application's. */
     public List<Violation> check(String application, List<Mounts.Volume> wanted) {
-        try {
-            return violations(application, wanted);
-        } catch (StateMeshException e) {
-            if (!e.code().equals(ClientErrors.FORBIDDEN)) {
-                throw e;
-            }
-            return List.of(); // a deploy token sees its application alone; the replica will say what it waits for
-        }
-    }
-
-    private List<Violation> violations(String application, List<Mounts.Volume> wanted) {
-        List<Violation> violations = new ArrayList<>();
-        for (int i = 0; i < wanted.size(); i++) {
-            String field = "spec.volumes[" + i + "].name";
-            String name = wanted.get(i).claim(application);
-            if (wanted.get(i).size() == null
-                    && all().stream()
-                            .noneMatch(volume ->
-                                    !volume.isDeleted() && volume.name().equals(name))) {
-                violations.add(new Violation(
-                        field,
-                        name,
-                        "a volume of 'statemesh volumes list'; a new one needs a size, as in " + name + ":"
-                                + wanted.get(i).path() + ":10Gi"));
-            }
-            users(name).stream()
-                    .filter(user -> !user.equals(application))
-                    .forEach(user -> violations.add(new Violation(
-                            field,
-                            name,
-                            "a volume that is free; the application '" + user
-                                    + "' has it. A snapshot can be restored as a second one")));
-        }
-        return violations;
+        return new VolumeClaims(api, project).check(application, wanted);
     }
 
     /** Applications that name it, stopped ones too. */
     public List<String> users(String name) {
-        return api.list(ApiPaths.applications(project)).stream()
-                .filter(application -> namedBy(application).contains(name))
-                .map(application -> application.at("/metadata/name").asText())
-                .toList();
+        return new VolumeClaims(api, project).users(name);
     }
 
     public static List<String> namedBy(JsonNode application) {
-        return application
-                .at("/spec/volumes")
-                .valueStream()
-                .map(volume -> new ObjectMapper()
-                        .convertValue(volume, Mounts.Volume.class)
-                        .claim(application.at("/metadata/name").asText()))
-                .toList();
+        return VolumeClaims.namedBy(application);
     }
 
     /** What became of it, for people. */

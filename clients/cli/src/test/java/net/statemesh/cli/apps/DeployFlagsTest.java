@@ -3,7 +3,6 @@ package net.statemesh.cli.apps;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import net.statemesh.api.application.ApplicationSpec;
@@ -51,18 +50,17 @@ class DeployFlagsTest {
 
     @Test
     void aDockerfileBuildGetsPortAndKeepsItInStepWithTheRoute() {
-        SourceBuild.Result built = new SourceBuild.Result("a:1", 0, null, List.of(), "", true);
         DeployFlags flags = parse("--port", "3000");
-        ApplicationSpec first = built.complete(SpecChange.apply("a", Optional.empty(), "a:1", flags), flags);
+        ApplicationSpec first = FlagSpecs.built(Optional.empty(), flags, "", true);
         assertThat(first.containers().getFirst().env()).containsExactly(EnvVariable.of("PORT", "3000"));
-        assertThat(SpecChange.apply("a", Optional.of(first), "a:1", parse("--port", "4000"))
+        assertThat(FlagSpecs.apply("a", Optional.of(first), "a:1", parse("--port", "4000"))
                         .containers()
                         .getFirst()
                         .env())
                 .containsExactly(EnvVariable.of("PORT", "4000"));
 
         DeployFlags own = parse("--port", "80", "-e", "PORT=3000");
-        assertThat(built.complete(SpecChange.apply("a", Optional.empty(), "a:1", own), own)
+        assertThat(FlagSpecs.built(Optional.empty(), own, "", true)
                         .containers()
                         .getFirst()
                         .env())

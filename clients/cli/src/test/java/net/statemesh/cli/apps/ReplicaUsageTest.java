@@ -14,6 +14,8 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import net.statemesh.cli.application.ApplicationView;
+import net.statemesh.cli.application.Applications;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.client.Kubeconfig;
 import org.junit.jupiter.api.Test;

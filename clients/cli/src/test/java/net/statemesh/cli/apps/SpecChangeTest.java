@@ -22,6 +22,8 @@ import net.statemesh.api.application.Priority;
 import net.statemesh.api.application.ProbeSpec;
 import net.statemesh.api.application.Requirements;
 import net.statemesh.api.application.Requirements.DiskClass;
+import net.statemesh.cli.application.Plan;
+import net.statemesh.cli.application.Statuses;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -31,7 +33,7 @@ class SpecChangeTest {
     void newApplicationWithAPortIsReachedAndReadyWhenItListens() {
         DeployFlags flags = new DeployFlags();
         flags.port = 8080;
-        ApplicationSpec spec = SpecChange.apply("shop", Optional.empty(), "shop:1", flags);
+        ApplicationSpec spec = FlagSpecs.apply("shop", Optional.empty(), "shop:1", flags);
         assertThat(spec.containers()).hasSize(1);
         assertThat(spec.containers().getFirst().name()).isEqualTo("shop");
         assertThat(spec.entrypoints()).containsExactly(Entrypoint.toPort(8080));
@@ -52,7 +54,7 @@ class SpecChangeTest {
         DeployFlags flags = new DeployFlags();
         flags.env.put("B", "3");
         flags.memory = "64Mi";
-        ApplicationSpec after = SpecChange.apply("shop", Optional.of(before), "shop:2", flags);
+        ApplicationSpec after = FlagSpecs.apply("shop", Optional.of(before), "shop:2", flags);
         assertThat(after.replicas()).isEqualTo(3);
         assertThat(after.entrypoints()).isEqualTo(before.entrypoints());
         assertThat(after.containers().get(0).image()).isEqualTo("shop:2");
@@ -72,12 +74,12 @@ class SpecChangeTest {
                 .build();
         DeployFlags flags = new DeployFlags();
         flags.port = 8080;
-        ApplicationSpec after = SpecChange.apply("shop", Optional.of(before), "shop:1", flags);
+        ApplicationSpec after = FlagSpecs.apply("shop", Optional.of(before), "shop:1", flags);
         assertThat(after.entrypoints()).isEqualTo(before.entrypoints());
         assertThat(after.containers()).isEqualTo(before.containers());
 
         flags.port = 7070;
-        assertThatThrownBy(() -> SpecChange.apply("shop", Optional.of(before), "shop:1", flags))
+        assertThatThrownBy(() -> FlagSpecs.apply("shop", Optional.of(before), "shop:1", flags))
                 .hasMessageContaining("entrypoints to several ports: /shop to 8080, / to 9090");
     }
 
@@ -85,9 +87,9 @@ class SpecChangeTest {
     void otherPortMovesEntrypointsAndTheProbeThatCameWithThem() {
         DeployFlags flags = new DeployFlags();
         flags.port = 80;
-        ApplicationSpec before = SpecChange.apply("shop", Optional.empty(), "shop:1", flags);
+        ApplicationSpec before = FlagSpecs.apply("shop", Optional.empty(), "shop:1", flags);
         flags.port = 8080;
-        ApplicationSpec after = SpecChange.apply("shop", Optional.of(before), "shop:1", flags);
+        ApplicationSpec after = FlagSpecs.apply("shop", Optional.of(before), "shop:1", flags);
         assertThat(after.entrypoints()).containsExactly(Entrypoint.toPort(8080));
         assertThat(after.containers().getFirst().ports()).containsExactly(PortSpec.tcp(8080));
         assertThat(after.containers().getFirst().readinessProbe()).isEqualTo(ProbeSpec.tcp(8080, 1));
@@ -102,7 +104,7 @@ class SpecChangeTest {
         flags.placement.apart = List.of("shop");
         flags.placement.gang = true;
         flags.placement.require = List.of("disk=nvme,ssd", "gpus=2", "region=eu", "cpu=avx2", "virtualisation=true");
-        ApplicationSpec spec = SpecChange.apply("shop", Optional.empty(), "shop:1", flags);
+        ApplicationSpec spec = FlagSpecs.apply("shop", Optional.empty(), "shop:1", flags);
         assertThat(spec.priority()).isEqualTo(Priority.HIGH);
         assertThat(spec.placement())
                 .isEqualTo(new Placement(
@@ -126,14 +128,14 @@ class SpecChangeTest {
         first.placement.apart = List.of("shop");
         first.placement.gang = true;
         first.placement.require = List.of("disk=ssd", "gpus=1");
-        ApplicationSpec before = SpecChange.apply("shop", Optional.empty(), "shop:1", first);
-        assertThat(SpecChange.apply("shop", Optional.of(before), "shop:1", new DeployFlags()))
+        ApplicationSpec before = FlagSpecs.apply("shop", Optional.empty(), "shop:1", first);
+        assertThat(FlagSpecs.apply("shop", Optional.of(before), "shop:1", new DeployFlags()))
                 .isEqualTo(before);
 
         DeployFlags some = new DeployFlags();
         some.placement.apart = List.of("none");
         some.placement.require = List.of("gpus=");
-        ApplicationSpec fewer = SpecChange.apply("shop", Optional.of(before), "shop:1", some);
+        ApplicationSpec fewer = FlagSpecs.apply("shop", Optional.of(before), "shop:1", some);
         assertThat(fewer.placement())
                 .isEqualTo(new Placement(before.placement().spread(), List.of(), List.of(), new Gang(60)));
         assertThat(fewer.requirements().disks()).containsExactly(DiskClass.SSD);
@@ -142,7 +144,7 @@ class SpecChangeTest {
         some.placement.spread = List.of("none");
         some.placement.gang = false;
         some.placement.require = List.of("gpus=", "disk=");
-        ApplicationSpec none = SpecChange.apply("shop", Optional.of(before), "shop:1", some);
+        ApplicationSpec none = FlagSpecs.apply("shop", Optional.of(before), "shop:1", some);
         assertThat(none.placement()).isNull();
         assertThat(none.requirements()).isNull();
     }
@@ -166,16 +168,16 @@ class SpecChangeTest {
             case "--near" -> flags.placement.near = List.of(value);
             default -> flags.placement.require = List.of(value);
         }
-        assertThatThrownBy(() -> SpecChange.apply("shop", Optional.empty(), "shop:1", flags))
+        assertThatThrownBy(() -> FlagSpecs.apply("shop", Optional.empty(), "shop:1", flags))
                 .hasMessageContaining(sentence);
     }
 
     @Test
     void planNamesWhatChanges() {
         DeployFlags flags = new DeployFlags();
-        ApplicationSpec before = SpecChange.apply("shop", Optional.empty(), "shop:1", flags);
+        ApplicationSpec before = FlagSpecs.apply("shop", Optional.empty(), "shop:1", flags);
         flags.replicas = 3;
-        ApplicationSpec after = SpecChange.apply("shop", Optional.of(before), "shop:2", flags);
+        ApplicationSpec after = FlagSpecs.apply("shop", Optional.of(before), "shop:2", flags);
         Plan plan = Plan.between(Optional.of(Statuses.tree(before)), Statuses.tree(after));
         assertThat(plan.kind()).isEqualTo(Plan.Kind.UPDATED);
         assertThat(plan.changes()).containsExactly("~ containers[shop].image = shop:1 → shop:2", "~ replicas = 1 → 3");
@@ -197,7 +199,7 @@ class SpecChangeTest {
     void variablesArriveAsTyped(String typed, String written) {
         DeployFlags flags = new DeployFlags();
         flags.env.put("A", typed);
-        assertThat(SpecChange.apply("shop", Optional.empty(), "shop:1", flags)
+        assertThat(FlagSpecs.apply("shop", Optional.empty(), "shop:1", flags)
                         .containers()
                         .getFirst()
                         .env())
@@ -212,7 +214,7 @@ class SpecChangeTest {
         DeployFlags flags = new DeployFlags();
         flags.unsetEnv.addAll(List.of("OLD", "NEVER_THERE"));
         assertThat(flags.isEmpty()).isFalse();
-        assertThat(SpecChange.apply("shop", Optional.of(ApplicationSpec.of(web).build()), "shop:1", flags)
+        assertThat(FlagSpecs.apply("shop", Optional.of(ApplicationSpec.of(web).build()), "shop:1", flags)
                         .containers()
                         .getFirst()
                         .env())

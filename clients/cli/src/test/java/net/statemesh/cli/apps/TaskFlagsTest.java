@@ -18,7 +18,7 @@ import picocli.CommandLine;
 
 class TaskFlagsTest {
     private static ApplicationSpec deployed(Optional<ApplicationSpec> before, String... words) {
-        return SpecChange.apply("shop", before, "shop:1", CommandLine.populateCommand(new DeployFlags(), words));
+        return FlagSpecs.apply("shop", before, "shop:1", CommandLine.populateCommand(new DeployFlags(), words));
     }
 
     private static List<String> mistakes(String schedule, String zone) {
@@ -84,14 +84,17 @@ class TaskFlagsTest {
 
     @Test
     void theReleaseCommandFollowsTheProcfileUnlessItCameFromElsewhere() {
-        TaskFlags none = new TaskFlags();
-        ApplicationSpec byProcfile = none.withProcfileRelease(deployed(Optional.empty()), "migrate");
+        DeployFlags none = new DeployFlags();
+        ApplicationSpec byProcfile = FlagSpecs.built(Optional.empty(), none, "migrate", false);
         assertThat(byProcfile.releaseCommand().command()).startsWith("sh", "-c", "migrate");
-        assertThat(none.withProcfileRelease(byProcfile, "").releaseCommand()).isNull();
+        assertThat(FlagSpecs.built(Optional.of(byProcfile), none, "", false).releaseCommand())
+                .isNull();
 
         ApplicationSpec byFlag = deployed(Optional.empty(), "--release-command", "own");
-        assertThat(none.withProcfileRelease(byFlag, "")).isEqualTo(byFlag);
-        TaskFlags given = CommandLine.populateCommand(new TaskFlags(), "--release-command", "own");
-        assertThat(given.withProcfileRelease(byFlag, "migrate")).isEqualTo(byFlag);
+        assertThat(FlagSpecs.built(Optional.of(byFlag), none, "", false).releaseCommand())
+                .isEqualTo(byFlag.releaseCommand());
+        DeployFlags given = CommandLine.populateCommand(new DeployFlags(), "--release-command", "own");
+        assertThat(FlagSpecs.built(Optional.of(byFlag), given, "migrate", false).releaseCommand())
+                .isEqualTo(byFlag.releaseCommand());
     }
 }

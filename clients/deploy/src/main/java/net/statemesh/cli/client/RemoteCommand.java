@@ -143,6 +143,7 @@ public final class RemoteCommand implements AutoCloseable {
     @Override
     public void close() {
         socket.abort();
+        receiver.ended.complete(new byte[0]); // an aborted socket notifies nobody
     }
 
     private void message(int channel, byte[] content, int length) {

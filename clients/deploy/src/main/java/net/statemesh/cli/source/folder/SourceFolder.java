@@ -40,10 +40,24 @@ public final class SourceFolder {
 
     private final Path folder;
     private final boolean committed;
+    private final boolean selected;
     private @Nullable SortedSet<String> kept;
+
+    /** Where the files come from, which decides which ignore rules still apply. */
+    public enum Origin {
+        WORKING_COPY,
+        /** .gitignore does not apply to what was committed. */
+        COMMIT,
+        /** The sender has applied all rules. */
+        SELECTION
+    }
 
     /** @param committed whether all in it comes from a commit, so that .gitignore has had its say */
     public SourceFolder(Path path, boolean committed) {
+        this(path, committed ? Origin.COMMIT : Origin.WORKING_COPY);
+    }
+
+    public SourceFolder(Path path, Origin origin) {
         if (!Files.isDirectory(path)) {
             throw new StateMeshException(
                     ImageErrors.FOLDER,
@@ -56,7 +70,8 @@ public final class SourceFolder {
         } catch (IOException e) {
             throw unreadable(path, e);
         }
-        this.committed = committed;
+        this.committed = origin != Origin.WORKING_COPY;
+        this.selected = origin == Origin.SELECTION;
     }
 
     /** All files at its top. */
@@ -64,7 +79,7 @@ public final class SourceFolder {
         SortedSet<String> names = new TreeSet<>();
         entries(folder).stream()
                 .filter(Files::isRegularFile)
-                .forEach(file -> names.add(folder.relativize(file).toString()));
+                .forEach(file -> names.add(FolderListing.relative(folder, file)));
         return new SourceFiles(names, this::read);
     }
 
@@ -96,7 +111,7 @@ public final class SourceFolder {
             if (Files.isDirectory(entry)) {
                 collectPublished(entry, seen, paths);
             } else {
-                paths.add(folder.relativize(entry).toString());
+                paths.add(FolderListing.relative(folder, entry));
             }
         }
     }
@@ -148,6 +163,14 @@ public final class SourceFolder {
         }
     }
 
+    private static long size(Path file) {
+        try {
+            return Files.size(file);
+        } catch (IOException e) {
+            throw unreadable(file, e);
+        }
+    }
+
     private static List<Path> entries(Path directory) {
         try (Stream<Path> all = Files.list(directory)) {
             return all.toList();
@@ -193,10 +216,11 @@ public final class SourceFolder {
             IgnoreRules rules = git.andGit(prefix(folder), own);
             for (Path entry : entries(directory)) {
                 boolean isFolder = Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS);
-                String path = folder.relativize(entry).toString();
-                if (NEVER.leavesOut(path, isFolder)
-                        || rules.leavesOut(repository.relativize(entry).toString(), isFolder)
-                        || (docker.leavesOut(path, isFolder) && !(isFolder && docker.hasExceptions()))) {
+                String path = FolderListing.relative(folder, entry);
+                if (!selected
+                        && (NEVER.leavesOut(path, isFolder)
+                                || rules.leavesOut(FolderListing.relative(repository, entry), isFolder)
+                                || (docker.leavesOut(path, isFolder) && !(isFolder && docker.hasExceptions())))) {
                     continue;
                 }
                 if (isFolder) {
@@ -204,8 +228,7 @@ public final class SourceFolder {
                     walk(entry, git, depth + 1);
                 } else if (Files.isSymbolicLink(entry) || Files.isRegularFile(entry)) {
                     found.add(path);
-                    sizeBytes +=
-                            Files.isSymbolicLink(entry) ? 0 : entry.toFile().length();
+                    sizeBytes += Files.isSymbolicLink(entry) ? 0 : size(entry);
                     require(found.size() <= MAX_FILES && sizeBytes <= MAX_BYTES, path);
                 }
             }
@@ -220,7 +243,7 @@ public final class SourceFolder {
         }
 
         private String prefix(Path directory) {
-            return directory.equals(repository) ? "" : repository.relativize(directory) + "/";
+            return directory.equals(repository) ? "" : FolderListing.relative(repository, directory) + "/";
         }
 
         private void require(boolean withinLimits, String path) {

@@ -20,6 +20,15 @@ public record GitCheckout(Path folder, String commit) {
     private static final String ANSWER =
             "!f() { [ \"$1\" != get ] || printf 'username=%s\\npassword=%s\\n' \"$STATEMESH_GIT_USER\" \"$STATEMESH_GIT_PASSWORD\"; }; f";
 
+    /** Whether this machine has a git that runs. */
+    public static boolean isPossible() {
+        try {
+            return new Git(Path.of(".")).attempt("--version").succeeded();
+        } catch (StateMeshException _) {
+            return false;
+        }
+    }
+
     /** Into {@code work}, an empty folder that the caller removes. */
     public static GitCheckout fetch(GitAddress address, Path work) throws IOException {
         Path files = Files.createDirectory(work.resolve("files"));

@@ -1,0 +1,74 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.cli.application;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Stream;
+import net.statemesh.api.ApiGroup;
+import net.statemesh.cli.client.ApiPaths;
+
+/** The Secrets that {@code --secret} and compose files make. Each content has one of its own, so that a change is a release, and a rollback finds the old one. */
+public final class GivenSecrets {
+    private static final String LABEL = ApiGroup.GROUP + "/given-to";
+
+    private final Applications applications;
+    private final String application;
+    private final List<JsonNode> unwritten = new ArrayList<>();
+
+    public GivenSecrets(Applications applications, String application) {
+        this.applications = applications;
+        this.application = application;
+    }
+
+    /** Changes nothing. The name is random: a hash would let its readers guess the content. */
+    public String place(Map<String, byte[]> contents) {
+        ObjectNode data = JsonNodeFactory.instance.objectNode();
+        contents.forEach((key, content) -> data.put(key, Base64.getEncoder().encodeToString(content)));
+        JsonNode secret = Stream.concat(present().stream(), unwritten.stream())
+                .filter(each -> each.path("data").equals(data))
+                .findFirst()
+                .orElseGet(() -> {
+                    ObjectNode made = JsonNodeFactory.instance
+                            .objectNode()
+                            .put("apiVersion", "v1")
+                            .put("kind", "Secret");
+                    made.putObject("metadata")
+                            .put(
+                                    "name",
+                                    application + "-"
+                                            + UUID.randomUUID().toString().substring(0, 8))
+                            .putObject("labels")
+                            .put(LABEL, application);
+                    made.set("data", data);
+                    unwritten.add(made);
+                    return made;
+                });
+        return secret.at("/metadata/name").asText();
+    }
+
+    public void write() {
+        unwritten.forEach(secret -> applications.api().create(path(), secret));
+        unwritten.clear();
+    }
+
+    public void deleteAll() {
+        present()
+                .forEach(secret -> applications
+                        .api()
+                        .delete(path() + "/" + secret.at("/metadata/name").asText()));
+    }
+
+    private List<JsonNode> present() {
+        return applications.api().list(path() + "?labelSelector=" + ApiPaths.encode(LABEL + "=" + application));
+    }
+
+    private String path() {
+        return ApiPaths.secrets(applications.project());
+    }
+}

@@ -1,0 +1,106 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.cli.application;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+
+/**
+ * What a deploy changes. Pure.
+ *
+ * @param changes lines for people; empty when everything is as asked for
+ */
+public record Plan(Kind kind, List<String> changes) {
+    private static final int MAX_LINES = 40;
+    private static final int MAX_VALUE_CHARS = 60;
+    /** What has its default, or follows from the rest, is not worth a line in the plan of something new. */
+    private static final Pattern USUAL =
+            Pattern.compile("^(containers\\[[^]]*]\\.(name|ports.*\\.protocol|readinessProbe\\..*)"
+                    + "|entrypoints.*\\.(path|pathType)|stopped|terminationGracePeriodSeconds|updateStrategy)$");
+
+    /** What happens to the object. */
+    public enum Kind {
+        CREATED,
+        UPDATED,
+        UNCHANGED
+    }
+
+    /** Compares specs; {@code before} is absent where there is no application of the name yet. */
+    public static Plan between(Optional<JsonNode> before, JsonNode after) {
+        Map<String, String> old = new TreeMap<>();
+        before.ifPresent(tree -> flatten("", tree, old));
+        Map<String, String> wanted = new TreeMap<>();
+        flatten("", after, wanted);
+        if (before.isEmpty()) {
+            wanted.keySet().removeIf(path -> USUAL.matcher(path).find());
+            return new Plan(Kind.CREATED, lines(Map.of(), wanted));
+        }
+        if (before.get().equals(after)) {
+            return new Plan(Kind.UNCHANGED, List.of());
+        }
+        List<String> changes = lines(old, wanted);
+        return new Plan(Kind.UPDATED, changes.isEmpty() ? List.of("~ the order of a list") : changes);
+    }
+
+    private static List<String> lines(Map<String, String> old, Map<String, String> wanted) {
+        List<String> lines = new ArrayList<>();
+        wanted.forEach((path, value) -> {
+            String was = old.get(path);
+            if (was == null) {
+                lines.add("+ " + path + " = " + shown(value, 0));
+            } else if (!was.equals(value)) {
+                int at = firstDifference(was, value);
+                lines.add("~ " + path + " = " + shown(was, at) + " → " + shown(value, at));
+            }
+        });
+        old.forEach((path, value) -> {
+            if (!wanted.containsKey(path)) {
+                lines.add("- " + path + " = " + shown(value, 0));
+            }
+        });
+        if (lines.size() > MAX_LINES) {
+            int more = lines.size() - MAX_LINES;
+            lines.subList(MAX_LINES, lines.size()).clear();
+            lines.add("… and " + more + " more");
+        }
+        return List.copyOf(lines);
+    }
+
+    /** Lists whose items have names are keyed by them, so that an insertion is no change of everything behind it. */
+    private static void flatten(String path, JsonNode node, Map<String, String> into) {
+        if (node.isObject()) {
+            node.properties()
+                    .forEach(field -> flatten(
+                            path.isEmpty() ? field.getKey() : path + "." + field.getKey(), field.getValue(), into));
+        } else if (node.isArray()) {
+            for (int i = 0; i < node.size(); i++) {
+                String key = node.get(i).path("name").asText(Integer.toString(i));
+                flatten(path + "[" + key + "]", node.get(i), into);
+            }
+        } else {
+            into.put(path, node.asText().replace("\r", "\\r").replace("\n", "\\n"));
+        }
+    }
+
+    private static int firstDifference(String one, String other) {
+        int at = 0;
+        while (at < Math.min(one.length(), other.length()) && one.charAt(at) == other.charAt(at)) {
+            at++;
+        }
+        return at;
+    }
+
+    /** Of a long value the part around {@code at}. */
+    private static String shown(String value, int at) {
+        if (value.length() <= MAX_VALUE_CHARS) {
+            return value;
+        }
+        int start = Math.clamp(at - MAX_VALUE_CHARS / 2, 0, value.length() - MAX_VALUE_CHARS);
+        int end = start + MAX_VALUE_CHARS;
+        return (start > 0 ? "…" : "") + value.substring(start, end) + (end < value.length() ? "…" : "");
+    }
+}

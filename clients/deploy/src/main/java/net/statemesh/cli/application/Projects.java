@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.cli.application;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.List;
+import net.statemesh.api.SystemNames;
+import net.statemesh.api.error.ErrorCode;
+import net.statemesh.api.error.ErrorKind;
+import net.statemesh.api.error.StateMeshException;
+import net.statemesh.cli.client.ApiClient;
+import net.statemesh.cli.client.ApiPaths;
+import net.statemesh.cli.client.ClientErrors;
+import net.statemesh.cli.client.SelfReviews;
+import net.statemesh.cli.text.Nearest;
+
+/** Finds the projects that the caller can see. */
+public final class Projects {
+    /** There is no such project. */
+    public static final ErrorCode UNKNOWN = new ErrorCode("SM-PROJECT-003", ErrorKind.USER);
+
+    private Projects() {}
+
+    /** Throws an error with the nearest name where there is no such project. */
+    public static void require(ApiClient api, String name) {
+        if (!exists(api, name)) {
+            throw unknown(api, name);
+        }
+    }
+
+    /** All projects for an administrator; for other users, the projects that they own. */
+    public static List<JsonNode> visible(ApiClient api) {
+        SelfReviews self = new SelfReviews(api);
+        return self.may("list", "projects", "", "")
+                ? api.list(ApiPaths.projects())
+                : self.readable(ApiPaths.projects(), SystemNames.NAMESPACE);
+    }
+
+    /** The names of the {@link #visible} projects, sorted. */
+    public static List<String> names(ApiClient api) {
+        return visible(api).stream()
+                .map(project -> project.at("/metadata/name").asText())
+                .sorted()
+                .toList();
+    }
+
+    /** A user with a role binding in a project can read its applications, but not the Project itself. */
+    private static boolean exists(ApiClient api, String name) {
+        try {
+            return api.find(ApiPaths.project(name)).isPresent();
+        } catch (StateMeshException e) {
+            if (!e.code().equals(ClientErrors.FORBIDDEN)) {
+                throw e;
+            }
+            api.list(ApiPaths.applications(name));
+            return true;
+        }
+    }
+
+    public static StateMeshException unknown(ApiClient api, String name) {
+        return new StateMeshException(
+                UNKNOWN,
+                "There is no project '" + name + "'.",
+                Nearest.didYouMean(name, names(api)),
+                List.of("statemesh projects list", "statemesh projects create " + name));
+    }
+}

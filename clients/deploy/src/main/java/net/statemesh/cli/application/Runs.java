@@ -1,0 +1,160 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.cli.application;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import net.statemesh.api.ApiGroup;
+import net.statemesh.api.Reason;
+import net.statemesh.api.error.StateMeshException;
+import net.statemesh.api.run.RunPhase;
+import net.statemesh.api.run.RunStatus;
+import net.statemesh.cli.client.ApiClient;
+import net.statemesh.cli.client.ApiPaths;
+import net.statemesh.cli.client.ClientErrors;
+import net.statemesh.cli.client.ObjectStates;
+import net.statemesh.cli.text.Nearest;
+import org.jspecify.annotations.Nullable;
+
+/** The runs of one project. */
+public record Runs(ApiClient api, String project) {
+    /** For a zone whose master is away: it would have ended the run long before. */
+    private static final Duration GRACE = Duration.ofMinutes(5);
+
+    private static final Duration BETWEEN_READS = Duration.ofSeconds(2);
+
+    /** Without its spec. One of an application ends and goes with that, since it has its secrets and stands behind its walls. */
+    public static ObjectNode manifest(@Nullable ApplicationView application) {
+        ObjectNode run = JsonNodeFactory.instance
+                .objectNode()
+                .put("apiVersion", ApiGroup.API_VERSION)
+                .put("kind", "Run");
+        ObjectNode metadata = run.putObject("metadata")
+                .put("generateName", application == null ? "run-" : application.name() + "-run-");
+        if (application != null) {
+            metadata.putArray("ownerReferences")
+                    .addObject()
+                    .put("apiVersion", ApiGroup.API_VERSION)
+                    .put("kind", "Application")
+                    .put("name", application.name())
+                    .put("uid", application.object().at("/metadata/uid").asText());
+        }
+        return run;
+    }
+
+    /** Newest first. */
+    public List<RunView> all() {
+        return api.list(ApiPaths.runs(project)).stream()
+                .map(RunView::of)
+                .sorted(Comparator.comparing(RunView::created)
+                        .thenComparing(RunView::name)
+                        .reversed())
+                .toList();
+    }
+
+    public RunView find(String name) {
+        List<RunView> all = all();
+        return all.stream()
+                .filter(run -> run.name().equals(name))
+                .findFirst()
+                .orElseThrow(() -> new StateMeshException(
+                        ClientErrors.NOT_FOUND,
+                        "There is no run '" + name + "' in project '" + project + "'.",
+                        Nearest.didYouMean(name, all.stream().map(RunView::name).toList()),
+                        List.of("statemesh runs list")));
+    }
+
+    /** Passes on its output as it comes, each line once, also when the connection breaks; gives the command's exit code. */
+    public int follow(RunView first, DeployListener listener, Consumer<String> output) {
+        RunView run = awaitStart(first, listener);
+        LogPosition position = new LogPosition();
+        print(run, position, listener, output);
+        while (!run.status().phase().isOver()) {
+            run = await(run.name(), BETWEEN_READS, now -> now.status().phase().isOver())
+                    .orElse(run);
+            print(run, position, listener, output);
+        }
+        return exitCode(run);
+    }
+
+    private RunView awaitStart(RunView run, DeployListener listener) {
+        Set<String> said = new HashSet<>(Set.of(""));
+        Duration patience = GRACE.plusSeconds(run.spec().timeoutSeconds());
+        return await(run.name(), patience, now -> {
+                    boolean waits = now.status().phase() == RunPhase.PENDING;
+                    if (waits && said.add(now.why())) {
+                        listener.progress("  it waits: " + now.why());
+                    }
+                    return !waits;
+                })
+                .orElseThrow(() -> new StateMeshException(
+                        RunErrors.TIMEOUT,
+                        "The zone has not started '" + run.name() + "' within " + patience.toSeconds() + " s.",
+                        List.of(),
+                        List.of("statemesh status", "statemesh runs cancel " + run.name())));
+    }
+
+    public Optional<RunView> await(String name, Duration patience, Predicate<RunView> wanted) {
+        return new ObjectStates(api, ApiPaths.runs(project), name)
+                .await(
+                        patience,
+                        state -> Optional.of(RunView.of(state.orElseThrow(() -> new StateMeshException(
+                                        RunErrors.CANCELLED,
+                                        "'" + name + "' was deleted meanwhile.",
+                                        List.of(),
+                                        List.of("statemesh runs list")))))
+                                .filter(wanted));
+    }
+
+    private void print(RunView run, LogPosition position, DeployListener listener, Consumer<String> output) {
+        String pod = run.status().pod();
+        if (pod == null || !mayHaveOutput(run.status())) {
+            return;
+        }
+        Instant from = position.resume();
+        String since = from.equals(Instant.MIN) ? "" : "&sinceTime=" + ApiPaths.encode(from.toString());
+        try {
+            new Logs(api, project).follow(new Logs.Source(pod, "", true, 0, true), since + "&follow=true", line -> {
+                if (position.advance(line)) {
+                    output.accept(line.text());
+                }
+            });
+        } catch (StateMeshException e) {
+            boolean neverBegan = run.status().exitCode() == null && e.code().equals(ClientErrors.NOT_FOUND);
+            if (run.status().phase().isOver() && !neverBegan) {
+                listener.progress("  its output cannot be read: " + e.sentence());
+            }
+        }
+    }
+
+    /** A kubelet that ends a pod at its deadline, as for a cancelled run, may never tell the exit code. */
+    private static boolean mayHaveOutput(RunStatus status) {
+        return !status.phase().isOver()
+                || status.exitCode() != null
+                || Reason.RUN_CANCELLED.equals(status.reason())
+                || Reason.DEADLINE_EXCEEDED.equals(status.reason());
+    }
+
+    private static int exitCode(RunView run) {
+        String reason = Objects.requireNonNullElse(run.status().reason(), "");
+        if (reason.equals(Reason.RUN_SUCCEEDED) || reason.equals(Reason.RUN_FAILED)) {
+            return Objects.requireNonNullElse(run.status().exitCode(), 0);
+        }
+        throw new StateMeshException(
+                RunErrors.forReason(reason),
+                "'" + run.name() + "' failed: " + run.why() + ".",
+                List.of(),
+                reason.equals(Reason.DEADLINE_EXCEEDED)
+                        ? List.of("statemesh run --timeout 12h …")
+                        : List.of("statemesh runs list"));
+    }
+}

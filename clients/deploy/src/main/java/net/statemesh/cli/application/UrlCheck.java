@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.cli.application;
+
+import java.net.URI;
+import java.time.Duration;
+import java.util.Optional;
+import net.statemesh.cli.url.FirstAnswer;
+
+/** Whether an application that serves is reached by its customers. */
+public final class UrlCheck {
+    private UrlCheck() {}
+
+    /** Waits for the first answer at the generated name; hosts of the application's own may have no DNS entry yet. */
+    public static void await(
+            FirstAnswer firstAnswer, ApplicationView application, DeployListener listener, Duration within) {
+        Optional<URI> url = generated(application);
+        if (url.isEmpty() || application.readyReplicas() == 0) {
+            return;
+        }
+        Duration patience = within.compareTo(FirstAnswer.PATIENCE) < 0 ? within : FirstAnswer.PATIENCE;
+        firstAnswer
+                .await(url.get(), patience, obstacle -> listener.progress("  ! " + obstacle))
+                .filter(answer -> !answer.isGood())
+                .ifPresent(answer -> listener.progress("  ! " + url.get() + " returned " + answer));
+    }
+
+    private static Optional<URI> generated(ApplicationView application) {
+        return application.urls().stream()
+                .map(URI::create)
+                .filter(url -> url.getScheme().equals("https")
+                        && url.getHost() != null
+                        && url.getHost().startsWith(application.name() + "-" + application.id() + "."))
+                .findFirst();
+    }
+}

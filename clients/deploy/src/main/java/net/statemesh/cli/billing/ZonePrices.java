@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.cli.billing;
+
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import net.statemesh.api.error.StateMeshException;
+import net.statemesh.api.price.PriceList;
+import net.statemesh.cli.client.ApiClient;
+import net.statemesh.cli.client.ClientErrors;
+
+/** Reads the zone's price list. */
+public final class ZonePrices {
+    public static final String PATH = "/api/v1/namespaces/" + PriceList.NAMESPACE + "/configmaps/" + PriceList.NAME;
+
+    private ZonePrices() {}
+
+    /** Empty in a zone without billing, where nobody has the permission to read the list. */
+    public static Optional<PriceList> find(ApiClient api) {
+        try {
+            return api.findPath(PATH)
+                    .map(found -> PriceList.of(found.path("data")
+                            .propertyStream()
+                            .collect(Collectors.toMap(
+                                    Map.Entry::getKey, entry -> entry.getValue().asText()))));
+        } catch (StateMeshException e) {
+            if (e.code().equals(ClientErrors.FORBIDDEN)) {
+                return Optional.empty();
+            }
+            throw e;
+        }
+    }
+}

@@ -1,0 +1,12 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.cli.build;
+
+import net.statemesh.cli.application.DeployListener;
+
+/** Turns source code into an image in the zone's registry. */
+public interface SourceBuilder {
+    /** Says as much about the image as is known without building it. Changes nothing in the zone. */
+    BuiltImage preview(BuildRequest request, DeployListener listener);
+
+    BuiltImage build(BuildRequest request, DeployListener listener);
+}

@@ -1,0 +1,32 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.cli.build.protocol;
+
+import net.statemesh.cli.build.BuildSettings;
+import net.statemesh.cli.source.git.GitAddress;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the pod has to build. It holds no credentials of the zone.
+ *
+ * @param description the sources, as messages name them
+ * @param git the repository to fetch; null if a source archive of {@code sourceBytes} follows
+ * @param isSelection whether the ignore files have been applied to that archive
+ * @param registryName the host and port in the names of the zone's images
+ * @param registryAddress the host and port at which that registry accepts pushes
+ * @param authorityPem the CA of its certificate
+ */
+public record BuildOrder(
+        int version,
+        String project,
+        String application,
+        BuildSettings settings,
+        @Nullable Integer port,
+        String description,
+        @Nullable GitAddress git,
+        long sourceBytes,
+        boolean isSelection,
+        String registryName,
+        String registryAddress,
+        @Nullable String authorityPem) {
+    public static final int VERSION = 1;
+}

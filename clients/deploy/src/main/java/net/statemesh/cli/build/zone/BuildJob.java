@@ -1,0 +1,213 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.cli.build.zone;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
+import net.statemesh.api.error.StateMeshException;
+import net.statemesh.cli.application.DeployListener;
+import net.statemesh.cli.build.BuildErrors;
+import net.statemesh.cli.build.BuildRequest;
+import net.statemesh.cli.client.ApiClient;
+import net.statemesh.cli.client.ApiPaths;
+import net.statemesh.cli.manifest.PodTrouble;
+import net.statemesh.cli.source.PlanText;
+
+/** The Job of one build. Closing deletes it. If the client dies instead, the pod exits and the zone deletes the Job. */
+record BuildJob(ApiClient api, String project, String name) implements AutoCloseable {
+    static final String CONTAINER = "builder";
+
+    private static final Duration DEADLINE = Duration.ofHours(1);
+    private static final Duration KEPT = Duration.ofSeconds(30);
+    private static final Duration START_TIMEOUT = Duration.ofMinutes(5);
+    private static final Duration PAUSE = Duration.ofMillis(200);
+    private static final int LOOKS_FOR_CAUSE = 15;
+    private static final int MAX_NAME_PART = 40;
+    private static final List<String> LIMITS_ADVICE = List.of(
+            "--build-cpu and --build-memory set the size of the build",
+            "stop another workload of the project, or ask the zone administrator for a larger quota");
+
+    static void requirePermission(ApiClient api, String project) {
+        ObjectNode review = JsonNodeFactory.instance
+                .objectNode()
+                .put("apiVersion", "authorization.k8s.io/v1")
+                .put("kind", "SelfSubjectAccessReview");
+        review.withObject("/spec/resourceAttributes")
+                .put("group", "batch")
+                .put("resource", "jobs")
+                .put("verb", "create")
+                .put("namespace", project);
+        if (!api.create("/apis/authorization.k8s.io/v1/selfsubjectaccessreviews", review)
+                .at("/status/allowed")
+                .asBoolean()) {
+            throw new StateMeshException(
+                    BuildErrors.NOT_ALLOWED,
+                    "A build in the zone is a Job, and '" + api.who().user() + "' may not create Jobs in project '"
+                            + project + "'.",
+                    List.of(),
+                    List.of(
+                            "sign in as an owner of the project",
+                            "with a deploy token, build on a Linux machine with buildah"));
+        }
+    }
+
+    static BuildJob create(ApiClient api, BuildRequest request, String image, BuildSize size) {
+        JsonNode job = api.create(jobs(request.project()), manifest(request.application(), image, size));
+        return new BuildJob(api, request.project(), job.at("/metadata/name").asText());
+    }
+
+    /** The pod is root in its container, as any pod can be, and has no service account token, Secret or volume. */
+    static ObjectNode manifest(String application, String image, BuildSize size) {
+        ObjectNode job = JsonNodeFactory.instance
+                .objectNode()
+                .put("apiVersion", "batch/v1")
+                .put("kind", "Job");
+        ObjectNode labels = job.objectNode()
+                .put("app.kubernetes.io/component", "build")
+                .put("app.kubernetes.io/part-of", application);
+        job.putObject("metadata")
+                .put(
+                        "generateName",
+                        "build-" + application.substring(0, Math.min(application.length(), MAX_NAME_PART)) + "-")
+                .set("labels", labels);
+        job.putObject("spec")
+                .put("backoffLimit", 0)
+                .put("activeDeadlineSeconds", DEADLINE.toSeconds())
+                .put("ttlSecondsAfterFinished", KEPT.toSeconds());
+        job.withObject("/spec/template/metadata").set("labels", labels);
+        ObjectNode container = job.withObject("/spec/template/spec")
+                .put("restartPolicy", "Never")
+                .put("automountServiceAccountToken", false)
+                .put("enableServiceLinks", false)
+                .put("terminationGracePeriodSeconds", 1)
+                .putArray("containers")
+                .addObject()
+                .put("name", CONTAINER)
+                .put("image", image);
+        container
+                .putObject("securityContext")
+                .put("allowPrivilegeEscalation", false)
+                .putObject("seccompProfile")
+                .put("type", "RuntimeDefault");
+        container
+                .withObject("/resources/requests")
+                .put("cpu", size.cpu())
+                .put("memory", size.memory())
+                .put("ephemeral-storage", "1Gi");
+        container
+                .withObject("/resources/limits")
+                .put("cpu", size.cpu())
+                .put("memory", size.memory())
+                .put("ephemeral-storage", "10Gi");
+        return job;
+    }
+
+    /** Returns the name of the pod once it runs. */
+    String awaitPod(DeployListener listener) {
+        Instant deadline = Instant.now().plus(START_TIMEOUT);
+        String reported = "";
+        while (Instant.now().isBefore(deadline)) {
+            Optional<JsonNode> pod = pod();
+            if (pod.isEmpty()) {
+                rejectIfRefused();
+            } else if (pod.get().at("/status/containerStatuses/0/state/running").isObject()) {
+                return pod.get().at("/metadata/name").asText();
+            } else if (hasEnded(pod.get())) {
+                throw notStarted(causes(pod.get()));
+            }
+            String trouble = pod.flatMap(PodTrouble::of).map(PodTrouble::words).orElse(reported);
+            if (!trouble.equals(reported)) {
+                listener.progress("  the build waits: " + trouble);
+                reported = trouble;
+            }
+            LockSupport.parkNanos(PAUSE.toNanos());
+        }
+        throw notStarted(List.of("it is not running after " + START_TIMEOUT.toMinutes() + " minutes", reported));
+    }
+
+    private void rejectIfRefused() {
+        List<String> refusals = api
+                .list(ApiPaths.events(project) + "?fieldSelector=" + ApiPaths.encode("involvedObject.name=" + name))
+                .stream()
+                .filter(event -> event.path("type").asText().equals("Warning"))
+                .map(event -> event.path("message").asText())
+                .limit(1)
+                .toList();
+        if (!refusals.isEmpty()) {
+            throw notStarted(refusals);
+        }
+        api.get(jobs(project) + "/" + name); // throws if somebody has deleted it
+    }
+
+    /** Explains a broken connection. The node needs a moment to report why a pod has ended. */
+    StateMeshException lost(IOException cause) {
+        List<String> evidence = List.of(Objects.toString(cause.getMessage(), "the connection to its pod ended"));
+        for (int look = 0; look < LOOKS_FOR_CAUSE && !Thread.currentThread().isInterrupted(); look++) {
+            Optional<JsonNode> pod = pod();
+            if (pod.isEmpty() || hasEnded(pod.get())) {
+                evidence = pod.map(BuildJob::causes)
+                        .orElse(List.of("its pod was deleted, or it exceeded the limit of " + DEADLINE.toMinutes()
+                                + " minutes"));
+                break;
+            }
+            LockSupport.parkNanos(PAUSE.toNanos());
+        }
+        return new StateMeshException(
+                BuildErrors.LOST,
+                "The build ended without a result, and nothing was deployed.",
+                evidence,
+                List.of("deploy again", "if it ran out of memory: --build-memory 4Gi"),
+                cause);
+    }
+
+    private Optional<JsonNode> pod() {
+        return api.list(ApiPaths.pods(project, "job-name=" + name)).stream().findFirst();
+    }
+
+    private static boolean hasEnded(JsonNode pod) {
+        return pod.at("/status/phase").asText().matches("Failed|Succeeded");
+    }
+
+    private static List<String> causes(JsonNode pod) {
+        return Stream.concat(
+                        Stream.of(pod.at("/status/message").asText()),
+                        PodTrouble.of(pod).map(PodTrouble::words).stream())
+                .filter(line -> !line.isEmpty())
+                .map(PlanText::printable)
+                .toList();
+    }
+
+    private StateMeshException notStarted(List<String> evidence) {
+        return new StateMeshException(
+                BuildErrors.NOT_STARTED,
+                "The build cannot start in project '" + project + "'.",
+                evidence,
+                LIMITS_ADVICE);
+    }
+
+    private static String jobs(String project) {
+        return "/apis/batch/v1/namespaces/" + project + "/jobs";
+    }
+
+    @Override
+    public void close() {
+        boolean wasInterrupted = Thread.interrupted();
+        try {
+            api.delete(jobs(project) + "/" + name);
+        } catch (StateMeshException _) {
+            // The pod exits without its client, and the Job then expires.
+        } finally {
+            if (wasInterrupted) {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+}

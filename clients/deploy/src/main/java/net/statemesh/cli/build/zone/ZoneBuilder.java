@@ -1,0 +1,79 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.cli.build.zone;
+
+import java.io.IOException;
+import java.util.List;
+import net.statemesh.api.error.StateMeshException;
+import net.statemesh.cli.application.DeployListener;
+import net.statemesh.cli.build.BuildRequest;
+import net.statemesh.cli.build.BuildSource;
+import net.statemesh.cli.build.BuiltImage;
+import net.statemesh.cli.build.SourceArchive;
+import net.statemesh.cli.build.SourceBuilder;
+import net.statemesh.cli.build.ZoneRegistry;
+import net.statemesh.cli.build.protocol.BuildOrder;
+import net.statemesh.cli.client.ApiClient;
+import net.statemesh.cli.source.Overrides;
+import net.statemesh.cli.source.SourceErrors;
+import net.statemesh.images.Registry;
+
+/**
+ * Builds in a Job that the caller creates, so that the project's permissions, quota, network policies and billing apply as they do to any
+ * other pod. It reads nothing on this machine but the sources that it is given, and never fetches a Git address itself.
+ */
+public record ZoneBuilder(ApiClient api, BuildSize size) implements SourceBuilder {
+    @Override
+    public BuiltImage preview(BuildRequest request, DeployListener listener) {
+        check(request);
+        listener.progress(
+                "  " + request.source() + " would be built in the zone, where its port and start command are detected");
+        return new BuiltImage(new ZoneRegistry(api).unbuilt(request.repository()), List.of(), List.of(), null);
+    }
+
+    @Override
+    public BuiltImage build(BuildRequest request, DeployListener listener) {
+        check(request);
+        SourceArchive archive = request.source() instanceof BuildSource.Folder folder ? folder.archive(request) : null;
+        ZoneRegistry registry = new ZoneRegistry(api);
+        BuildOrder order = new BuildOrder(
+                BuildOrder.VERSION,
+                request.project(),
+                request.application(),
+                archive == null ? request.settings() : archive.settings(),
+                request.port(),
+                request.source().toString(),
+                request.source() instanceof BuildSource.Git git ? git.address() : null,
+                archive == null ? 0 : archive.sizeBytes(),
+                archive != null && archive.isSelection(),
+                registry.name(),
+                registry.pushAddress(),
+                api.who().authorityPem());
+        BuildJob.requirePermission(api, request.project());
+        String image = BuilderImage.await(api, registry, listener);
+        BuildSize fitted =
+                size.within(api.listIfAllowed("/api/v1/namespaces/" + request.project() + "/resourcequotas"));
+        try (BuildJob job = BuildJob.create(api, request, image, fitted);
+                Registry tokens = registry.open()) {
+            listener.progress("  building in the zone, as job/" + job.name() + " with " + fitted);
+            String pod = job.awaitPod(listener);
+            try (PodConnection connection = PodConnection.open(api, request.project(), pod)) {
+                return new BuildConversation(connection.channel(), order, tokens::token, listener)
+                        .run(archive, connection::abort);
+            } catch (IOException e) {
+                throw job.lost(e);
+            }
+        }
+    }
+
+    private static void check(BuildRequest request) {
+        Overrides _ = request.overrides();
+        if (request.source() instanceof BuildSource.Git git
+                && !git.address().url().matches("(?i)https?://.*")) {
+            throw new StateMeshException(
+                    SourceErrors.GIT,
+                    "The zone cannot fetch '" + git + "': it accepts only https:// and http:// addresses.",
+                    List.of(),
+                    List.of("use the repository's HTTPS address", "with the CLI, install git on your machine"));
+        }
+    }
+}

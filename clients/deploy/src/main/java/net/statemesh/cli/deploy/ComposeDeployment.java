@@ -1,0 +1,145 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.cli.deploy;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import net.statemesh.api.error.StateMeshException;
+import net.statemesh.cli.CliErrors;
+import net.statemesh.cli.application.Applications;
+import net.statemesh.cli.application.DeployListener;
+import net.statemesh.cli.application.GivenSecrets;
+import net.statemesh.cli.application.Words;
+import net.statemesh.cli.application.ZoneLookup;
+import net.statemesh.cli.build.BuildRequest;
+import net.statemesh.cli.build.BuiltImage;
+import net.statemesh.cli.compose.Build;
+import net.statemesh.cli.compose.Finding;
+import net.statemesh.cli.compose.Stack;
+import net.statemesh.cli.compose.Translation;
+import net.statemesh.cli.compose.Workload;
+import net.statemesh.cli.manifest.Manifest;
+import net.statemesh.cli.manifest.PodTrouble;
+
+/** Deploys compose files. Until everything is checked and built, nothing is written. */
+final class ComposeDeployment {
+    private static final int MAX_SHOWN = 100;
+
+    private final DeployContext context;
+    private final DeployListener listener;
+    private final Applications applications;
+    private final DeployMode mode;
+    private final FileSettings settings;
+    private final Map<String, GivenSecrets> secrets = new HashMap<>();
+    private final Map<Build, BuiltImage> images = new HashMap<>();
+
+    ComposeDeployment(DeployContext context, DeployMode mode, FileSettings settings) {
+        this.context = context;
+        this.applications = context.applications();
+        this.listener = context.listener();
+        this.mode = mode;
+        this.settings = settings;
+    }
+
+    DeployResult run(DeployFiles files) {
+        Stack planned = translated(files);
+        ObjectDeployment deployment = new ObjectDeployment(context, mode);
+        DeployedStack present = new DeployedStack(applications, planned.name());
+        refuseOrNote(
+                Stream.concat(planned.findings().stream(), present.obstacles(planned).stream())
+                        .toList(),
+                files);
+        Stack stack = planned.built(present::image);
+        deployment.check(manifests(stack), DeployedStack::mustMakeRoom);
+        if (mode.dryRun()) {
+            stack.workloads().stream()
+                    .filter(workload -> workload.build() != null)
+                    .forEach(workload ->
+                            listener.progress(workload.name() + "  would be built, and changed if its image changes"));
+        } else {
+            if (planned.workloads().stream().anyMatch(workload -> workload.build() != null)) {
+                stack = planned.built(workload -> {
+                    BuiltImage built = build(workload, files);
+                    deployment.imageVolumes().ofBuild(workload.name(), built.volumes(), workload.spec());
+                    return built.image();
+                });
+                deployment.check(manifests(stack), DeployedStack::mustMakeRoom);
+            }
+            secrets.values().forEach(GivenSecrets::write);
+        }
+        roll(stack, deployment);
+        present.clear(stack, settings.removeOrphans(), mode.dryRun(), listener);
+        return deployment.result();
+    }
+
+    private Stack translated(DeployFiles files) {
+        return Translation.of(
+                files.compose(),
+                settings.profiles(),
+                settings.only(),
+                ZoneLookup.settings(applications.api()),
+                ZoneLookup.isEmbedded(applications.api()),
+                (service, data) -> secrets.computeIfAbsent(service, name -> new GivenSecrets(applications, name))
+                        .place(data));
+    }
+
+    private void refuseOrNote(List<Finding> findings, DeployFiles files) {
+        files.notes().forEach(note -> listener.progress("  ! " + note));
+        findings.stream().filter(finding -> !finding.stops()).forEach(note -> listener.progress("  ! " + note));
+        List<String> stops =
+                findings.stream().filter(Finding::stops).map(Finding::toString).toList();
+        if (!stops.isEmpty()) {
+            throw new StateMeshException(
+                    CliErrors.MANIFEST,
+                    "Nothing was changed: " + Words.count(stops.size(), "problem") + " in '"
+                            + String.join("', '", files.texts().keySet()) + "'.",
+                    stops.stream().limit(MAX_SHOWN).toList(),
+                    List.of(
+                            "to leave the file as it is, put the changes into a second one: -f compose.yaml -f zone.yaml"));
+        }
+    }
+
+    private BuiltImage build(Workload workload, DeployFiles files) {
+        return images.computeIfAbsent(
+                Objects.requireNonNull(workload.build()),
+                build -> files.build(
+                        build,
+                        (source, how) -> context.builder()
+                                .build(
+                                        new BuildRequest(applications.project(), workload.name(), source, how, null),
+                                        listener)));
+    }
+
+    /** Names first: the master gives an application a Service of its own where it finds none. */
+    private static void roll(Stack stack, ObjectDeployment deployment) {
+        manifests(stack).stream()
+                .filter(each -> !each.isApplication())
+                .forEach(manifest -> deployment.write(manifest, 0));
+        Map<String, Manifest> started = new HashMap<>();
+        for (Workload workload : stack.workloads()) {
+            workload.needs().stream().map(started::get).filter(Objects::nonNull).forEach(deployment::await);
+            Manifest manifest = manifests(stack, workload).getLast();
+            deployment.write(manifest, workload.life() == Workload.Life.RESTARTING ? PodTrouble.TOLERATED_RESTARTS : 0);
+            if (workload.life() == Workload.Life.ONCE) {
+                deployment.runOnce(manifest);
+            }
+            started.put(workload.name(), manifest);
+        }
+        deployment.finish();
+    }
+
+    private static List<Manifest> manifests(Stack stack) {
+        return stack.workloads().stream()
+                .flatMap(workload -> manifests(stack, workload).stream())
+                .toList();
+    }
+
+    private static List<Manifest> manifests(Stack stack, Workload workload) {
+        String origin = workload.place().file() + ":" + workload.place().line();
+        return stack.objects(workload).stream()
+                .map(object -> new Manifest(object, origin))
+                .toList();
+    }
+}

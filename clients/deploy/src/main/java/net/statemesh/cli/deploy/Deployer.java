@@ -1,0 +1,79 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.cli.deploy;
+
+import java.util.List;
+import java.util.Optional;
+import net.statemesh.api.application.ApplicationSpec;
+import net.statemesh.cli.application.ApplicationView;
+import net.statemesh.cli.application.Applications;
+import net.statemesh.cli.application.DeployListener;
+import net.statemesh.cli.application.ReleaseView;
+import net.statemesh.cli.application.Releases;
+import net.statemesh.cli.application.Statuses;
+import net.statemesh.cli.application.VmOwnership;
+import net.statemesh.cli.build.SourceBuilder;
+import net.statemesh.cli.build.zone.BuildSize;
+import net.statemesh.cli.build.zone.ZoneBuilder;
+import net.statemesh.cli.client.ApiClient;
+import net.statemesh.cli.url.FirstAnswer;
+import org.jspecify.annotations.Nullable;
+
+/** Deploys to one project with the permissions of an API client. Every failure is a {@link StateMeshException}. */
+public final class Deployer {
+    private final Applications applications;
+    private final DeployContext context;
+
+    /** @param urlCheck waits until an application's URL responds; without it, a deploy ends when the replicas are ready */
+    public Deployer(
+            ApiClient api,
+            String project,
+            SourceBuilder builder,
+            Optional<FirstAnswer> urlCheck,
+            DeployListener listener) {
+        this.applications = new Applications(api, project);
+        this.context = new DeployContext(applications, builder, urlCheck, listener);
+    }
+
+    /** For a server that acts for its users. It builds in the zone, and connects to nothing but the zone's own services. */
+    public static Deployer inServer(ApiClient api, String project, DeployListener listener) {
+        return new Deployer(api, project, new ZoneBuilder(api, BuildSize.AUTOMATIC), Optional.empty(), listener);
+    }
+
+    /** Validates and prices a request. It changes and builds nothing. */
+    public DeployResult plan(DeployRequest request) {
+        return run(request, new DeployMode(request.options(), true));
+    }
+
+    /** Validates everything, builds, writes, and waits for the rollout. An interrupt stops a build, but not a rollout in the zone. */
+    public DeployResult deploy(DeployRequest request) {
+        return run(request, new DeployMode(request.options(), false));
+    }
+
+    /** Newest first. */
+    public List<ReleaseView> releases(String application) {
+        return Releases.of(applications, applications.find(application)).all();
+    }
+
+    /**
+     * Makes a new release from an earlier one. The number of replicas stays as it is.
+     *
+     * @param to a release number, or null for the previous release that served
+     */
+    public DeployResult rollback(String name, @Nullable Long to, DeployOptions options) {
+        ApplicationView application = applications.find(name);
+        VmOwnership.rejectChange(application.object());
+        ReleaseView target = Releases.of(applications, application).rollbackTarget(to);
+        context.listener().progress(application.name() + "  back to release " + target.number());
+        ApplicationSpec spec = target.template().operatedAs(Statuses.spec(application.object()));
+        DeployMode mode = new DeployMode(false, false, options.waits(), options.timeout());
+        return DeployResult.of(List.of(new Deployment(context, mode).fromSpec(application, spec)));
+    }
+
+    private DeployResult run(DeployRequest request, DeployMode mode) {
+        return switch (request) {
+            case DeployRequest.OfApplication one ->
+                DeployResult.of(List.of(new SettingsDeployment(context, mode, one).run()));
+            case DeployRequest.OfFiles files -> new FileDeployment(context, mode, files.settings()).run(files.files());
+        };
+    }
+}

@@ -1,0 +1,285 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.cli.deploy;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import net.statemesh.api.ApiGroup;
+import net.statemesh.api.ZoneSettings;
+import net.statemesh.api.application.ApplicationSpec;
+import net.statemesh.api.application.LostGuards;
+import net.statemesh.api.application.Phase;
+import net.statemesh.api.error.StateMeshException;
+import net.statemesh.api.validation.ApplicationValidation;
+import net.statemesh.api.validation.HostOwners;
+import net.statemesh.api.validation.Violation;
+import net.statemesh.cli.CliErrors;
+import net.statemesh.cli.application.ApplicationView;
+import net.statemesh.cli.application.Applications;
+import net.statemesh.cli.application.Authorship;
+import net.statemesh.cli.application.DeployListener;
+import net.statemesh.cli.application.Plan;
+import net.statemesh.cli.application.Rollout;
+import net.statemesh.cli.application.RolloutErrors;
+import net.statemesh.cli.application.Statuses;
+import net.statemesh.cli.application.VolumeClaims;
+import net.statemesh.cli.application.Words;
+import net.statemesh.cli.application.ZoneLookup;
+import net.statemesh.cli.billing.CostEstimate;
+import net.statemesh.cli.client.ApiPaths;
+import net.statemesh.cli.client.ClientErrors;
+import net.statemesh.cli.client.Conflicts;
+import net.statemesh.cli.manifest.Schema;
+import org.jspecify.annotations.Nullable;
+
+/** Plan, validate, write, wait: the steps of a deploy. Nothing is written before everything is validated. */
+final class Deployment {
+    private static final int MAX_SHOWN = 20;
+
+    private final DeployContext context;
+    private final Applications applications;
+    private final DeployListener listener;
+    private final DeployMode mode;
+    private final ImageVolumeWarnings imageVolumes;
+    private @Nullable ZoneSettings zone;
+
+    /**
+     * A validated manifest.
+     *
+     * @param before the normalized spec of the existing application
+     * @param whole whether the spec replaces the existing one. Otherwise, fields that other commands have set are kept.
+     */
+    private record Ready(String name, Optional<JsonNode> before, ObjectNode manifest, boolean whole) {}
+
+    Deployment(DeployContext context, DeployMode mode) {
+        this.context = context;
+        this.applications = context.applications();
+        this.listener = context.listener();
+        this.mode = mode;
+        this.imageVolumes = new ImageVolumeWarnings(applications, listener);
+    }
+
+    ImageVolumeWarnings imageVolumes() {
+        return imageVolumes;
+    }
+
+    /**
+     * Replaces the whole spec. It is a conflict if the application is no longer {@code before}.
+     *
+     * @param prepare writes what the spec refers to; it runs after the validation, and not in a dry run
+     */
+    ApplicationResult replace(String name, Optional<JsonNode> before, ApplicationSpec spec, Runnable prepare) {
+        Ready ready = ready(name, before, manifest(name, spec, before), true);
+        if (!mode.dryRun()) {
+            prepare.run();
+        }
+        return roll(List.of(ready)).getFirst();
+    }
+
+    List<ApplicationResult> fromManifests(List<ObjectNode> manifests) {
+        List<Ready> ready = new ArrayList<>();
+        for (ObjectNode manifest : manifests) {
+            String name = manifest.at("/metadata/name").asText();
+            String namespace = manifest.at("/metadata/namespace").asText(applications.project());
+            if (!namespace.equals(applications.project())) {
+                throw new StateMeshException(
+                        CliErrors.USAGE,
+                        "'" + name + "' belongs to project '" + namespace + "', but the command works in '"
+                                + applications.project() + "'.",
+                        List.of(),
+                        List.of("--project " + namespace));
+            }
+            ready.add(ready(name, existing(name), manifest, false));
+        }
+        return roll(ready);
+    }
+
+    /** The whole spec, if nobody changes it meanwhile; what the zone writes about the application's state is in nobody's way. */
+    ApplicationResult fromSpec(ApplicationView seen, ApplicationSpec spec) {
+        AtomicReference<JsonNode> before = new AtomicReference<>(seen.object());
+        return Conflicts.retryWhile(
+                () -> {
+                    JsonNode now = applications.find(seen.name()).object();
+                    before.set(now);
+                    return now.path("spec").equals(seen.object().path("spec"));
+                },
+                () -> replace(seen.name(), Optional.ofNullable(before.get()), spec, () -> {}));
+    }
+
+    private Ready ready(String name, Optional<JsonNode> before, ObjectNode manifest, boolean whole) {
+        JsonNode spec = manifest.path("spec");
+        List<Violation> violations = new ArrayList<>(Schema.ofApplications().check(spec));
+        if (violations.isEmpty()) {
+            violations.addAll(ApplicationValidation.check(name, Statuses.spec(manifest), zone(), HostOwners.UNKNOWN));
+            violations.addAll(new VolumeClaims(applications.api(), applications.project())
+                    .check(name, Statuses.spec(manifest).volumes()));
+        }
+        if (!violations.isEmpty()) {
+            throw new StateMeshException(
+                    RolloutErrors.NOT_ACCEPTED,
+                    "'" + name + "' cannot be accepted: " + Words.count(violations.size(), "mistake") + ".",
+                    violations.stream()
+                            .map(Violation::sentence)
+                            .limit(MAX_SHOWN)
+                            .toList(),
+                    List.of("statemesh apps deploy --help"));
+        }
+        before.ifPresent(object -> AppliedFields.keepStack(object, manifest));
+        Ready ready = new Ready(name, before.map(Deployment::normalSpec), manifest, whole);
+        if (mode.onlyNew()
+                && before.isPresent()
+                && plan(ready, write(ready, true)).kind() == Plan.Kind.UPDATED) {
+            throw taken(ApplicationView.of(before.get()));
+        }
+        return ready;
+    }
+
+    private List<ApplicationResult> roll(List<Ready> all) {
+        CostEstimate cost = new CostEstimate(applications.api(), applications.project());
+        List<JsonNode> written = new ArrayList<>();
+        for (Ready ready : all) {
+            written.add(write(ready, mode.dryRun()));
+            // only now: a write may be refused, or tried again
+            Plan plan = plan(ready, written.getLast());
+            listener.progress(ready.name() + "  project " + applications.project() + "  "
+                    + (mode.dryRun() ? "would be " : "") + plan.kind().name().toLowerCase(Locale.ROOT));
+            plan.changes().forEach(line -> listener.progress("    " + line));
+            cost.line(resultingSpec(ready, written.getLast())).ifPresent(line -> listener.progress("    " + line));
+            ready.before()
+                    .ifPresent(
+                            before -> warnOfLostGuards(before, ready.whole() ? ready.manifest() : written.getLast()));
+        }
+        List<ApplicationSpec> replaced = all.stream()
+                .flatMap(ready -> ready.before().stream())
+                .map(spec -> Statuses.spec(JsonNodeFactory.instance.objectNode().set("spec", spec)))
+                .toList();
+        cost.balanceLine(replaced, written.stream().map(Statuses::spec).toList())
+                .ifPresent(listener::progress);
+        List<ApplicationResult> outcomes = new ArrayList<>();
+        for (int i = 0; i < all.size(); i++) {
+            outcomes.add(outcome(all.get(i), written.get(i), cost));
+        }
+        return outcomes;
+    }
+
+    private void warnOfLostGuards(JsonNode specBefore, JsonNode application) {
+        ApplicationSpec before =
+                Statuses.spec(JsonNodeFactory.instance.objectNode().set("spec", specBefore));
+        for (String path : LostGuards.between(
+                before.entrypoints(), Statuses.spec(application).entrypoints())) {
+            listener.progress("  ! This change removes the guard of " + path
+                    + ", so that it needs no password, client certificate or allowed address.");
+        }
+    }
+
+    /** Server-side apply keeps fields that other commands have set, so a whole spec may need a patch that removes them. */
+    private JsonNode write(Ready ready, boolean dryRun) {
+        String path = ApiPaths.application(applications.project(), ready.name());
+        Authorship.sign(ready.manifest(), applications.api());
+        JsonNode applied = applications.api().apply(path, ready.manifest(), dryRun);
+        if (dryRun || !ready.whole() || ready.before().isEmpty()) {
+            return applied;
+        }
+        ObjectNode rest = AppliedFields.difference(normalSpec(applied), normalSpec(ready.manifest()));
+        return rest.isEmpty()
+                ? applied
+                : applications
+                        .api()
+                        .mergePatch(path, JsonNodeFactory.instance.objectNode().set("spec", rest));
+    }
+
+    /** Only the API server knows what a manifest removes, so the plan is read from its response. */
+    private static Plan plan(Ready ready, JsonNode written) {
+        return Plan.between(ready.before(), normalSpec(ready.whole() ? ready.manifest() : written));
+    }
+
+    private static JsonNode normalSpec(JsonNode object) {
+        return Statuses.tree(Statuses.spec(object));
+    }
+
+    private static ApplicationSpec resultingSpec(Ready ready, JsonNode written) {
+        return Statuses.spec(ready.whole() ? ready.manifest() : written);
+    }
+
+    private ApplicationResult outcome(Ready ready, JsonNode written, CostEstimate cost) {
+        ready.manifest().withObject("/metadata").remove("resourceVersion"); // of this attempt only
+        Authorship.unsign(ready.manifest());
+        ApplicationView view = ApplicationView.of(written);
+        if (mode.waits() && !mode.dryRun()) {
+            long started = System.nanoTime();
+            Phase wanted = view.wantedReplicas() == 0 ? Phase.STOPPED : Phase.SERVING;
+            view = new Rollout(applications, listener)
+                    .await(ready.name(), written.at("/metadata/generation").asLong(), wanted, mode.timeout());
+            context.awaitUrl(view, mode.timeout());
+            imageVolumes.ofReplicas(view);
+            String seconds = String.format(Locale.ROOT, "%.1f s", (System.nanoTime() - started) / 1e9);
+            listener.done(
+                    view.phaseOrPending().toLowerCase(Locale.ROOT) + "  " + view.ready() + " replicas  " + seconds);
+        }
+        return new ApplicationResult(
+                view, plan(ready, written), ready.manifest(), null, cost.hourlyMicros(resultingSpec(ready, written)));
+    }
+
+    private Optional<JsonNode> existing(String name) {
+        checkName(name);
+        return applications.byName(name);
+    }
+
+    private StateMeshException taken(ApplicationView there) {
+        return new StateMeshException(
+                ClientErrors.CONFLICT,
+                "The name '" + there.name() + "' is taken in project '" + applications.project() + "'.",
+                List.of(there.phaseOrPending() + ", image " + there.image() + ", " + there.url()),
+                List.of(
+                        "another name",
+                        "statemesh apps deploy " + there.name() + " to update it",
+                        "statemesh apps delete " + there.name()));
+    }
+
+    void checkName(String name) {
+        List<Violation> wrong = ApplicationValidation.check(name, emptySpec(), zone(), HostOwners.UNKNOWN).stream()
+                .filter(violation -> violation.field().equals("metadata.name"))
+                .toList();
+        if (!wrong.isEmpty()) {
+            throw new StateMeshException(
+                    CliErrors.USAGE,
+                    "NAME is '" + name + "': the accepted value is "
+                            + wrong.getFirst().accepted() + ".",
+                    List.of(),
+                    List.of());
+        }
+    }
+
+    private static ApplicationSpec emptySpec() {
+        return ApplicationSpec.of().build();
+    }
+
+    private ZoneSettings zone() {
+        ZoneSettings known = zone;
+        if (known == null) {
+            known = ZoneLookup.settings(applications.api());
+            zone = known;
+        }
+        return known;
+    }
+
+    /** With the resource version of the existing object, so that a concurrent change is a conflict. */
+    private ObjectNode manifest(String name, ApplicationSpec spec, Optional<JsonNode> before) {
+        ObjectNode manifest = new ObjectMapper().createObjectNode();
+        manifest.put("apiVersion", ApiGroup.API_VERSION);
+        manifest.put("kind", "Application");
+        manifest.putObject("metadata").put("name", name).put("namespace", applications.project());
+        manifest.set("spec", Statuses.tree(spec));
+        before.ifPresent(object -> {
+            manifest.withObject("/metadata").set("resourceVersion", object.at("/metadata/resourceVersion"));
+            AppliedFields.keepMetadata(object, manifest);
+        });
+        return manifest;
+    }
+}

@@ -1,0 +1,174 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.cli.deploy;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.BiPredicate;
+import net.statemesh.api.application.Phase;
+import net.statemesh.api.error.StateMeshException;
+import net.statemesh.cli.application.ApplicationView;
+import net.statemesh.cli.application.Applications;
+import net.statemesh.cli.application.DeployListener;
+import net.statemesh.cli.application.Plan;
+import net.statemesh.cli.application.Rollout;
+import net.statemesh.cli.application.VolumeClaims;
+import net.statemesh.cli.client.ClientErrors;
+import net.statemesh.cli.manifest.Manifest;
+import net.statemesh.cli.manifest.Progress;
+
+/** Applications and objects of other kinds in one deploy: all are checked, then each is written and waited for. */
+final class ObjectDeployment {
+    private final DeployContext context;
+    private final DeployListener listener;
+    private final Applications applications;
+    private final DeployMode mode;
+    private final ObjectWrites writes;
+    private final ImageVolumeWarnings imageVolumes;
+    private final Map<String, ObjectChange> checked = new HashMap<>();
+    private final Map<String, Runnable> waits = new LinkedHashMap<>();
+    private final Map<String, ApplicationResult> outcomes = new LinkedHashMap<>();
+    private final List<ObjectChange> written = new ArrayList<>();
+    private final List<String> unpriced = new ArrayList<>();
+
+    ObjectDeployment(DeployContext context, DeployMode mode) {
+        this.context = context;
+        this.listener = context.listener();
+        this.applications = context.applications();
+        this.mode = mode;
+        this.writes = new ObjectWrites(applications);
+        this.imageVolumes = new ImageVolumeWarnings(applications, listener);
+    }
+
+    ImageVolumeWarnings imageVolumes() {
+        return imageVolumes;
+    }
+
+    /** Changes nothing; throws with what the zone would refuse. */
+    void check(List<Manifest> manifests, BiPredicate<JsonNode, Manifest> replaces) {
+        for (ObjectChange write : writes.check(
+                manifests.stream().filter(each -> !each.isApplication()).toList(), replaces)) {
+            if (mode.onlyNew() && write.change() == Plan.Kind.UPDATED) {
+                throw new StateMeshException(
+                        ClientErrors.CONFLICT,
+                        "The name of " + write.manifest() + " is taken.",
+                        List.of(),
+                        List.of("leave --new out to update it"));
+            }
+            checked.put(key(write.manifest()), write);
+        }
+        List<ObjectNode> checkable = manifests.stream()
+                .filter(each -> each.isApplication() && !needsWhatIsNew(each))
+                .map(each -> each.object().deepCopy())
+                .toList();
+        deployment(context.silent(), true).fromManifests(checkable);
+    }
+
+    /** Its project or a volume, which no dry run makes. */
+    private boolean needsWhatIsNew(Manifest application) {
+        List<String> claims = VolumeClaims.namedBy(application.object());
+        return checked.values().stream()
+                .filter(write -> write.change() == Plan.Kind.CREATED)
+                .map(ObjectChange::manifest)
+                .anyMatch(made -> made.kind().equals("Project")
+                        ? made.name().equals(applications.project())
+                        : made.kind().equals("PersistentVolumeClaim") && claims.contains(made.name()));
+    }
+
+    /** In a dry run, only says so. */
+    void write(Manifest manifest, int toleratedRestarts) {
+        if (manifest.isApplication() && mode.dryRun() && needsWhatIsNew(manifest)) {
+            listener.progress(manifest.name() + "  would be written" + ObjectWrites.UNCHECKED);
+            unpriced.add(manifest.name());
+            return;
+        }
+        if (manifest.isApplication()) {
+            ApplicationResult outcome = deployment(context, mode.dryRun())
+                    .fromManifests(List.of(manifest.object()))
+                    .getFirst();
+            outcomes.put(manifest.name(), outcome);
+            waits.put(key(manifest), () -> outcomes.put(manifest.name(), served(outcome, toleratedRestarts)));
+            return;
+        }
+        ObjectChange write = checked.get(key(manifest));
+        if (write == null || written.contains(write)) {
+            return; // the same object twice
+        }
+        boolean neededAtOnce = manifest.kind().matches("CustomResourceDefinition|Project");
+        if (!mode.dryRun()) {
+            ObjectRollout rollout = new ObjectRollout(applications.api(), listener, write);
+            writes.write(write);
+            if (neededAtOnce || Progress.hasPods(manifest)) {
+                waits.put(key(manifest), () -> rollout.await(mode.timeout()));
+            }
+        }
+        written.add(write);
+        listener.progress(write.line(mode.dryRun()));
+        if (neededAtOnce) {
+            await(manifest);
+        }
+    }
+
+    /** From then on, to wait for this application is to wait for its one run. */
+    void runOnce(Manifest application) {
+        if (mode.dryRun()) {
+            listener.progress(application.name() + "  would run once, unless it has completed as it is");
+            return;
+        }
+        ApplicationView stopped =
+                awaited(Objects.requireNonNull(outcomes.get(application.name())).view(), 0);
+        OneOffRun run = OneOffRun.of(applications, stopped);
+        waits.put(key(application), () -> run.await(mode.timeout(), listener));
+    }
+
+    /** Until it serves or has completed, also with {@code --no-wait}: something else needs it. */
+    void await(Manifest manifest) {
+        Runnable wait = waits.remove(key(manifest));
+        if (wait != null && !mode.dryRun()) {
+            wait.run();
+        }
+    }
+
+    /** Waits for the rest, if that is wanted. */
+    void finish() {
+        if (mode.waits() && !mode.dryRun()) {
+            waits.values().forEach(Runnable::run);
+        }
+    }
+
+    DeployResult result() {
+        return new DeployResult(List.copyOf(outcomes.values()), List.copyOf(written), true, List.copyOf(unpriced));
+    }
+
+    private ApplicationResult served(ApplicationResult outcome, int toleratedRestarts) {
+        ApplicationView view = awaited(outcome.view(), toleratedRestarts);
+        context.awaitUrl(view, mode.timeout());
+        imageVolumes.ofReplicas(view);
+        listener.done(view.name() + "  " + view.phaseOrPending().toLowerCase(Locale.ROOT) + "  " + view.ready()
+                + " replicas");
+        return outcome.withView(view);
+    }
+
+    private ApplicationView awaited(ApplicationView written, int toleratedRestarts) {
+        return new Rollout(applications, listener, toleratedRestarts)
+                .await(
+                        written.name(),
+                        written.object().at("/metadata/generation").asLong(),
+                        written.wantedReplicas() == 0 ? Phase.STOPPED : Phase.SERVING,
+                        mode.timeout());
+    }
+
+    private Deployment deployment(DeployContext within, boolean dryRun) {
+        return new Deployment(within, new DeployMode(mode.onlyNew(), dryRun, false, mode.timeout()));
+    }
+
+    private String key(Manifest manifest) {
+        return manifest.apiVersion() + " " + manifest.namespace(applications.project()) + " " + manifest;
+    }
+}

@@ -1,0 +1,107 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.cli.deploy;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
+import net.statemesh.api.application.ApplicationSpec;
+import net.statemesh.api.error.StateMeshException;
+import net.statemesh.cli.CliErrors;
+import net.statemesh.cli.application.Applications;
+import net.statemesh.cli.application.GivenSecrets;
+import net.statemesh.cli.application.Statuses;
+import net.statemesh.cli.application.VmOwnership;
+import net.statemesh.cli.build.BuildRequest;
+import net.statemesh.cli.build.BuildSource;
+import net.statemesh.cli.build.BuiltImage;
+import net.statemesh.cli.client.Conflicts;
+import net.statemesh.images.StaticSite;
+
+/** Deploys one application from an image or from sources, with the given settings on top of those that it has. */
+record SettingsDeployment(DeployContext context, DeployMode mode, DeployRequest.OfApplication request) {
+    ApplicationResult run() {
+        Applications applications = context.applications();
+        String name = request.name();
+        Deployment deployment = new Deployment(context, mode);
+        deployment.checkName(name);
+        Optional<BuiltImage> built = Optional.ofNullable(request.source()).map(this::build);
+        Optional<BuiltImage.Detected> detected = built.map(BuiltImage::detected);
+        AppSettings settings = detected.map(found -> withPort(found.port())).orElse(request.settings());
+        AtomicBoolean exists = new AtomicBoolean();
+        // The application is read after the build, and again after a conflict, so that no concurrent change is lost.
+        ApplicationResult result = Conflicts.retryWhile(() -> exists.get() && !mode.onlyNew(), () -> {
+            Optional<JsonNode> before = applications.byName(name);
+            exists.set(before.isPresent());
+            before.ifPresent(VmOwnership::rejectChange);
+            String image = built.map(BuiltImage::image)
+                    .or(() -> Optional.ofNullable(request.image()))
+                    .or(() -> before.map(object ->
+                            Statuses.spec(object).containers().getFirst().image()))
+                    .orElseThrow(() -> needsSource(name));
+            GivenSecrets secrets = new GivenSecrets(applications, name);
+            ApplicationSpec spec =
+                    SpecChange.apply(name, before.map(Statuses::spec), image, settings, detected, secrets::place);
+            built.ifPresent(found -> deployment.imageVolumes().ofBuild(name, found.volumes(), spec));
+            return deployment.replace(name, before, spec, secrets::write);
+        });
+        return detected.map(found -> result.withBuild(found.plan())).orElse(result);
+    }
+
+    private BuiltImage build(BuildSource source) {
+        Applications applications = context.applications();
+        Optional<JsonNode> existing = applications.byName(request.name());
+        existing.ifPresent(VmOwnership::rejectChange);
+        Optional<ApplicationSpec> before = existing.map(Statuses::spec);
+        BuildRequest build = new BuildRequest(
+                applications.project(),
+                request.name(),
+                source,
+                request.build(),
+                SpecChange.port(before, request.settings()).orElse(null));
+        if (mode.dryRun()) {
+            return context.builder().preview(build, context.listener());
+        }
+        BuiltImage built = context.builder().build(build, context.listener());
+        if (request.settings().port() == null
+                && before.map(spec -> spec.entrypoints().isEmpty()).orElse(true)) {
+            offerPorts(built.exposedPorts());
+        }
+        return built;
+    }
+
+    private void offerPorts(List<Integer> ports) {
+        if (!ports.isEmpty()) {
+            context.listener()
+                    .progress("  the image listens on port "
+                            + ports.stream().map(String::valueOf).collect(Collectors.joining(", ")) + ": --port "
+                            + (ports.size() == 1 ? ports.getFirst() : "PORT") + " gives it a URL");
+        }
+    }
+
+    private AppSettings withPort(int listensOn) {
+        AppSettings settings = request.settings();
+        if (listensOn == 0) {
+            return settings;
+        }
+        if (settings.port() != null && settings.port() != listensOn) {
+            throw new StateMeshException(
+                    CliErrors.USAGE,
+                    "--port is '" + settings.port() + "': a static site uses port " + StaticSite.PORT + ".",
+                    List.of(),
+                    List.of("statemesh apps deploy " + request.name() + " --path DIR"));
+        }
+        return settings.withPort(listensOn);
+    }
+
+    private static StateMeshException needsSource(String name) {
+        return new StateMeshException(
+                CliErrors.USAGE,
+                "'" + name + "' does not exist yet, so it needs --image, --path or -f.",
+                List.of(),
+                List.of(
+                        "statemesh apps deploy " + name + " --image REF --port 8080",
+                        "statemesh apps deploy " + name + " --path DIR"));
+    }
+}

@@ -1,0 +1,126 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.cli.local;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import net.statemesh.api.error.StateMeshException;
+import net.statemesh.cli.CliErrors;
+import net.statemesh.cli.application.DeployListener;
+import net.statemesh.cli.build.BuildRequest;
+import net.statemesh.cli.build.BuildSettings;
+import net.statemesh.cli.build.BuiltImage;
+import net.statemesh.cli.source.BuildPlan;
+import net.statemesh.cli.source.Overrides;
+import net.statemesh.cli.source.PlanText;
+import net.statemesh.cli.source.Recognition;
+import net.statemesh.cli.source.ServerCode;
+import net.statemesh.cli.source.SourceKind;
+import net.statemesh.cli.source.folder.SourceFolder;
+import net.statemesh.images.BuildOptions;
+import net.statemesh.images.DockerfileBuild;
+import net.statemesh.images.SiteOptions;
+import net.statemesh.images.StaticSite;
+import net.statemesh.images.WorkFolder;
+
+/** The build of a folder on this machine's disk: what was detected in it, and the steps that an {@link ImageEngine} has to run. */
+public final class FolderBuild {
+    private static final Pattern SETS_PORT = Pattern.compile("(?m)^\\h*(?i:ENV)\\h+(?:PORT[\\h=]|.*\\hPORT=)");
+
+    private final LocalFolder source;
+    private final BuildSettings settings;
+    private final SourceFolder files;
+    private final BuildPlan plan;
+    private final String dockerfile;
+
+    /** Throws if nothing is detected, or if the settings do not fit what is. */
+    public FolderBuild(LocalFolder source, BuildRequest request) {
+        this.source = source;
+        this.settings = request.settings();
+        Overrides overrides = request.overrides();
+        this.files = source.files();
+        this.plan = Recognition.plan(source.toString(), files.top(), files::kept, files::published, overrides);
+        refuseUnusedSettings();
+        this.dockerfile = plan.steps() != null
+                ? plan.steps().dockerfile()
+                : plan.kind() == SourceKind.DOCKERFILE ? source.dockerfile(plan.file()) : "";
+    }
+
+    BuildPlan plan() {
+        return plan;
+    }
+
+    SourceFolder files() {
+        return files;
+    }
+
+    BuiltImage preview(String image, DeployListener listener) {
+        listener.buildPlan(PlanText.summary(plan), dockerfile);
+        if (plan.kind() == SourceKind.PAGES) {
+            StaticSite.check(source.path());
+        }
+        return result(named(image));
+    }
+
+    public BuiltImage run(ImageEngine engine, DeployListener listener) {
+        listener.buildPlan(PlanText.summary(plan), dockerfile);
+        if (plan.steps() != null) {
+            return result(byRecipe(plan.steps(), engine));
+        }
+        return result(
+                plan.kind() == SourceKind.PAGES
+                        ? named(engine.packSite(source.path(), new SiteOptions(settings.singlePage())))
+                        : engine.build(
+                                source.path(),
+                                new BuildOptions(Path.of(plan.file()), settings.target(), settings.arguments())));
+    }
+
+    private DockerfileBuild.Built byRecipe(BuildPlan.Steps steps, ImageEngine engine) {
+        try (WorkFolder work = WorkFolder.create()) {
+            Path context = Files.createDirectory(work.path().resolve("context"));
+            files.copyTo(context);
+            if (!steps.writesPages()) {
+                return engine.buildRecipe(context, dockerfile, settings.arguments());
+            }
+            Path pages = Files.createDirectory(work.path().resolve("pages"));
+            engine.exportRecipe(context, dockerfile, settings.arguments(), pages);
+            if (settings.pages() == null) {
+                ServerCode.refuseInOutput(source.toString(), new SourceFolder(pages, true).published());
+            }
+            return named(engine.packSite(pages, new SiteOptions(settings.singlePage() || steps.singlePage())));
+        } catch (IOException e) {
+            throw LocalFolder.notPrepared(source, e);
+        }
+    }
+
+    private BuiltImage result(DockerfileBuild.Built image) {
+        int port = plan.steps() != null ? plan.steps().port() : plan.kind() == SourceKind.PAGES ? StaticSite.PORT : 0;
+        boolean isDockerfile = plan.kind() == SourceKind.DOCKERFILE;
+        boolean needsPort = isDockerfile
+                && !SETS_PORT.matcher(dockerfile.replaceAll("\\\\\\h*\\R", " ")).find();
+        return new BuiltImage(
+                image.name(),
+                isDockerfile ? image.exposedPorts() : List.of(),
+                image.volumes(),
+                new BuiltImage.Detected(PlanText.document(plan, dockerfile), port, plan.releaseCommand(), needsPort));
+    }
+
+    private static DockerfileBuild.Built named(String image) {
+        return new DockerfileBuild.Built(image, List.of(), List.of());
+    }
+
+    private void refuseUnusedSettings() {
+        boolean forDockerfile = settings.target() != null || settings.dockerfile() != null;
+        if ((forDockerfile && plan.kind() != SourceKind.DOCKERFILE)
+                || (!settings.arguments().isEmpty() && plan.kind() == SourceKind.PAGES)) {
+            throw new StateMeshException(
+                    CliErrors.USAGE,
+                    (forDockerfile ? "--dockerfile and --target do" : "--build-arg does") + " not go with '"
+                            + plan.file() + "', by which '" + source + "' is deployed.",
+                    List.of(),
+                    List.of("leave that out", "--as KIND takes the folder for something else"));
+        }
+    }
+}

@@ -1,0 +1,23 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.images;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * An image whose layers are gzip files on this machine.
+ *
+ * @param config the OCI image configuration
+ */
+public record LayeredImage(ObjectNode config, List<LayerFile> layers) {
+    /** The name of this machine's architecture in image configurations. */
+    public static final String ARCHITECTURE = System.getProperty("os.arch").equals("aarch64") ? "arm64" : "amd64";
+
+    /** One layer. {@code diffId} is the digest of its uncompressed content. */
+    public record LayerFile(Path file, Digest digest, Digest diffId, long sizeBytes) {
+        LayerDescriptor descriptor() {
+            return new LayerDescriptor(digest, diffId, sizeBytes);
+        }
+    }
+}
