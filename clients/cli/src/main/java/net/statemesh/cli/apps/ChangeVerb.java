@@ -12,9 +12,9 @@ import net.statemesh.cli.WaitOptions;
 import net.statemesh.cli.application.ApplicationView;
 import net.statemesh.cli.application.Applications;
 import net.statemesh.cli.application.Authorship;
+import net.statemesh.cli.application.ManagedApplications;
 import net.statemesh.cli.application.Rollout;
 import net.statemesh.cli.application.UrlCheck;
-import net.statemesh.cli.application.VmOwnership;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.client.ApiPaths;
 import net.statemesh.cli.output.Documents;
@@ -66,7 +66,7 @@ abstract class ChangeVerb implements Callable<Integer> {
         try (ApiClient api = session.api()) {
             Applications applications = new Applications(api, project.name(session));
             ApplicationView before = applications.find(name.value());
-            VmOwnership.rejectChange(before.object());
+            ManagedApplications.rejectChange(before.object());
             ObjectNode patch = patchOf(before);
             JsonNode written = patch.isEmpty()
                     ? before.object()

@@ -11,14 +11,13 @@ import net.statemesh.cli.Session;
 import net.statemesh.cli.WaitOptions;
 import net.statemesh.cli.application.ApplicationView;
 import net.statemesh.cli.application.Applications;
-import net.statemesh.cli.application.GivenSecrets;
+import net.statemesh.cli.application.ManagedApplications;
 import net.statemesh.cli.application.Rollout;
-import net.statemesh.cli.application.VmOwnership;
 import net.statemesh.cli.application.Words;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.client.ApiPaths;
 import net.statemesh.cli.client.ClientErrors;
-import net.statemesh.cli.deploy.DeployedStack;
+import net.statemesh.cli.deploy.Deployer;
 import net.statemesh.cli.volumes.ProjectVolumes;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -90,7 +89,7 @@ public final class Delete implements Callable<Integer> {
         for (String name : which.names.isEmpty() ? which.ids : which.names) {
             try {
                 ApplicationView found = applications.findExactly(name);
-                VmOwnership.rejectChange(found.object());
+                ManagedApplications.rejectChange(found.object());
                 doomed.add(found);
             } catch (StateMeshException e) {
                 if (!ignoreMissing || !e.code().equals(ClientErrors.NOT_FOUND)) {
@@ -103,10 +102,7 @@ public final class Delete implements Callable<Integer> {
     }
 
     private void clearAfter(ApplicationView application, Applications applications) {
-        DeployedStack.deleteNames(applications, application.object());
-        if (application.object().path("spec").findValue("secret") != null) {
-            new GivenSecrets(applications, application.name()).deleteAll();
-        }
+        Deployer.deleteBelongings(applications, application);
         ProjectVolumes volumes = new ProjectVolumes(applications.api(), applications.project());
         for (String name : ProjectVolumes.namedBy(application.object())) {
             if (withVolumes && volumes.users(name).stream().allMatch(application.name()::equals)) {

@@ -216,7 +216,7 @@ public final class Deploy implements Callable<Integer> {
 
     private DeployResult one(Session zone, Optional<BuildSource> sources) {
         return run(zone, api -> {
-            AppSettings settings = flags.settings().build();
+            AppSettings settings = flags.settings(api, project.name(session));
             return sources.map(found -> DeployRequest.source(
                             name(sources),
                             found,

@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import net.statemesh.api.application.ApplicationSpecBuilder;
+import net.statemesh.cli.buckets.BucketBinding;
+import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.deploy.AppSettings;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
@@ -55,6 +57,9 @@ final class DeployFlags {
             description = "Secret with the credentials for a private registry. Repeatable.")
     List<String> pullSecrets = new ArrayList<>();
 
+    @Option(names = "--bucket", paramLabel = "NAME[:KEY]", description = BucketBinding.HELP)
+    List<String> buckets = new ArrayList<>();
+
     @Mixin
     final PlacementFlags placement = new PlacementFlags();
 
@@ -73,7 +78,13 @@ final class DeployFlags {
     /** The variables of {@code --env-file}. They are stored in a Secret, because such files usually hold passwords. */
     Map<String, String> fileVariables = Map.of();
 
-    /** A builder, so that a command can add edits that need the zone. */
+    AppSettings settings(ApiClient api, String project) {
+        return settings()
+                .edit((spec, _) -> BucketBinding.apply(api, project, buckets, spec))
+                .build();
+    }
+
+    /** The settings that do not depend on the zone. */
     AppSettings.Builder settings() {
         return AppSettings.builder()
                 .port(port)
@@ -104,6 +115,7 @@ final class DeployFlags {
                 && env.isEmpty()
                 && unsetEnv.isEmpty()
                 && pullSecrets.isEmpty()
+                && buckets.isEmpty()
                 && placement.isEmpty();
     }
 }

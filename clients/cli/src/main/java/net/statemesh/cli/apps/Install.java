@@ -51,10 +51,10 @@ public final class Install implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        DeployRequest request = DeployRequest.image(
-                        name(), tagged(image, tag), flags.settings().build())
-                .with(new DeployOptions(true, wait.wanted(), wait.timeout()));
+        String reference = tagged(image, tag);
         try (ApiClient api = session.api()) {
+            DeployRequest request = DeployRequest.image(name(), reference, flags.settings(api, project.name(session)))
+                    .with(new DeployOptions(true, wait.wanted(), wait.timeout()));
             Deployer deployer = new BuildFlags().deployer(session, api, project.name(session), false);
             new DeployReport(session.console(), output.format(), false).print(deployer.deploy(request));
         }

@@ -23,7 +23,7 @@ import net.statemesh.cli.compose.Workload;
 import net.statemesh.cli.manifest.Manifest;
 
 /** What a project has before a compose file is deployed: from earlier deploys of it, and from others. */
-public final class DeployedStack {
+final class DeployedStack {
     private final Applications applications;
 
     private final String name;
@@ -65,7 +65,7 @@ public final class DeployedStack {
     }
 
     /** Those that a compose file gave to an application; they cannot be its own, or the master would give them an address. */
-    public static void deleteNames(Applications applications, JsonNode application) {
+    static void deleteNames(Applications applications, JsonNode application) {
         JsonNode labels = application.at("/metadata/labels");
         if (labels.has(Stack.LABEL)) {
             DeployedStack stack =

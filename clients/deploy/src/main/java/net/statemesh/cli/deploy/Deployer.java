@@ -1,20 +1,24 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.deploy;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import net.statemesh.api.application.ApplicationSpec;
 import net.statemesh.cli.application.ApplicationView;
 import net.statemesh.cli.application.Applications;
 import net.statemesh.cli.application.DeployListener;
+import net.statemesh.cli.application.GivenSecrets;
+import net.statemesh.cli.application.ManagedApplications;
 import net.statemesh.cli.application.ReleaseView;
 import net.statemesh.cli.application.Releases;
+import net.statemesh.cli.application.Rollout;
 import net.statemesh.cli.application.Statuses;
-import net.statemesh.cli.application.VmOwnership;
 import net.statemesh.cli.build.SourceBuilder;
 import net.statemesh.cli.build.zone.BuildSize;
 import net.statemesh.cli.build.zone.ZoneBuilder;
 import net.statemesh.cli.client.ApiClient;
+import net.statemesh.cli.client.ApiPaths;
 import net.statemesh.cli.url.FirstAnswer;
 import org.jspecify.annotations.Nullable;
 
@@ -61,12 +65,32 @@ public final class Deployer {
      */
     public DeployResult rollback(String name, @Nullable Long to, DeployOptions options) {
         ApplicationView application = applications.find(name);
-        VmOwnership.rejectChange(application.object());
+        ManagedApplications.rejectChange(application.object());
         ReleaseView target = Releases.of(applications, application).rollbackTarget(to);
         context.listener().progress(application.name() + "  back to release " + target.number());
         ApplicationSpec spec = target.template().operatedAs(Statuses.spec(application.object()));
         DeployMode mode = new DeployMode(false, false, options.waits(), options.timeout());
         return DeployResult.of(List.of(new Deployment(context, mode).fromSpec(application, spec)));
+    }
+
+    /** Deletes an application by its whole name or ID, and waits until it is gone. Its volumes keep their data. */
+    public void delete(String name, Duration timeout) {
+        ApplicationView application = applications.findExactly(name);
+        ManagedApplications.rejectChange(application.object());
+        applications.api().delete(ApiPaths.application(applications.project(), application.name()));
+        try {
+            new Rollout(applications, context.listener()).awaitGone(application.name(), timeout);
+        } finally {
+            deleteBelongings(applications, application);
+        }
+    }
+
+    /** Deletes the Services and Secrets that deploys made for an application that has been deleted. */
+    public static void deleteBelongings(Applications applications, ApplicationView application) {
+        DeployedStack.deleteNames(applications, application.object());
+        if (application.object().path("spec").findValue("secret") != null) {
+            new GivenSecrets(applications, application.name()).deleteAll();
+        }
     }
 
     private DeployResult run(DeployRequest request, DeployMode mode) {

@@ -11,8 +11,8 @@ import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.CliErrors;
 import net.statemesh.cli.application.Applications;
 import net.statemesh.cli.application.GivenSecrets;
+import net.statemesh.cli.application.ManagedApplications;
 import net.statemesh.cli.application.Statuses;
-import net.statemesh.cli.application.VmOwnership;
 import net.statemesh.cli.build.BuildRequest;
 import net.statemesh.cli.build.BuildSource;
 import net.statemesh.cli.build.BuiltImage;
@@ -34,7 +34,7 @@ record SettingsDeployment(DeployContext context, DeployMode mode, DeployRequest.
         ApplicationResult result = Conflicts.retryWhile(() -> exists.get() && !mode.onlyNew(), () -> {
             Optional<JsonNode> before = applications.byName(name);
             exists.set(before.isPresent());
-            before.ifPresent(VmOwnership::rejectChange);
+            before.ifPresent(ManagedApplications::rejectChange);
             String image = built.map(BuiltImage::image)
                     .or(() -> Optional.ofNullable(request.image()))
                     .or(() -> before.map(object ->
@@ -52,7 +52,7 @@ record SettingsDeployment(DeployContext context, DeployMode mode, DeployRequest.
     private BuiltImage build(BuildSource source) {
         Applications applications = context.applications();
         Optional<JsonNode> existing = applications.byName(request.name());
-        existing.ifPresent(VmOwnership::rejectChange);
+        existing.ifPresent(ManagedApplications::rejectChange);
         Optional<ApplicationSpec> before = existing.map(Statuses::spec);
         BuildRequest build = new BuildRequest(
                 applications.project(),

@@ -1,0 +1,34 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.cli.application;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.List;
+import net.statemesh.api.bucket.ObjectServerNames;
+import net.statemesh.api.error.StateMeshException;
+import net.statemesh.api.vm.VirtualMachine;
+import net.statemesh.cli.CliErrors;
+import net.statemesh.machines.VmErrors;
+
+/** Protects the applications of virtual machines and object servers. The master would undo a change, but they could restart in between. */
+public final class ManagedApplications {
+    private ManagedApplications() {}
+
+    public static void rejectChange(JsonNode application) {
+        if (application.at("/metadata/labels").has(VirtualMachine.LABEL)
+                && application.path("metadata").has("ownerReferences")) {
+            throw VmErrors.of(
+                    VmErrors.CONFLICT,
+                    "'" + application.at("/metadata/name").asText()
+                            + "' is a virtual machine, which only the vms commands can change.",
+                    "statemesh vms --help");
+        }
+        if (application.at("/metadata/labels").has(ObjectServerNames.LABEL)) {
+            throw new StateMeshException(
+                    CliErrors.USAGE,
+                    "'" + ObjectServerNames.NAME
+                            + "' serves the project's buckets. It is removed with the last bucket.",
+                    List.of(),
+                    List.of("statemesh buckets list"));
+        }
+    }
+}
