@@ -10,6 +10,7 @@ import net.statemesh.cli.Confirmation;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.WaitOptions;
 import net.statemesh.cli.ZoneContext;
+import net.statemesh.cli.application.Projects;
 import net.statemesh.cli.buckets.ProjectBuckets;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.client.ApiPaths;
@@ -49,7 +50,7 @@ public final class DeleteProject implements Callable<Integer> {
         }
         try (ApiClient api = session.api()) {
             if (api.find(ApiPaths.project(name)).isEmpty()) {
-                throw ProjectLookup.unknown(api, name);
+                throw Projects.unknown(api, name);
             }
             new ProjectBuckets(api, name).requireNone();
             List<String> volumes = new ProjectVolumes(api, name)
