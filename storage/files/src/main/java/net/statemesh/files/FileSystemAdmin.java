@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLHandshakeException;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.files.config.Addresses;
 import net.statemesh.files.config.FileSystemAccess;
@@ -111,14 +110,7 @@ public final class FileSystemAdmin implements AutoCloseable {
                     List.of(),
                     List.of("remove the cause, and repeat the command"));
         } catch (IOException e) {
-            throw new StateMeshException(
-                    FilesErrors.UNREACHABLE,
-                    e instanceof SSLHandshakeException
-                            ? "The service at " + address + " did not accept this file system's certificate."
-                            : "The metadata service at " + address + " does not respond.",
-                    List.of(e.toString()),
-                    List.of("check that the metadata service of this file system runs there"),
-                    e);
+            throw FilesErrors.unreachable(address, e);
         }
     }
 

@@ -44,10 +44,15 @@ public final class Mount {
             cd "$4" && exec %1$d<>/dev/fuse || exit
             mount -i -n --no-canonicalize -t %2$s -o "fd=%1$d,$1,$2" statemesh "$3" || exit
             echo $$ > holder.new && mv holder.new holder.pid
+            trap : USR1
             while :; do
               [ "$(wc -c < daemon.log)" -lt 1048576 ] || mv daemon.log daemon.log.1
               started=$(date +%%s)
-              sh daemon.sh >> daemon.log 2>&1 && exit
+              sh daemon.sh >> daemon.log 2>&1 &
+              daemon=$!
+              # A killed daemon cannot be reaped while one of its threads waits in the kernel for a request that only the next one can serve.
+              (while sleep 2 && read -r _ _ state _ < /proc/$daemon/stat; do [ $state != Z ] || { kill -USR1 $$; exit; }; done) 2> /dev/null %1$d>&- &
+              wait $daemon && exit
               [ $(($(date +%%s) - started)) -gt 1 ] || sleep 1
             done
             """.formatted(MountFolder.DESCRIPTOR, KernelMount.TYPE);

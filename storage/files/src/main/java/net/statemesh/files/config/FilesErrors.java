@@ -3,6 +3,7 @@ package net.statemesh.files.config;
 
 import java.io.IOException;
 import java.util.List;
+import javax.net.ssl.SSLHandshakeException;
 import net.statemesh.api.error.ErrorCode;
 import net.statemesh.api.error.ErrorKind;
 import net.statemesh.api.error.StateMeshException;
@@ -31,6 +32,18 @@ public final class FilesErrors {
                 "The bucket cannot be used: " + cause.getMessage() + ".",
                 List.of(),
                 List.of("correct the URL, the region or the keys, and repeat the command"),
+                cause);
+    }
+
+    public static StateMeshException unreachable(String address, IOException cause) {
+        return new StateMeshException(
+                UNREACHABLE,
+                cause instanceof SSLHandshakeException
+                        ? "The TLS handshake with " + address
+                                + " failed, so it may be the service of another file system."
+                        : "The metadata service at " + address + " does not respond.",
+                List.of(cause.toString()),
+                List.of("check that the metadata service of this file system runs there"),
                 cause);
     }
 

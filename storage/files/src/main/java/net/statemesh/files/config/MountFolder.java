@@ -8,9 +8,6 @@ public record MountFolder(Path path) {
     /** The descriptor of {@code /dev/fuse} that the daemon inherits from the holder. */
     public static final int DESCRIPTOR = 3;
 
-    /** The daemon's exit code when the holder must not start it again. */
-    public static final int FINISHED = 0;
-
     public Path config() {
         return path.resolve("mount.json");
     }

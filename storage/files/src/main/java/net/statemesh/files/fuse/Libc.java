@@ -20,9 +20,6 @@ final class Libc {
     static final int EINTR = 4;
     static final int EAGAIN = 11;
     static final int EBUSY = 16;
-    static final int ENODEV = 19;
-    static final int EINVAL = 22;
-    static final int ECONNABORTED = 103;
 
     private static final Linker LINKER = Linker.nativeLinker();
     private static final ThreadLocal<MemorySegment> ERRNO =
@@ -30,8 +27,7 @@ final class Libc {
 
     private static final MethodHandle READ = function("read", ValueLayout.JAVA_LONG, 3);
     private static final MethodHandle WRITE = function("write", ValueLayout.JAVA_LONG, 3);
-    private static final MethodHandle OPEN = function("open", ValueLayout.JAVA_INT, 2);
-    private static final MethodHandle IOCTL = function("ioctl", ValueLayout.JAVA_INT, 3);
+    private static final MethodHandle READV = function("readv", ValueLayout.JAVA_LONG, 3);
     private static final MethodHandle UMOUNT = function("umount2", ValueLayout.JAVA_INT, 2);
     private static final MethodHandle MALLOC = function("malloc", ValueLayout.JAVA_LONG, 1);
     private static final MethodHandle FREE = function("free", ValueLayout.JAVA_INT, 1);
@@ -41,6 +37,10 @@ final class Libc {
 
     static long read(int descriptor, MemorySegment buffer) {
         return transfer(READ, descriptor, buffer, buffer.byteSize());
+    }
+
+    static long readVectors(int descriptor, MemorySegment vectors, int count) {
+        return transfer(READV, descriptor, vectors, count);
     }
 
     static long write(int descriptor, MemorySegment buffer, long length) {
@@ -55,14 +55,6 @@ final class Libc {
         } catch (Throwable e) {
             throw new AssertionError("a call into libc throws nothing", e);
         }
-    }
-
-    static long open(String path, int flags) {
-        return call(OPEN, path, (long) flags);
-    }
-
-    static long ioctl(int descriptor, long request, MemorySegment argument) {
-        return call(IOCTL, (long) descriptor, request, argument.address());
     }
 
     static long unmount(Path target, int flags) {

@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.files.model;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.Set;
 
 /**
  * A name in a directory.
@@ -33,6 +36,15 @@ public record DirectoryEntry(Bytes name, long inode, int type) {
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("every Java platform has SHA-256", e);
         }
+    }
+
+    /** One name that the kernel rejects would make its whole directory unreadable. */
+    public static boolean isValid(Bytes name) {
+        String text = new String(name.array(), ISO_8859_1);
+        return !Set.of("", ".", "..").contains(text)
+                && !text.contains("/")
+                && !text.contains("\0")
+                && text.length() <= MAX_NAME_BYTES;
     }
 
     public boolean exists() {

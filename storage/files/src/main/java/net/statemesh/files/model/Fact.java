@@ -8,6 +8,18 @@ import org.jspecify.annotations.Nullable;
 /** A statement about the file system. A client that applies all facts in the order of its connection has a current cache. */
 @JsonTypeInfo(use = JsonTypeInfo.Id.SIMPLE_NAME, include = JsonTypeInfo.As.WRAPPER_ARRAY)
 public sealed interface Fact {
+    /** Returns the inode whose cached state this fact changes, or 0. */
+    default long subject() {
+        return switch (this) {
+            case Attributes attributes -> attributes.inode().id();
+            case Named named -> named.parent();
+            case Listed listed -> listed.inode();
+            case Mapped mapped -> mapped.inode();
+            case Unlocked unlocked -> unlocked.inode();
+            case LockState _, Lease _, Reported _, Checked _, Collected _ -> 0;
+        };
+    }
+
     record Attributes(Inode inode) implements Fact {}
 
     /** What a name refers to. If it has just stopped referring to an inode, that is {@code previous}; otherwise {@code previous} is 0. */

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.files.model;
 
+import java.time.Instant;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 
 /**
  * A file, directory, symbolic link or special file. Inode numbers are never reused.
@@ -54,6 +56,10 @@ public record Inode(
                 new Times(now, now, now),
                 target,
                 List.of());
+    }
+
+    public static long nanos(Instant time) {
+        return TimeUnit.SECONDS.toNanos(time.getEpochSecond()) + time.getNano();
     }
 
     public int type() {
@@ -126,6 +132,11 @@ public record Inode(
 
     public Inode changedAt(long now) {
         return withTimes(times.accessed(), times.modified(), now);
+    }
+
+    /** A buffered write has the same times before and after its commit, so that programs do not see a second change. */
+    public Inode writtenAt(long when) {
+        return withTimes(times.accessed(), when, Math.max(when, times.changed()));
     }
 
     public Inode modifiedAt(long now) {

@@ -9,15 +9,18 @@ import org.jspecify.annotations.Nullable;
  * What the service sends to a client.
  *
  * @param id the call that this message belongs to, or for {@link Kind#FOREIGN} the number to acknowledge
- * @param inode the inode that a {@link Request.Create} made
+ * @param result the inode that a {@link Request.Create} made, or {@link #REPEAT}
  */
 public record Message(
         Kind kind,
         long id,
         List<Fact> facts,
-        long inode,
+        long result,
         @Nullable Errno errno,
         String detail) {
+    /** The request has removed as many extents as one transaction may, and must be sent again. */
+    public static final long REPEAT = -1;
+
     public enum Kind {
         /** Completes a call. */
         RESPONSE,
@@ -31,8 +34,8 @@ public record Message(
         return new Message(kind, id, facts, 0, null, "");
     }
 
-    public static Message response(long id, List<Fact> facts, long inode) {
-        return new Message(Kind.RESPONSE, id, facts, inode, null, "");
+    public static Message response(long id, List<Fact> facts, long result) {
+        return new Message(Kind.RESPONSE, id, facts, result, null, "");
     }
 
     public static Message failure(long id, ErrnoException failure) {

@@ -6,6 +6,7 @@ import com.github.luben.zstd.ZstdException;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.Optional;
 import javax.crypto.Cipher;
 import javax.crypto.Mac;
@@ -95,6 +96,24 @@ public final class Sealer {
         } catch (GeneralSecurityException | ZstdException _) {
             return Optional.empty();
         }
+    }
+
+    /** Seals content under a name that may be used again. The result starts with a random salt. */
+    public byte[] sealSalted(String name, byte[] plain) {
+        Bytes salt = Bytes.random(ID_BYTES);
+        byte[] sealed = seal(Bytes.of(salt.hex() + name), plain, plain.length);
+        return ByteBuffer.allocate(ID_BYTES + sealed.length)
+                .put(salt.array())
+                .put(sealed)
+                .array();
+    }
+
+    public Optional<byte[]> openSalted(String name, byte[] salted) {
+        return salted.length < ID_BYTES
+                ? Optional.empty()
+                : open(
+                        Bytes.of(HexFormat.of().formatHex(salted, 0, ID_BYTES) + name),
+                        Arrays.copyOfRange(salted, ID_BYTES, salted.length));
     }
 
     private Cipher cipher(int mode, Bytes id) throws GeneralSecurityException {

@@ -1,0 +1,105 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.files.cache;
+
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import net.statemesh.files.model.Block;
+import net.statemesh.files.model.Bytes;
+import net.statemesh.files.model.LruCache;
+import net.statemesh.files.store.DamagedBlockException;
+import org.jspecify.annotations.Nullable;
+
+/** Returns plain blocks from memory, from the disk cache or from the bucket. Concurrent reads of one block share a request. */
+public final class BlockCache {
+    private static final int MAX_PREFETCHES = 8;
+    private static final int ENTRY_BYTES = 150;
+
+    /** Where an immutable block comes from. */
+    public interface Source {
+        /** Returns 16 bytes that identify the content. */
+        Bytes id();
+
+        /** Returns the block in the encrypted form that the disk cache keeps. */
+        byte[] fetch() throws IOException;
+
+        byte[] open(byte[] sealed) throws DamagedBlockException;
+    }
+
+    private final LruCache<Bytes, byte[]> memory;
+    private final long memoryBytes;
+    private final Map<Bytes, CompletableFuture<byte[]>> loading = new HashMap<>();
+    private final DiskCache disk;
+    private final Transfers transfers;
+
+    public BlockCache(long memoryBytes, DiskCache disk, Transfers transfers) {
+        this.memoryBytes = memoryBytes;
+        this.disk = disk;
+        this.transfers = transfers;
+        memory = new LruCache<>(memoryBytes);
+    }
+
+    /** Returns how far one reader may read ahead without evicting its own blocks. */
+    public long maxReadAheadBytes() {
+        return Math.min(memoryBytes / 4, (long) MAX_PREFETCHES * Block.MAX_BYTES);
+    }
+
+    /** Fails as {@link Transfers#await} does. */
+    public byte[] get(Source source) {
+        return transfers.await(load(source));
+    }
+
+    /** Does nothing while many blocks are already loading. */
+    public synchronized void prefetch(Source source) {
+        if (loading.size() < MAX_PREFETCHES) {
+            var _ = load(source);
+        }
+    }
+
+    /** Keeps a block that this mount has just uploaded. */
+    public void keep(Bytes id, byte[] sealed) {
+        disk.put(id, sealed);
+    }
+
+    private synchronized CompletableFuture<byte[]> load(Source source) {
+        Bytes id = source.id();
+        byte[] plain = memory.get(id);
+        if (plain != null) {
+            return CompletableFuture.completedFuture(plain);
+        }
+        CompletableFuture<byte[]> shared = loading.get(id);
+        if (shared == null) {
+            // The result is published only after the bookkeeping, so a retry never joins a load that has already
+            // failed.
+            shared = transfers.start(() -> fetch(source)).whenComplete((loaded, _) -> finish(id, loaded));
+            if (!shared.isDone()) {
+                loading.put(id, shared);
+            }
+        }
+        return shared;
+    }
+
+    private synchronized void finish(Bytes id, byte @Nullable [] plain) {
+        loading.remove(id);
+        if (plain != null) {
+            memory.put(id, plain, ENTRY_BYTES + plain.length);
+        }
+    }
+
+    private byte[] fetch(Source source) throws IOException {
+        Optional<byte[]> cached = disk.get(source.id());
+        if (cached.isPresent()) {
+            try {
+                return source.open(cached.get());
+            } catch (DamagedBlockException _) {
+                // The bucket's copy replaces it.
+            }
+        }
+        byte[] sealed = source.fetch();
+        byte[] plain = source.open(sealed);
+        disk.put(source.id(), sealed);
+        return plain;
+    }
+}

@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.files.cache;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.LockSupport;
+import net.statemesh.daemon.Backoff;
+import net.statemesh.files.model.Errno;
+import net.statemesh.files.model.ErrnoException;
+import net.statemesh.files.store.DamagedBlockException;
+import net.statemesh.s3.S3Failure;
+
+/** Runs requests to the bucket on other threads, and repeats them until a deadline. The callers limit how many run at once. */
+public final class Transfers {
+    private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(100), Duration.ofSeconds(2));
+
+    public interface Transfer<T> {
+        T run() throws IOException;
+    }
+
+    private final ExecutorService threads = Executors.newCachedThreadPool(
+            Thread.ofPlatform().name("files-transfer-", 0).daemon().factory());
+    private final Duration timeout;
+
+    public Transfers(Duration timeout) {
+        this.timeout = timeout;
+    }
+
+    public <T> CompletableFuture<T> start(Transfer<T> transfer) {
+        long deadline = System.nanoTime() + timeout.toNanos();
+        return CompletableFuture.supplyAsync(() -> repeat(transfer, deadline), threads);
+    }
+
+    /** Fails with EIO when the timeout has passed, and with ESTALE if the object is gone, changed or damaged. */
+    public <T> T await(Future<T> transfer) {
+        try {
+            return transfer.get(timeout.plus(BACKOFF.longest()).toNanos(), TimeUnit.NANOSECONDS);
+        } catch (ExecutionException e) {
+            throw e.getCause() instanceof ErrnoException known ? known : new IllegalStateException(e.getCause());
+        } catch (InterruptedException | TimeoutException _) {
+            throw Errno.EIO.because("the bucket did not respond within " + timeout.toSeconds() + " s");
+        }
+    }
+
+    private static <T> T repeat(Transfer<T> transfer, long deadline) {
+        for (int failures = 1; ; failures++) {
+            try {
+                return transfer.run();
+            } catch (DamagedBlockException e) {
+                throw Errno.ESTALE.because(String.valueOf(e.getMessage()));
+            } catch (IOException e) {
+                if ((e instanceof S3Failure failure && !failure.isTransient()) || System.nanoTime() - deadline > 0) {
+                    throw Errno.EIO.because(String.valueOf(e.getMessage()));
+                }
+                LockSupport.parkNanos(BACKOFF.after(failures).toNanos());
+            }
+        }
+    }
+}

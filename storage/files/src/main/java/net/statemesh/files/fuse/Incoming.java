@@ -1,0 +1,61 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.files.fuse;
+
+import java.lang.foreign.MemorySegment;
+import java.lang.foreign.ValueLayout;
+import net.statemesh.files.model.Bytes;
+
+/** A request from the kernel: {@code fuse_in_header}, then the arguments, whose offsets count from the end of the header. */
+record Incoming(MemorySegment buffer) {
+    static final int HEADER_BYTES = 40;
+
+    int length() {
+        return buffer.get(ValueLayout.JAVA_INT, 0);
+    }
+
+    int opcode() {
+        return buffer.get(ValueLayout.JAVA_INT, 4);
+    }
+
+    long unique() {
+        return buffer.get(ValueLayout.JAVA_LONG, 8);
+    }
+
+    long node() {
+        return buffer.get(ValueLayout.JAVA_LONG, 16);
+    }
+
+    int uid() {
+        return buffer.get(ValueLayout.JAVA_INT, 24);
+    }
+
+    int gid() {
+        return buffer.get(ValueLayout.JAVA_INT, 28);
+    }
+
+    int u32(int offset) {
+        return buffer.get(ValueLayout.JAVA_INT, (long) HEADER_BYTES + offset);
+    }
+
+    long u64(int offset) {
+        return buffer.get(ValueLayout.JAVA_LONG, (long) HEADER_BYTES + offset);
+    }
+
+    MemorySegment data(int offset, int length) {
+        return buffer.asSlice((long) HEADER_BYTES + offset, length);
+    }
+
+    /** Returns the string at an offset, without its terminating NUL. */
+    Bytes name(int offset) {
+        int length = 0;
+        while (buffer.get(ValueLayout.JAVA_BYTE, (long) HEADER_BYTES + offset + length) != 0) {
+            length++;
+        }
+        return new Bytes(data(offset, length).toArray(ValueLayout.JAVA_BYTE));
+    }
+
+    /** Returns the string that follows the one at an offset. */
+    Bytes secondName(int offset) {
+        return name(offset + name(offset).length() + 1);
+    }
+}
