@@ -7,6 +7,11 @@ import static com.esaulpaugh.headlong.abi.Address.toChecksumAddress;
 public final class AddressChecksum {
     private AddressChecksum() {}
 
+    /** Returns the address, which must be 0x and 40 hexadecimal digits, with its checksum. */
+    public static String of(String address) {
+        return toChecksumAddress(address);
+    }
+
     /** Returns whether the text is an address in mixed case whose checksum is wrong. An address in one case has no checksum. */
     public static boolean isWrong(String text) {
         return text.matches("0x\\p{XDigit}{40}")

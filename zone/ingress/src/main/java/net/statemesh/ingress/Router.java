@@ -186,7 +186,8 @@ public final class Router implements AutoCloseable {
         store.restore();
         issued.restore();
         ZoneLink zone = environment.watches()
-                ? parts.keep(new ZoneLink(config.kubeconfig(), routes, issued, meter.refusals(), environment))
+                ? parts.keep(new ZoneLink(
+                        config.kubeconfig(), config.console(), routes, issued, meter.refusals(), environment))
                 : null;
         KubernetesRoutes watch = zone == null ? null : zone.routes();
         parts.keep(listeners::close);

@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import net.statemesh.api.error.StateMeshException;
+import net.statemesh.ingress.route.Endpoint;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +33,7 @@ import org.jspecify.annotations.Nullable;
  * @param limits absent: the defaults
  * @param http3Listen {@code address:port} for HTTP/3, over UDP; clients are told the zone's HTTPS port
  * @param dnsListen {@code address:port} where questions for the zone's names are answered, over UDP and TCP
+ * @param console where the zone's console listens; absent: its pods are used
  */
 @JsonInclude(JsonInclude.Include.NON_DEFAULT)
 public record RouterConfig(
@@ -47,7 +49,8 @@ public record RouterConfig(
         int loops,
         Limits limits,
         List<String> http3Listen,
-        List<String> dnsListen) {
+        List<String> dnsListen,
+        @Nullable Endpoint console) {
     static final int MAX_DEFAULT_LOOPS = 4;
 
     private static final ObjectMapper JSON = JsonMapper.builder()
@@ -84,6 +87,38 @@ public record RouterConfig(
             throw wrong("adminListen is '%s'; the accepted value is a loopback address such as 127.0.0.1:0"
                     .formatted(adminListen));
         }
+    }
+
+    /** Without a console on the router's machine. */
+    public RouterConfig(
+            @Nullable Path kubeconfig,
+            List<String> httpsListen,
+            List<String> httpListen,
+            List<String> plainListen,
+            @Nullable String adminListen,
+            Path publicCaCertificate,
+            Path publicCaKey,
+            Path stateDirectory,
+            @Nullable Path accessLog,
+            int loops,
+            Limits limits,
+            List<String> http3Listen,
+            List<String> dnsListen) {
+        this(
+                kubeconfig,
+                httpsListen,
+                httpListen,
+                plainListen,
+                adminListen,
+                publicCaCertificate,
+                publicCaKey,
+                stateDirectory,
+                accessLog,
+                loops,
+                limits,
+                http3Listen,
+                dnsListen,
+                null);
     }
 
     /** Without HTTP/3 and DNS. */

@@ -11,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import net.statemesh.api.domain.CertificateSecrets;
 import net.statemesh.identity.PodAccount;
 import net.statemesh.ingress.limit.Refusals;
+import net.statemesh.ingress.route.Endpoint;
 import net.statemesh.ingress.route.KubernetesRoutes;
 import net.statemesh.ingress.route.LiveRoutes;
 import net.statemesh.ingress.tls.IssuedCertificates;
@@ -28,6 +29,7 @@ final class ZoneLink implements AutoCloseable {
     /** @param kubeconfig absent: the account of the pod */
     ZoneLink(
             @Nullable Path kubeconfig,
+            @Nullable Endpoint console,
             LiveRoutes live,
             IssuedCertificates issued,
             Refusals refusals,
@@ -38,7 +40,7 @@ final class ZoneLink implements AutoCloseable {
         String name = "router-" + Long.toHexString(environment.random().nextLong());
         parts.keep(new TrafficReporter(client, live.demands(), name));
         parts.keep(new RefusalReporter(client, refusals, name, environment.clock()));
-        routes = parts.keep(new KubernetesRoutes(client, live));
+        routes = parts.keep(new KubernetesRoutes(client, live, console));
         secrets = parts.keep(
                 client.secrets().inNamespace(CertificateSecrets.NAMESPACE).runnableInformer(0));
         secrets.addEventHandler(issued).exceptionHandler((_, _) -> true);

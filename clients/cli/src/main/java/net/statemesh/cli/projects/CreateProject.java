@@ -98,6 +98,18 @@ public final class CreateProject implements Callable<Integer> {
         ObjectNode manifest = manifest();
         validate(manifest);
         try (ApiClient api = session.api()) {
+            Optional<SelfServiceProjects> selfService =
+                    manifest.path("spec").isEmpty() ? SelfServiceProjects.find(session, api) : Optional.empty();
+            if (selfService.isPresent()) {
+                JsonNode created = selfService.get().create(name);
+                name = ListProjects.name(created);
+                session.console().done("created  project " + name);
+                session.console()
+                        .progress(
+                                "  If the zone has billing, link your wallet before you deploy: statemesh bill link --key FILE --project "
+                                        + name);
+                return finish(created);
+            }
             Optional<JsonNode> before = api.find(ApiPaths.project(name));
             boolean there = before.isPresent();
             JsonNode written = there && !onlyNew
@@ -118,13 +130,17 @@ public final class CreateProject implements Callable<Integer> {
                                 owner)
                         .forEach(warning -> session.console().progress("  ! " + warning));
             }
-            if (use) {
-                ZoneContext.useProject(session.environment().home(), name);
-                session.console().done("current  project " + name);
-            }
-            if (output.format().isDocument()) {
-                session.console().result(Documents.text(ListProjects.document(written), output.format()));
-            }
+            return finish(written);
+        }
+    }
+
+    private int finish(JsonNode written) {
+        if (use) {
+            ZoneContext.useProject(session.environment().home(), name);
+            session.console().done("current  project " + name);
+        }
+        if (output.format().isDocument()) {
+            session.console().result(Documents.text(ListProjects.document(written), output.format()));
         }
         return 0;
     }

@@ -2,10 +2,12 @@
 package net.statemesh.cli.users;
 
 import java.io.IOException;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.ZoneContext;
@@ -20,6 +22,9 @@ record LoginFolder(Path path) {
     private static final String KUBECONFIG = "kubeconfig";
     private static final String AUTHORITY = "ca.crt";
 
+    /** The address of the console that has issued the login, if one has. */
+    private static final String CONSOLE = "console";
+
     /** Different zones can have the same name, so the server is part of the folder's name. */
     static LoginFolder below(Path home, UserCredentials user) {
         String server = user.server().getAuthority().replaceAll("[^A-Za-z0-9.-]", "_");
@@ -32,7 +37,14 @@ record LoginFolder(Path path) {
         return path.resolve(KUBECONFIG);
     }
 
-    void store(UserCredentials user, String namespace) {
+    Optional<String> console() throws IOException {
+        Path file = path.resolve(CONSOLE);
+        return isLogin() && Files.isRegularFile(file)
+                ? Optional.of(Files.readString(file).strip())
+                : Optional.empty();
+    }
+
+    void store(UserCredentials user, String namespace, Optional<URI> console) {
         try {
             if (!isLogin() && Files.exists(path)) {
                 try (Stream<Path> entries = Files.list(path)) {
@@ -44,6 +56,11 @@ record LoginFolder(Path path) {
             write(MARKER, user.name() + "\n");
             write(ZoneContext.PROJECT_FILE, namespace + "\n");
             write(KUBECONFIG, user.kubeconfig(namespace));
+            if (console.isEmpty()) {
+                Files.deleteIfExists(path.resolve(CONSOLE));
+            } else {
+                write(CONSOLE, console.get() + "\n");
+            }
             if (user.publicAuthority() == null) {
                 Files.deleteIfExists(path.resolve(AUTHORITY));
             } else {
@@ -60,7 +77,7 @@ record LoginFolder(Path path) {
             return false;
         }
         try {
-            for (String file : List.of(KUBECONFIG, AUTHORITY, ZoneContext.PROJECT_FILE, MARKER)) {
+            for (String file : List.of(KUBECONFIG, AUTHORITY, CONSOLE, ZoneContext.PROJECT_FILE, MARKER)) {
                 Files.deleteIfExists(path.resolve(file));
             }
             return true;

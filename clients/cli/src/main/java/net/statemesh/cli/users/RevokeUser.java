@@ -4,6 +4,7 @@ package net.statemesh.cli.users;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.util.List;
 import java.util.concurrent.Callable;
+import net.statemesh.api.access.UserNames;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.client.ApiClient;
@@ -34,6 +35,7 @@ public final class RevokeUser implements Callable<Integer> {
     public Integer call() {
         try (ApiClient api = session.api()) {
             Users users = new Users(api);
+            name = UserNames.canonical(name);
             // A mistyped name must not look like a successful revocation.
             Users.User user = users.find(name)
                     .orElseThrow(() -> new StateMeshException(
@@ -43,8 +45,13 @@ public final class RevokeUser implements Callable<Integer> {
                                     name,
                                     users.all().stream().map(Users.User::name).toList()),
                             List.of("statemesh users list")));
-            users.revoke(name);
+            boolean blocked = users.revoke(name);
             session.console().done("revoked  user " + name);
+            if (blocked) {
+                session.console()
+                        .progress(
+                                "  The user cannot sign in again while the list 'blocked' of statemesh users settings has the name.");
+            }
             for (String project : user.projects()) {
                 session.console()
                         .progress("  Project " + project

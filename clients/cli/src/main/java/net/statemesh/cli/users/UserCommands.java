@@ -13,11 +13,18 @@ public final class UserCommands {
                 "Manage the users of the zone (administrators only).",
                 CommandEntry.leaf("add", "Add a user and print the credentials once.", AddUser::new),
                 CommandEntry.leaf("list", "List users and the projects that they own.", ListUsers::new),
-                CommandEntry.leaf("revoke", "Revoke a user's credentials.", RevokeUser::new));
+                CommandEntry.leaf("revoke", "Revoke a user's credentials.", RevokeUser::new),
+                CommandEntry.leaf("logins", "List or revoke the logins of browsers and CLIs.", ManageLogins::new),
+                CommandEntry.leaf("settings", "Configure sign-in and self-service projects.", ChangeSettings::new));
     }
 
     public static CommandEntry.Leaf login() {
-        return CommandEntry.leaf("login", "Log in with the credentials from the zone administrator.", Login::new);
+        return CommandEntry.leaf(
+                "login", "Log in through the browser, or with credentials from the administrator.", Login::new);
+    }
+
+    public static CommandEntry.Leaf console() {
+        return CommandEntry.leaf("console", "Print or open a signed-in link to the web console.", OpenConsole::new);
     }
 
     public static CommandEntry.Leaf logout() {

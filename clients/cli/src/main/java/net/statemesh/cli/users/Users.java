@@ -7,9 +7,12 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import net.statemesh.api.ApiGroup;
+import net.statemesh.api.access.ConsoleNames;
+import net.statemesh.api.access.SignInSetting;
 import net.statemesh.api.access.UserNames;
 import net.statemesh.api.error.StateMeshException;
+import net.statemesh.cli.access.Members;
+import net.statemesh.cli.access.UserObjects;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.client.ApiPaths;
 import net.statemesh.cli.client.ClientErrors;
@@ -17,7 +20,7 @@ import net.statemesh.cli.client.TokenAccounts;
 
 /** The users of a zone. */
 record Users(ApiClient api) {
-    private static final String LABEL = ApiGroup.GROUP + "/user";
+    private static final String LABEL = UserNames.LABEL;
 
     /** @param projects those whose owner has this name */
     record User(String name, List<String> projects, String created, String expires) {}
@@ -51,13 +54,23 @@ record Users(ApiClient api) {
         return accounts().create(name, Map.of(LABEL, "true"), valid, uid -> {});
     }
 
-    void revoke(String name) {
+    /** Returns whether the user was also blocked, because they could otherwise sign in again with their wallet or at the OIDC provider. */
+    boolean revoke(String name) {
+        boolean signsIn = UserNames.isWallet(name)
+                || api.get(UserObjects.ACCOUNTS + "/" + name)
+                        .at("/metadata/labels")
+                        .has(ConsoleNames.SUBJECT_LABEL);
+        if (signsIn) {
+            UserObjects.changeSettings(
+                    api, data -> data.merge(SignInSetting.BLOCKED.key(), name, (others, _) -> others + "," + name));
+        }
         accounts().delete(name);
+        return signsIn;
     }
 
     private static List<String> owned(List<JsonNode> projects, String user) {
         return projects.stream()
-                .filter(project -> project.at("/spec/owner").asText().equals(user))
+                .filter(project -> Members.isPrimaryOwner(user, project))
                 .map(project -> project.at("/metadata/name").asText())
                 .sorted()
                 .toList();

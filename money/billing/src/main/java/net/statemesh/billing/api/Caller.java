@@ -40,15 +40,22 @@ record Caller(KubernetesClient client, String name, List<String> groups) {
                 : Optional.empty();
     }
 
-    /** Only the owner and administrators have both permissions: deploy tokens and a project's service accounts cannot read the Project. */
-    void requireOwnerOf(String project) {
+    /** Only members and administrators can read the Project; deploy tokens and a project's service accounts cannot. */
+    void requireMemberOf(String project) {
         require(
-                may("get", "projects", "", project) && may("create", "applications", project, ""),
+                may("get", ApiGroup.GROUP, "projects", "", project),
                 "access the billing of the project '" + project + "'");
     }
 
+    /** Among members, only owners can grant roles. */
+    void requireOwnerOf(String project) {
+        require(
+                may("create", "rbac.authorization.k8s.io", "rolebindings", project, ""),
+                "change the billing of the project '" + project + "'");
+    }
+
     void requireMayGrantCredits() {
-        require(may("create", "credits", "", ""), "grant credits");
+        require(may("create", ApiGroup.GROUP, "credits", "", ""), "grant credits");
     }
 
     private void require(boolean allowed, String action) {
@@ -61,7 +68,7 @@ record Caller(KubernetesClient client, String name, List<String> groups) {
         }
     }
 
-    private boolean may(String verb, String resource, String namespace, String object) {
+    private boolean may(String verb, String group, String resource, String namespace, String object) {
         return Boolean.TRUE.equals(client.authorization()
                 .v1()
                 .subjectAccessReview()
@@ -70,7 +77,7 @@ record Caller(KubernetesClient client, String name, List<String> groups) {
                         .withUser(name)
                         .withGroups(groups)
                         .withNewResourceAttributes()
-                        .withGroup(ApiGroup.GROUP)
+                        .withGroup(group)
                         .withResource(resource)
                         .withVerb(verb)
                         .withNamespace(namespace)

@@ -56,7 +56,10 @@ public final class Routes {
             return limited(request.method().equals("GET") ? anonymous : relays, () -> open(request));
         }
         Caller caller = limited(authentications, () -> Caller.of(request, client));
-        caller.requireOwnerOf(project.group(1));
+        caller.requireMemberOf(project.group(1));
+        if (!request.method().equals("GET")) {
+            caller.requireOwnerOf(project.group(1));
+        }
         return limited(
                 owners, () -> ok(ofProject(request, caller, accounts.named(project.group(1)), project.group(2))));
     }

@@ -12,8 +12,10 @@ import java.util.concurrent.Callable;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.ZoneContext;
 import net.statemesh.cli.output.OutputOption;
+import net.statemesh.launcher.console.ZoneConsole;
 import net.statemesh.launcher.folder.Engine;
 import net.statemesh.launcher.folder.ZoneFolder;
+import net.statemesh.launcher.folder.ZoneRecord;
 import net.statemesh.launcher.person.CurrentZone;
 import net.statemesh.launcher.person.Person;
 import net.statemesh.launcher.person.Surroundings;
@@ -185,7 +187,7 @@ public final class UpCommand implements Callable<Integer> {
         if (region != null && output.format().isDocument()) {
             session.console().result(Documents.render(output.format(), region));
         } else {
-            new UpPage(session.console(), typed).print(output.format(), result);
+            new UpPage(session.console(), typed).print(output.format(), result, ZoneConsole.url(ZoneRecord.in(folder)));
         }
         if (!detach) {
             new Foreground(folder, session, typed).watch();

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.launcher.command;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import net.statemesh.cli.output.Console;
 import net.statemesh.cli.output.Format;
 import net.statemesh.launcher.person.Typed;
@@ -17,9 +19,10 @@ final class UpPage {
         this.typed = typed;
     }
 
-    void print(Format format, UpResult result) {
+    void print(Format format, UpResult result, String consoleUrl) {
         if (format.isDocument()) {
-            console.result(Documents.render(format, result));
+            console.result(Documents.render(
+                    format, new ObjectMapper().<ObjectNode>valueToTree(result).put("console", consoleUrl)));
             return;
         }
         result.isolationWarnings().forEach(warning -> console.result("  ! " + warning));
@@ -31,6 +34,7 @@ final class UpPage {
             console.result("  " + result.example().url());
         }
         console.progress("");
+        console.progress("  Console: " + consoleUrl + " (to sign in: " + typed.advice("statemesh console") + ")");
         console.progress("  To make browsers trust its certificate: " + typed.asRoot("trust"));
         console.progress("  Next: " + typed.advice("statemesh apps list · statemesh status · statemesh down"));
     }

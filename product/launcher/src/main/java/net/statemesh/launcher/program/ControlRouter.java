@@ -11,6 +11,7 @@ import net.statemesh.api.ZoneSettings;
 import net.statemesh.cluster.service.Service;
 import net.statemesh.ingress.Limits;
 import net.statemesh.ingress.RouterConfig;
+import net.statemesh.launcher.console.ZoneConsole;
 import net.statemesh.launcher.control.ControlComponent;
 import net.statemesh.launcher.control.ControlMachine;
 import net.statemesh.launcher.control.HealthProbe;
@@ -65,7 +66,8 @@ record ControlRouter(ControlMachine machine) implements ControlComponent {
                 0,
                 Limits.DEFAULTS,
                 https,
-                dnsPort == 0 ? List.of() : List.of(interfaceAddress(dnsPort) + ":" + dnsPort));
+                dnsPort == 0 ? List.of() : List.of(interfaceAddress(dnsPort) + ":" + dnsPort),
+                ZoneConsole.endpoint(folder, ZoneConsole.CONTROL_PORT));
         Path file = IngressProgram.config(folder);
         PrivateFile.write(file, config.toJson());
         return Host.product(name(), "StateMesh zone: router", IngressProgram.NAME, "--config", file.toString())

@@ -17,9 +17,11 @@ import net.statemesh.identity.Usage;
 import net.statemesh.ingress.Limits;
 import net.statemesh.ingress.Router;
 import net.statemesh.ingress.RouterConfig;
+import net.statemesh.ingress.route.Endpoint;
 import net.statemesh.launcher.component.Component;
 import net.statemesh.launcher.component.Launch;
 import net.statemesh.launcher.component.Site;
+import net.statemesh.launcher.console.ZoneConsole;
 import net.statemesh.launcher.control.ControlComponent;
 import net.statemesh.launcher.control.ControlMachine;
 import net.statemesh.launcher.folder.PrivateFile;
@@ -66,6 +68,17 @@ public final class IngressProgram implements Program {
     /** The same with a port for DNS; 0: none. */
     public static void writeConfig(ZoneFolder folder, int httpsPort, int httpPort, int dnsPort, @Nullable String status)
             throws IOException {
+        writeConfig(folder, httpsPort, httpPort, dnsPort, status, null);
+    }
+
+    private static void writeConfig(
+            ZoneFolder folder,
+            int httpsPort,
+            int httpPort,
+            int dnsPort,
+            @Nullable String status,
+            @Nullable Endpoint console)
+            throws IOException {
         RouterConfig config = new RouterConfig(
                 kubeconfig(folder),
                 List.of("[::]:" + httpsPort),
@@ -79,7 +92,8 @@ public final class IngressProgram implements Program {
                 0,
                 Limits.DEFAULTS,
                 List.of("[::]:" + httpsPort),
-                dnsPort == 0 ? List.of() : List.of("[::]:" + dnsPort));
+                dnsPort == 0 ? List.of() : List.of("[::]:" + dnsPort),
+                console);
         PrivateFile.write(config(folder), config.toJson());
     }
 
@@ -150,7 +164,8 @@ public final class IngressProgram implements Program {
                     zone.httpsPort(),
                     zone.httpPort(),
                     site.edge().dnsPort(),
-                    "127.0.0.1:" + site.routerStatusPort());
+                    "127.0.0.1:" + site.routerStatusPort(),
+                    ZoneConsole.endpoint(site.folder(), ZoneConsole.port(site)));
         }
 
         @Override

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.api.access;
 
+import java.util.Locale;
 import net.statemesh.api.ApiGroup;
+import net.statemesh.api.SystemNames;
 
 /** How users and deploy tokens are named. Both are service accounts, so that any Kubernetes API server can issue and revoke their tokens. */
 public final class UserNames {
@@ -14,9 +16,21 @@ public final class UserNames {
     /** The label of a Role in which the master lists the releases of one application. Its value is the application's name. */
     public static final String RELEASES_LABEL = ApiGroup.GROUP + "/releases-of";
 
+    /** The label of a user's service account. */
+    public static final String LABEL = ApiGroup.GROUP + "/user";
+
     private static final String ACCOUNT = "system:serviceaccount:";
 
     private UserNames() {}
+
+    public static boolean isWallet(String name) {
+        return name.matches("0x\\p{XDigit}{40}");
+    }
+
+    /** The user of a wallet is named by its address in lower case. Other names are unchanged. */
+    public static String canonical(String name) {
+        return isWallet(name) ? name.toLowerCase(Locale.ROOT) : name;
+    }
 
     /** The short form of a name that the API server reports: {@code alice} for a user, {@code token:ci} for a deploy token. */
     public static String display(String username) {
@@ -25,6 +39,9 @@ public final class UserNames {
                 : new String[0];
         if (parts.length != 2) {
             return username;
+        }
+        if (parts[0].equals(SystemNames.NAMESPACE) && parts[1].equals(ConsoleNames.ADMINISTRATOR_ACCOUNT)) {
+            return "admin";
         }
         if (parts[0].equals(NAMESPACE)) {
             return parts[1];

@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 import net.statemesh.api.Annotations;
 import net.statemesh.api.Hostnames;
 import net.statemesh.api.ZoneSettings;
+import net.statemesh.api.access.ConsoleNames;
 import net.statemesh.api.application.Entrypoint;
 import net.statemesh.api.route.Refused;
 import net.statemesh.api.route.RoutePath;
@@ -189,6 +190,10 @@ public record IngressRules(List<IngressPath> paths, List<String> leftOut) {
         }
 
         private boolean accepts(String host) {
+            if (host.equals(ConsoleNames.host(zone))) {
+                leftOut.add("host '" + host + "' is not served, because the zone's console has this name");
+                return false;
+            }
             boolean accepted = Hostnames.isDnsName(host) && (Hostnames.isInZone(host, zone) || isVerified.test(host));
             if (!accepted) {
                 leftOut.add(

@@ -13,6 +13,7 @@ import java.util.Objects;
 import net.statemesh.api.Hostnames;
 import net.statemesh.api.Labels;
 import net.statemesh.api.ZoneSettings;
+import net.statemesh.api.access.ConsoleNames;
 import net.statemesh.api.application.Absent;
 import net.statemesh.api.application.Application;
 import net.statemesh.api.application.ApplicationSpec;
@@ -255,7 +256,7 @@ public record ApplicationRoutes(
         String host = entrypoint.host() != null
                 ? entrypoint.host()
                 : Hostnames.generated(application.getMetadata().getName(), status.id(), zone);
-        return status.hosts().contains(host) ? host : null;
+        return status.hosts().contains(host) && !host.equals(ConsoleNames.host(zone)) ? host : null;
     }
 
     static long createdMillis(HasMetadata object) {

@@ -60,6 +60,7 @@ public final class KubernetesRoutes implements AutoCloseable {
     private final IngressWatch ingresses;
     private final DomainWatch domains;
     private final RegionWatch region;
+    private final ConsoleRoutes console;
     private volatile List<InetAddress> healthyRouters = List.of();
     private final Set<String> deadNodes = ConcurrentHashMap.newKeySet();
     private final Set<String> changed = new LinkedHashSet<>();
@@ -68,6 +69,12 @@ public final class KubernetesRoutes implements AutoCloseable {
     private final CompletableFuture<Void> first = new CompletableFuture<>();
 
     public KubernetesRoutes(KubernetesClient client, LiveRoutes routes) {
+        this(client, routes, null);
+    }
+
+    /** @param localConsole where the console listens; null to find its pods */
+    public KubernetesRoutes(KubernetesClient client, LiveRoutes routes, @Nullable Endpoint localConsole) {
+        console = new ConsoleRoutes(client, localConsole, this::noteChange);
         this.routes = routes;
         applications = informer(client.resources(Application.class).inAnyNamespace(), RoutedParts.ofApplications());
         pods = informer(client.pods().inAnyNamespace().withLabel(Labels.APPLICATION), RoutedParts.ofPods());
@@ -137,6 +144,7 @@ public final class KubernetesRoutes implements AutoCloseable {
         start(routers, _ -> noteRouters());
         ingresses.start();
         domains.start();
+        console.start();
         worker = Daemon.start("routes", Set.of(), this::applyChanges);
     }
 
@@ -247,6 +255,8 @@ public final class KubernetesRoutes implements AutoCloseable {
             understood(key, () -> ingresses.routes(key, zone, pod -> !isLost(pod)))
                     .ifPresentOrElse(wanted::add, () -> removed.add(key));
         }
+        removed.remove(ConsoleRoutes.KEY);
+        console.routes(zone).ifPresentOrElse(wanted::add, () -> removed.add(ConsoleRoutes.KEY));
         routes.apply(zone, wanted, removed, lost(zone));
         if (whole && keys.isEmpty() && domains.isSettled()) {
             first.complete(null);
@@ -352,6 +362,7 @@ public final class KubernetesRoutes implements AutoCloseable {
         ingresses.close();
         domains.close();
         region.close();
+        console.close();
         routers.stop();
         applications.stop();
         pods.stop();

@@ -6,6 +6,7 @@ import java.util.List;
 import net.statemesh.kube.embedded.authn.Authentication;
 import net.statemesh.kube.embedded.authn.User;
 import net.statemesh.kube.embedded.authz.Attributes;
+import net.statemesh.kube.embedded.authz.Audit;
 import net.statemesh.kube.embedded.authz.Authorizer;
 import net.statemesh.kube.embedded.crud.ResourceService;
 import net.statemesh.kube.embedded.discovery.Documents;
@@ -13,6 +14,8 @@ import net.statemesh.kube.embedded.discovery.Methods;
 import net.statemesh.kube.embedded.http.ApiRequest;
 import net.statemesh.kube.embedded.http.Exchange;
 import net.statemesh.kube.embedded.http.RequestService;
+import net.statemesh.kube.embedded.object.Meta;
+import net.statemesh.kube.embedded.request.Body;
 import net.statemesh.kube.embedded.request.ResourceCall;
 import net.statemesh.kube.embedded.request.ResourcePath;
 import net.statemesh.kube.embedded.request.Verb;
@@ -34,6 +37,7 @@ final class Api implements RequestService {
     private final Documents documents;
     private final ResourceService resources;
     private final Reviews reviews;
+    private final Audit audit;
 
     Api(
             Authentication authentication,
@@ -41,7 +45,9 @@ final class Api implements RequestService {
             ResourceRegistry registry,
             Documents documents,
             ResourceService resources,
-            Reviews reviews) {
+            Reviews reviews,
+            Audit audit) {
+        this.audit = audit;
         this.authentication = authentication;
         this.authorizer = authorizer;
         this.registry = registry;
@@ -100,8 +106,20 @@ final class Api implements RequestService {
         ResourceCall call = new ResourceCall(request, exchange, user, verb, path, type);
         if (type.stored()) {
             resources.serve(call);
+            report(call);
         } else {
             reviews.serve(call);
+        }
+    }
+
+    private void report(ResourceCall call) {
+        Attributes done = Attributes.of(call.verb().word(), call.path());
+        if (audit.follows(call.user(), done)) {
+            boolean unnamed = call.verb() == Verb.CREATE && done.name().isEmpty();
+            audit.performed(
+                    call.user(),
+                    unnamed ? done.selecting(Meta.name(Body.object(call.http())), "") : done,
+                    !call.http().parameter("dryRun").isEmpty());
         }
     }
 

@@ -217,7 +217,8 @@ public final class ApiServer implements AutoCloseable {
                                             binding.serve(call);
                                         },
                                 "nodes.metrics.k8s.io", usage,
-                                "pods.metrics.k8s.io", usage)));
+                                "pods.metrics.k8s.io", usage)),
+                audit);
         HttpServer http = parts.keep(new HttpServer(
                 ServerTls.context(config.certificate(), config.key()),
                 api,

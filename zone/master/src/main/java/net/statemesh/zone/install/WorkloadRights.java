@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import net.statemesh.api.ApiGroup;
 import net.statemesh.api.access.ImageRepository;
+import net.statemesh.api.access.ProjectRole;
 
 /**
  * The additional permissions where the master runs workloads. An existing cluster gets none: that cluster's controllers would make any pod that a
@@ -28,7 +29,10 @@ final class WorkloadRights {
         return switch (role) {
             case Roles.MASTER -> ofMaster();
             case Roles.PROJECT_OWNER -> ofOwner();
-            default -> List.of();
+            default ->
+                ProjectRole.ofClusterRole(role)
+                        .map(member -> MemberRoles.narrow(member, ofOwner()))
+                        .orElse(List.of());
         };
     }
 

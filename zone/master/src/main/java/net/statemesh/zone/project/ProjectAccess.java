@@ -7,20 +7,25 @@ import io.fabric8.kubernetes.api.model.rbac.ClusterRoleBinding;
 import io.fabric8.kubernetes.api.model.rbac.PolicyRule;
 import io.fabric8.kubernetes.api.model.rbac.PolicyRuleBuilder;
 import io.fabric8.kubernetes.api.model.rbac.Role;
+import io.fabric8.kubernetes.api.model.rbac.RoleBinding;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.Informable;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
+import io.fabric8.kubernetes.client.informers.cache.Cache;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import net.statemesh.api.ApiGroup;
+import net.statemesh.api.ConsistentIndex;
 import net.statemesh.api.Labels;
+import net.statemesh.api.access.ProjectRole;
 import net.statemesh.api.access.UserNames;
 import net.statemesh.zone.cache.ChangeHandler;
 import net.statemesh.zone.cache.ObjectKey;
 import net.statemesh.zone.cache.ZoneCache;
 import net.statemesh.zone.plan.project.ProjectObjects;
+import net.statemesh.zone.plan.project.ProjectReaders;
 
 /**
  * Maintains the RBAC rules that must list objects by name: an owner can read only their own Projects, and a deploy token only the releases of
@@ -35,6 +40,7 @@ final class ProjectAccess implements AutoCloseable {
     private final SharedIndexInformer<ClusterRole> readerRoles;
     private final SharedIndexInformer<ClusterRoleBinding> readerBindings;
     private final SharedIndexInformer<Role> releaseRoles;
+    private final SharedIndexInformer<RoleBinding> memberBindings;
 
     /** @param changed is given the name of a project that must be reconciled */
     ProjectAccess(KubernetesClient client, ZoneCache cache, ProjectWalls objects, Consumer<String> changed) {
@@ -45,6 +51,9 @@ final class ProjectAccess implements AutoCloseable {
                 object -> changed.accept(object.getMetadata().getLabels().getOrDefault(Labels.PROJECT, ""));
         readerRoles = watch(client.rbac().clusterRoles().withLabel(Labels.PROJECT), ofLabel);
         readerBindings = watch(client.rbac().clusterRoleBindings().withLabel(Labels.PROJECT), ofLabel);
+        memberBindings = watch(
+                client.rbac().roleBindings().inAnyNamespace().withLabel(ProjectRole.MEMBER_LABEL),
+                binding -> changed.accept(binding.getMetadata().getNamespace()));
         releaseRoles = watch(
                 client.rbac().roles().inAnyNamespace().withLabel(UserNames.RELEASES_LABEL),
                 role -> changed.accept(role.getMetadata().getNamespace()));
@@ -57,6 +66,11 @@ final class ProjectAccess implements AutoCloseable {
         informer.addEventHandler(ChangeHandler.<T>of(changed::accept, changed::accept));
         CompletionStage<?> _ = informer.start();
         return informer;
+    }
+
+    List<String> members(String project) {
+        return ProjectReaders.members(
+                ConsistentIndex.read(memberBindings.getIndexer(), Cache.NAMESPACE_INDEX, project));
     }
 
     void reconcile(String project, ProjectObjects wanted) {
@@ -97,6 +111,6 @@ final class ProjectAccess implements AutoCloseable {
 
     @Override
     public void close() {
-        List.of(readerRoles, readerBindings, releaseRoles).forEach(SharedIndexInformer::stop);
+        List.of(readerRoles, readerBindings, releaseRoles, memberBindings).forEach(SharedIndexInformer::stop);
     }
 }

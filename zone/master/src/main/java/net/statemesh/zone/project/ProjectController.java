@@ -75,7 +75,7 @@ public final class ProjectController implements AutoCloseable {
         } else if (isSomebodyElses(cache.namespaces().getIndexer().getByKey(name), name)) {
             writeStatus(project, summary.namespaceTaken());
         } else {
-            ProjectObjects objects = new ProjectObjects(project);
+            ProjectObjects objects = new ProjectObjects(project, access.members(name));
             walls.build(objects);
             access.reconcile(name, objects);
             writeStatus(project, summary.ready(pods.ofProject(name), applications(name)));

@@ -11,6 +11,14 @@ public interface Audit {
 
     void decided(User user, Attributes wanted, boolean allowed);
 
+    /** Whether {@link #performed} should be told of such a request. */
+    default boolean follows(User user, Attributes wanted) {
+        return false;
+    }
+
+    /** Is told of a request that has succeeded, or whose stream is about to start. A created object has its name in {@code done}. */
+    default void performed(User user, Attributes done, boolean dryRun) {}
+
     /** The same answers as before, each of which this is told. */
     default Authorizer over(Authorizer authorizer) {
         return (user, wanted) -> {

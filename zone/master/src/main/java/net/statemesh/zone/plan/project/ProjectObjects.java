@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import net.statemesh.api.ApiGroup;
 import net.statemesh.api.Hostnames;
 import net.statemesh.api.Labels;
@@ -45,8 +46,15 @@ public final class ProjectObjects {
 
     private final String name;
     private final ProjectSpec spec;
+    private final List<String> members;
 
     public ProjectObjects(Project project) {
+        this(project, List.of());
+    }
+
+    /** @param members the users who may read the Project besides its owner */
+    public ProjectObjects(Project project, List<String> members) {
+        this.members = List.copyOf(members);
         this.name = project.getMetadata().getName();
         this.spec = Objects.requireNonNullElseGet(project.getSpec(), () -> ProjectSpec.ownedBy(null));
     }
@@ -140,9 +148,9 @@ public final class ProjectObjects {
         return NAME + ":" + name;
     }
 
-    /** Projects are cluster-scoped, so the owner needs a ClusterRole to read this one. Empty when the project has no owner. */
+    /** Projects are cluster-scoped, so members need a ClusterRole to read this one. Empty when the project has none. */
     public Optional<ClusterRole> readerRole() {
-        return Optional.ofNullable(spec.owner())
+        return readers()
                 .map(_ -> new ClusterRoleBuilder()
                         .withMetadata(readerMetadata())
                         .addNewRule()
@@ -154,22 +162,29 @@ public final class ProjectObjects {
                         .build());
     }
 
-    /** Empty when the project has no owner. */
+    /** Empty when the project has neither an owner nor members. */
     public Optional<ClusterRoleBinding> readerBinding() {
-        return Optional.ofNullable(spec.owner())
-                .map(owner -> new ClusterRoleBindingBuilder()
+        return readers()
+                .map(readers -> new ClusterRoleBindingBuilder()
                         .withMetadata(readerMetadata())
                         .withNewRoleRef(RBAC, "ClusterRole", readerName())
-                        .withSubjects(subjects(owner))
+                        .withSubjects(readers)
                         .build());
+    }
+
+    private Optional<List<Subject>> readers() {
+        Stream<Subject> owner = Stream.ofNullable(spec.owner()).flatMap(user -> subjects(user).stream());
+        return Optional.of(Stream.concat(owner, members.stream().map(ProjectReaders::account))
+                        .distinct()
+                        .toList())
+                .filter(all -> !all.isEmpty());
     }
 
     /** The owner is a user whom the cluster authenticates by that name, or the user whom {@code statemesh users add} created with it. */
     private static List<Subject> subjects(String owner) {
         Subject user = new Subject(RBAC, "User", owner, null);
-        return Hostnames.isDnsLabel(owner)
-                ? List.of(user, new Subject(null, "ServiceAccount", owner, UserNames.NAMESPACE))
-                : List.of(user);
+        String account = UserNames.canonical(owner);
+        return Hostnames.isDnsLabel(account) ? List.of(user, ProjectReaders.account(account)) : List.of(user);
     }
 
     private ObjectMeta readerMetadata() {

@@ -1,0 +1,41 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.cli.members;
+
+import java.util.concurrent.Callable;
+import net.statemesh.api.access.UserNames;
+import net.statemesh.cli.ProjectOption;
+import net.statemesh.cli.Session;
+import net.statemesh.cli.access.Members;
+import net.statemesh.cli.client.ApiClient;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** {@code members remove}. */
+@Command(mixinStandardHelpOptions = true)
+final class RemoveMember implements Callable<Integer> {
+    private final Session session;
+
+    @Parameters(paramLabel = "USER", description = "User name or wallet address.")
+    private String user = "";
+
+    @Mixin
+    private final ProjectOption project = new ProjectOption();
+
+    RemoveMember(Session session) {
+        this.session = session;
+    }
+
+    @Override
+    public Integer call() {
+        String name = project.name(session);
+        try (ApiClient api = session.api()) {
+            new Members(api, name).remove(user);
+        }
+        session.console().done("removed  " + UserNames.canonical(user) + " from project " + name);
+        session.console()
+                .progress("  Deploy tokens and Secrets that they knew stay valid: statemesh tokens list --project "
+                        + name);
+        return 0;
+    }
+}

@@ -1,0 +1,75 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.console;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import net.statemesh.console.http.ConsoleErrors;
+import net.statemesh.console.http.Exchange;
+
+/** Serves the front end: {@code /} and the files below {@code /assets/}, which the build has named by their content and compressed. */
+record StaticFiles(Optional<Path> override) {
+    private static final String RESOURCES = "/net/statemesh/console/web/";
+    private static final Pattern ASSET = Pattern.compile("/(assets/\\w[\\w.-]{0,200}\\.(\\w+))");
+    private static final Pattern ACCEPTS_GZIP = Pattern.compile("(^|,) *gzip *(,|$|; *q=(1|0\\.0*[1-9]))");
+
+    private static final String POLICY =
+            "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:;"
+                    + "  connect-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none';"
+                    + " require-trusted-types-for 'script'";
+    private static final Map<String, String> TYPES = Map.of(
+            "js", "text/javascript; charset=utf-8",
+            "css", "text/css; charset=utf-8",
+            "svg", "image/svg+xml",
+            "png", "image/png",
+            "woff2", "font/woff2",
+            "txt", "text/plain; charset=utf-8");
+
+    void serve(Exchange exchange) throws IOException {
+        Matcher asset = ASSET.matcher(exchange.path());
+        if (!List.of("GET", "HEAD").contains(exchange.method())) {
+            throw ConsoleErrors.notFound("such page");
+        } else if (exchange.path().equals("/")) {
+            page(exchange);
+        } else if (asset.matches()) {
+            asset(exchange, asset.group(1), TYPES.getOrDefault(asset.group(2), "application/octet-stream"));
+        } else {
+            throw ConsoleErrors.notFound("such page");
+        }
+    }
+
+    private void page(Exchange exchange) throws IOException {
+
+        byte[] page =
+                read("index.html").orElseThrow(() -> ConsoleErrors.notFound("front end in its build of the console"));
+        exchange.setHeader("Content-Security-Policy", POLICY).send(200, "text/html; charset=utf-8", page);
+    }
+
+    private void asset(Exchange exchange, String name, String type) throws IOException {
+        Optional<byte[]> compressed =
+                ACCEPTS_GZIP.matcher(exchange.header("Accept-Encoding")).find() ? read(name + ".gz") : Optional.empty();
+        byte[] content = compressed.isPresent()
+                ? compressed.get()
+                : read(name).orElseThrow(() -> ConsoleErrors.notFound("such file"));
+        compressed.ifPresent(_ -> exchange.setHeader("Content-Encoding", "gzip"));
+        exchange.setHeader("Cache-Control", "public, max-age=31536000, immutable")
+                .setHeader("Vary", "Accept-Encoding")
+                .send(200, type, content);
+    }
+
+    private Optional<byte[]> read(String name) throws IOException {
+        if (override.isPresent()) {
+            Path file = override.get().resolve(name);
+            return Files.isRegularFile(file) ? Optional.of(Files.readAllBytes(file)) : Optional.empty();
+        }
+        try (InputStream resource = StaticFiles.class.getResourceAsStream(RESOURCES + name)) {
+            return resource == null ? Optional.empty() : Optional.of(resource.readAllBytes());
+        }
+    }
+}

@@ -1,0 +1,42 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.console.http;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.util.stream.Stream;
+import net.statemesh.api.access.LoginErrors;
+
+/** Reads the JSON of requests and builds that of responses. */
+public final class Json {
+    public static final ObjectMapper MAPPER = new ObjectMapper();
+
+    private Json() {}
+
+    public static ObjectNode object() {
+        return MAPPER.createObjectNode();
+    }
+
+    public static ObjectNode items(Stream<? extends JsonNode> items) {
+        ObjectNode list = object();
+        items.forEach(list.putArray("items")::add);
+        return list;
+    }
+
+    /** Empty input gives a missing node. The error does not quote the input, which may be a secret. */
+    public static JsonNode parse(byte[] bytes) {
+        try {
+            return MAPPER.readTree(bytes);
+        } catch (IOException _) {
+            throw LoginErrors.error(ConsoleErrors.INVALID, "The body is not valid JSON.");
+        }
+    }
+
+    public static String text(JsonNode object, String field) {
+        if (!object.path(field).isTextual()) {
+            throw ConsoleErrors.invalid(field, "a string");
+        }
+        return object.get(field).asText();
+    }
+}

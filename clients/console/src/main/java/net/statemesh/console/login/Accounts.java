@@ -1,0 +1,135 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.console.login;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import net.statemesh.api.ApiGroup;
+import net.statemesh.api.access.ConsoleNames;
+import net.statemesh.api.access.LoginErrors;
+import net.statemesh.api.access.ProjectRole;
+import net.statemesh.api.access.SignInSetting;
+import net.statemesh.api.access.SignInSettings;
+import net.statemesh.api.access.UserNames;
+import net.statemesh.api.error.StateMeshException;
+import net.statemesh.cli.access.Logins;
+import net.statemesh.cli.access.UserObjects;
+import net.statemesh.cli.client.ApiClient;
+import net.statemesh.cli.client.ApiPaths;
+import net.statemesh.cli.client.TokenAccounts;
+import net.statemesh.console.zone.ZoneAccess;
+
+/** Registers the users who sign in with a wallet or at the OIDC provider, if the zone admits them. */
+record Accounts(ZoneAccess zone, InstantSource clock) {
+    private static final String DISPLAY_NAME = ApiGroup.GROUP + "/display-name";
+    private static final Duration UNUSED_LIFETIME = Duration.ofHours(1);
+
+    /**
+     * An authenticated person.
+     *
+     * @param subject identifies the person for ever, and is the end of the name
+     * @param name the user name for a person who has none yet
+     */
+    record Person(String subject, String name, String displayName) {}
+
+    /** Returns the person's user name, or throws {@link LoginErrors#NOT_ADMITTED} with that name as its evidence. */
+    String admit(Person person, SignInSettings settings) {
+        ApiClient api = zone.own();
+        Optional<String> registered = registered(ConsoleNames.SUBJECT_LABEL + "=" + person.subject).stream()
+                .map(Accounts::nameOf)
+                .findFirst();
+        String name = registered.orElse(person.name);
+        if (settings.names(SignInSetting.BLOCKED).stream().anyMatch(blocked -> blocked.endsWith(person.subject))) {
+            throw notAdmitted(name, "The zone administrator has blocked the user '" + name + "'.");
+        }
+        if (!settings.isOn(SignInSetting.SELF_SERVICE) && !usersWithProjects().contains(name)) {
+            throw notAdmitted(
+                    name, "The user '" + name + "' has no project, and this zone has no self-service projects.");
+        }
+        if (registered.isEmpty() && api.find(UserObjects.ACCOUNTS + "/" + name).isEmpty()) {
+            // Strangers who fill the zone do not keep out a person whom an owner has invited.
+            if (registered(ConsoleNames.SUBJECT_LABEL).size() >= settings.number(SignInSetting.MAX_USERS)
+                    && !usersWithProjects().contains(name)) {
+                throw LoginErrors.error(
+                        LoginErrors.LIMIT, "This zone accepts no more users.", "ask the zone administrator");
+            }
+            UserObjects.create(api, UserObjects.ACCOUNTS, account(person));
+        }
+        return name;
+    }
+
+    String displayName(Caller caller) {
+        return zone.own()
+                .find(UserObjects.ACCOUNTS + "/" + caller.account())
+                .filter(_ -> !caller.administrator())
+                .map(account ->
+                        account.at("/metadata/annotations").path(DISPLAY_NAME).textValue())
+                .orElse(caller.name());
+    }
+
+    /** Removes registered users who have neither a login nor a project. They can sign in again. */
+    void removeUnused() {
+        Instant created = clock.instant().minus(UNUSED_LIFETIME);
+        List<String> candidates = registered(ConsoleNames.SUBJECT_LABEL).stream()
+                .filter(account -> Instant.parse(
+                                account.at("/metadata/creationTimestamp").asText())
+                        .isBefore(created))
+                .map(Accounts::nameOf)
+                .toList();
+        if (!candidates.isEmpty()) {
+            Set<String> used = new HashSet<>(usersWithProjects());
+            Logins.ofUsers(zone.own()).all().forEach(login -> used.add(login.user()));
+            candidates.stream()
+                    .filter(name -> !used.contains(name))
+                    .forEach(name -> UserObjects.delete(zone.own(), UserObjects.ACCOUNTS + "/" + name));
+        }
+    }
+
+    private Set<String> usersWithProjects() {
+        ApiClient api = zone.own();
+        Stream<String> owners = api.list(ApiPaths.projects()).stream()
+                .map(project -> UserNames.canonical(project.at("/spec/owner").asText()));
+        Stream<String> members = api
+                .list("/apis/rbac.authorization.k8s.io/v1/rolebindings?labelSelector="
+                        + ApiPaths.encode(ProjectRole.MEMBER_LABEL))
+                .stream()
+                .map(binding -> binding.at("/metadata/labels")
+                        .path(ProjectRole.MEMBER_LABEL)
+                        .asText());
+        return Stream.concat(owners, members).collect(Collectors.toSet());
+    }
+
+    private List<JsonNode> registered(String selector) {
+        return zone.own().list(UserObjects.ACCOUNTS + "?labelSelector=" + ApiPaths.encode(selector));
+    }
+
+    private static ObjectNode account(Person person) {
+        ObjectNode account =
+                TokenAccounts.object("v1", "ServiceAccount", person.name).put("automountServiceAccountToken", false);
+        account.withObject("/metadata/labels")
+                .put(UserNames.LABEL, "true")
+                .put(ConsoleNames.SUBJECT_LABEL, person.subject);
+        account.withObject("/metadata/annotations").put(DISPLAY_NAME, person.displayName);
+        return account;
+    }
+
+    private static String nameOf(JsonNode account) {
+        return account.at("/metadata/name").asText();
+    }
+
+    private static StateMeshException notAdmitted(String name, String sentence) {
+        return new StateMeshException(
+                LoginErrors.NOT_ADMITTED,
+                sentence,
+                List.of(name),
+                List.of("ask the zone administrator, or ask a project's owner to run: statemesh members add " + name));
+    }
+}

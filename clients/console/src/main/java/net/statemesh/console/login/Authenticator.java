@@ -1,0 +1,56 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.console.login;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.Optional;
+import net.statemesh.api.access.LoginErrors;
+import net.statemesh.console.http.Exchange;
+import net.statemesh.console.http.Json;
+import net.statemesh.console.http.Permits;
+import net.statemesh.console.zone.ZoneAccess;
+
+/** Finds out who sent a request. The API server reviews the token each time, so the console needs no list of revoked logins. */
+public final class Authenticator {
+    static final String COOKIE = "__Host-statemesh";
+
+    private static final String BEARER = "Bearer ";
+    private static final int MAX_REVIEWS = 16;
+
+    private final Permits reviews = new Permits(MAX_REVIEWS, "logins");
+    private final ZoneAccess zone;
+
+    public Authenticator(ZoneAccess zone) {
+        this.zone = zone;
+    }
+
+    public Caller require(Exchange exchange) {
+        return find(exchange)
+                .orElseThrow(() -> LoginErrors.error(
+                        LoginErrors.NOT_SIGNED_IN,
+                        "You are not signed in, or your login has expired or was revoked.",
+                        "sign in again"));
+    }
+
+    public Optional<Caller> find(Exchange exchange) {
+        String authorization = exchange.header("Authorization");
+        Optional<String> token = authorization.startsWith(BEARER)
+                ? Optional.of(authorization.substring(BEARER.length()))
+                : exchange.cookie(COOKIE).filter(_ -> Origins.isOwn(exchange, zone.origin()));
+        return token.flatMap(this::verify);
+    }
+
+    Optional<Caller> verify(String token) {
+        return Caller.claimedBy(token).filter(this::isValid);
+    }
+
+    boolean isValid(Caller caller) {
+        ObjectNode review =
+                Json.object().put("apiVersion", "authentication.k8s.io/v1").put("kind", "TokenReview");
+        review.putObject("spec").put("token", caller.token());
+        JsonNode status = reviews.call(() -> zone.own().create("/apis/authentication.k8s.io/v1/tokenreviews", review))
+                .path("status");
+        return status.path("authenticated").asBoolean()
+                && status.at("/user/username").asText().equals(caller.username());
+    }
+}

@@ -1,0 +1,123 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.console.projects;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.Semaphore;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import net.statemesh.api.SystemNames;
+import net.statemesh.api.access.ProjectRole;
+import net.statemesh.api.access.SignInSetting;
+import net.statemesh.api.access.SignInSettings;
+import net.statemesh.cli.access.AuditTrail;
+import net.statemesh.cli.access.Members;
+import net.statemesh.cli.client.ApiClient;
+import net.statemesh.cli.client.ApiPaths;
+import net.statemesh.cli.client.SelfReviews;
+import net.statemesh.console.http.ConsoleErrors;
+import net.statemesh.console.http.Exchange;
+import net.statemesh.console.http.Json;
+import net.statemesh.console.login.Caller;
+import net.statemesh.console.zone.ZoneAccess;
+
+/** The requests below {@link #PREFIX}. Each opens a client with the caller's token. */
+public final class ProjectRoutes {
+    public static final String PREFIX = "/api/projects";
+
+    private static final Pattern PATH =
+            Pattern.compile(PREFIX + "(?:/([a-z0-9-]{1,63})(/[a-z]+)?(?:/([\\w-]{1,63}))?)?");
+    private static final int DEFAULT_AUDIT_ENTRIES = 200;
+    private static final int MAX_CONCURRENT = 32;
+
+    private final Semaphore clients = new Semaphore(MAX_CONCURRENT);
+    private final ZoneAccess zone;
+    private final SelfService selfService;
+
+    public ProjectRoutes(ZoneAccess zone, InstantSource clock) {
+        this.zone = zone;
+        this.selfService = new SelfService(zone, clock);
+    }
+
+    /** Describes the terms of self-service projects. */
+    public static ObjectNode terms(SignInSettings settings) {
+        return Json.object()
+                .put("projectsPerUser", settings.number(SignInSetting.PROJECTS_PER_USER))
+                .set("quota", SelfService.quota(settings));
+    }
+
+    public void serve(Exchange exchange, Caller caller) throws IOException, InterruptedException {
+        Matcher path = PATH.matcher(exchange.path());
+        if (!path.matches()) {
+            throw ConsoleErrors.notFound("such path");
+        }
+        String project = Objects.toString(path.group(1), "");
+        String member = Objects.toString(path.group(3), "");
+        String route = exchange.method() + " " + (project.isEmpty() ? "" : "/PROJECT")
+                + Objects.toString(path.group(2), "") + (member.isEmpty() ? "" : "/USER");
+        if (!clients.tryAcquire()) {
+            throw ConsoleErrors.busy("The console is busy with other requests about projects.");
+        }
+        try (ApiClient api = zone.as(caller.name(), caller.token())) {
+            switch (route) {
+                case "GET " -> exchange.send(list(api, caller));
+                case "POST " ->
+                    exchange.send(
+                            withRole(api, caller, selfService.create(caller, api, Json.text(exchange.json(), "name"))));
+                case "GET /PROJECT/members" ->
+                    exchange.send(
+                            Json.items(new Members(api, project).all().stream().map(Members.Member::document)));
+                case "GET /PROJECT/audit" ->
+                    exchange.send(Json.items(new AuditTrail(api, project)
+                            .read().stream().limit(limit(exchange)).map(AuditTrail.Entry::document)));
+                case "DELETE /PROJECT" -> change(exchange, () -> selfService.delete(caller, api, project));
+                case "PUT /PROJECT/members/USER" ->
+                    change(exchange, () -> new Members(api, project).set(member, role(exchange.json())));
+                case "DELETE /PROJECT/members/USER" -> change(exchange, () -> new Members(api, project).remove(member));
+                default -> throw ConsoleErrors.notFound("such path");
+            }
+        } finally {
+            clients.release();
+        }
+    }
+
+    private static void change(Exchange exchange, Runnable change) {
+        change.run();
+        exchange.sendNoContent();
+    }
+
+    private static ObjectNode list(ApiClient api, Caller caller) {
+        List<JsonNode> projects = caller.administrator()
+                ? api.list(ApiPaths.projects())
+                : new SelfReviews(api).readable(ApiPaths.projects(), SystemNames.NAMESPACE);
+        return Json.items(projects.stream()
+                .sorted(Members.ownFirst(caller.name()))
+                .map(project -> withRole(api, caller, project)));
+    }
+
+    private static JsonNode withRole(ApiClient api, Caller caller, JsonNode project) {
+        String role = caller.administrator()
+                ? "administrator"
+                : new Members(api, project.at("/metadata/name").asText())
+                        .roleOf(caller.name(), project)
+                        .word();
+        return project.<ObjectNode>deepCopy().put("role", role);
+    }
+
+    private static ProjectRole role(JsonNode request) {
+        return ProjectRole.ofWord(request.path("role").asText())
+                .orElseThrow(() -> ConsoleErrors.invalid("role", "owner, developer or viewer"));
+    }
+
+    private static int limit(Exchange exchange) {
+        String limit = exchange.parameter("limit");
+        if (!limit.matches("\\d{0,9}")) {
+            throw ConsoleErrors.invalid("limit", "a whole number");
+        }
+        return limit.isEmpty() ? DEFAULT_AUDIT_ENTRIES : Integer.parseInt(limit);
+    }
+}

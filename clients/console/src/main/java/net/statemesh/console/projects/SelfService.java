@@ -1,0 +1,171 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.console.projects;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.UUID;
+import java.util.regex.Pattern;
+import net.statemesh.api.ApiGroup;
+import net.statemesh.api.SystemNames;
+import net.statemesh.api.access.ConsoleNames;
+import net.statemesh.api.access.LoginErrors;
+import net.statemesh.api.access.SignInSetting;
+import net.statemesh.api.access.SignInSettings;
+import net.statemesh.api.error.StateMeshException;
+import net.statemesh.cli.access.AuditTrail;
+import net.statemesh.cli.access.Members;
+import net.statemesh.cli.access.Secrets;
+import net.statemesh.cli.access.UserObjects;
+import net.statemesh.cli.client.ApiClient;
+import net.statemesh.cli.client.ApiPaths;
+import net.statemesh.cli.client.Conflicts;
+import net.statemesh.cli.client.SelfReviews;
+import net.statemesh.cli.client.TokenAccounts;
+import net.statemesh.console.http.ConsoleErrors;
+import net.statemesh.console.http.Json;
+import net.statemesh.console.http.Permits;
+import net.statemesh.console.login.Caller;
+import net.statemesh.console.zone.ZoneAccess;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Creates and deletes projects for users. This is the only place where the console changes a project with its own permissions. */
+final class SelfService {
+    private static final Pattern NAME = Pattern.compile("(?!kube(-|$)|statemesh(-|$))[a-z]([a-z0-9-]{0,38}[a-z0-9])?");
+    private static final int SUFFIX_BYTES = 3;
+    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final Duration POLL = Duration.ofMillis(100);
+    private static final Logger LOG = LoggerFactory.getLogger(SelfService.class);
+
+    /** Counting and creating must not interleave. */
+    private final Permits creations = new Permits(1, "new projects");
+
+    private final ZoneAccess zone;
+    private final InstantSource clock;
+
+    SelfService(ZoneAccess zone, InstantSource clock) {
+        this.zone = zone;
+        this.clock = clock;
+    }
+
+    static ObjectNode quota(SignInSettings settings) {
+        return Json.object()
+                .put("cpu", settings.text(SignInSetting.CPU))
+                .put("memory", settings.text(SignInSetting.MEMORY))
+                .put("storage", settings.text(SignInSetting.STORAGE))
+                .put("pods", settings.number(SignInSetting.PODS))
+                .put("applications", settings.number(SignInSetting.APPLICATIONS));
+    }
+
+    /**
+     * The name gets a random suffix. Users therefore cannot probe for other projects or take a name that means something, and no new project
+     * inherits the name, and with it the cached images, of a deleted one.
+     */
+    JsonNode create(Caller caller, ApiClient asCaller, String wanted) throws InterruptedException {
+        if (!NAME.matcher(wanted).matches()) {
+            throw ConsoleErrors.invalid(
+                    "name",
+                    "1 to 40 characters of a-z, 0-9 and -, begin with a letter, and not begin with kube- or statemesh-");
+        }
+        if (caller.administrator()) {
+            ObjectNode project = TokenAccounts.object(ApiGroup.API_VERSION, "Project", wanted);
+            project.putObject("spec");
+            asCaller.create(ApiPaths.projects(), project);
+            return awaitUsable(asCaller, wanted);
+        }
+        SignInSettings settings = UserObjects.settings(zone.own());
+        if (!settings.isOn(SignInSetting.SELF_SERVICE)) {
+            throw LoginErrors.error(
+                    LoginErrors.DISABLED,
+                    "This zone has no self-service projects.",
+                    "ask the zone administrator to run: statemesh projects create " + wanted + " --owner "
+                            + caller.name());
+        }
+        String name = wanted + "-" + Secrets.random(SUFFIX_BYTES);
+        ObjectNode project = TokenAccounts.object(ApiGroup.API_VERSION, "Project", name);
+        project.withObject("/metadata/labels").put(ConsoleNames.SELF_SERVICE_LABEL, "true");
+        project.putObject("spec")
+                .put("displayName", wanted)
+                .put("owner", caller.name())
+                .set("quota", quota(settings));
+        creations.run(() -> {
+            requireBelowLimits(caller, settings);
+            zone.own().create(ApiPaths.projects(), project);
+        });
+        audit(caller, "create", name);
+        return awaitUsable(asCaller, name);
+    }
+
+    void delete(Caller caller, ApiClient asCaller, String name) {
+        if (caller.administrator()) {
+            asCaller.delete(ApiPaths.project(name));
+            return;
+        }
+        JsonNode project = asCaller.get(ApiPaths.project(name));
+        if (!project.at("/metadata/labels").has(ConsoleNames.SELF_SERVICE_LABEL)
+                || !Members.isPrimaryOwner(caller.name(), project)) {
+            throw LoginErrors.error(
+                    ConsoleErrors.FORBIDDEN,
+                    "Only the primary owner of a self-service project can delete it.",
+                    "ask the zone administrator to run: statemesh projects delete " + name);
+        }
+        zone.own().delete(ApiPaths.project(name));
+        audit(caller, "delete", name);
+    }
+
+    private void requireBelowLimits(Caller caller, SignInSettings settings) {
+        List<JsonNode> all = zone.own()
+                .list(ApiPaths.projects() + "?labelSelector=" + ApiPaths.encode(ConsoleNames.SELF_SERVICE_LABEL));
+        int perUser = settings.number(SignInSetting.PROJECTS_PER_USER);
+        if (all.stream()
+                        .filter(project -> Members.isPrimaryOwner(caller.name(), project))
+                        .count()
+                >= perUser) {
+            throw LoginErrors.error(
+                    LoginErrors.LIMIT,
+                    "You have reached this zone's limit of self-service projects, which is " + perUser + ".",
+                    "delete one of them");
+        }
+        if (all.size() >= settings.number(SignInSetting.MAX_PROJECTS)) {
+            throw LoginErrors.error(
+                    LoginErrors.LIMIT,
+                    "This zone accepts no more self-service projects.",
+                    "ask the zone administrator");
+        }
+    }
+
+    /** The master reports Ready after it has granted the owner's permissions. */
+    private static JsonNode awaitUsable(ApiClient asCaller, String name) throws InterruptedException {
+        for (long i = 0; i < PATIENCE.dividedBy(POLL); i++) {
+            if (new SelfReviews(asCaller).may("get", "projects", "", name)) {
+                JsonNode project = asCaller.get(ApiPaths.project(name));
+                if (project.at("/status/phase").asText().equals("Ready")) {
+                    return project;
+                }
+            }
+            Thread.sleep(POLL);
+        }
+        throw LoginErrors.error(
+                ConsoleErrors.UNAVAILABLE,
+                "Project '" + name + "' was created, but is not ready yet.",
+                "reload the list of projects in a moment");
+    }
+
+    /** The API server's audit log names only the console. */
+    private void audit(Caller caller, String verb, String project) {
+        LOG.info("event=self-service-project verb={} project={} user={}", verb, project, caller.name());
+        var entry = new AuditTrail.Entry(
+                UUID.randomUUID().toString(), clock.instant(), caller.name(), verb, "projects", project);
+        try {
+            Conflicts.retry(() -> {
+                new AuditTrail(zone.own(), SystemNames.NAMESPACE).append(List.of(entry));
+                return entry;
+            });
+        } catch (StateMeshException e) {
+            LOG.warn("event=audit-entry-lost project={} cause=\"{}\"", project, e.sentence());
+        }
+    }
+}

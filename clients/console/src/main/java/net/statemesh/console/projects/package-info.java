@@ -1,0 +1,6 @@
+// SPDX-License-Identifier: Apache-2.0
+/** The requests about projects that the Kubernetes API cannot answer in one call. */
+@NullMarked
+package net.statemesh.console.projects;
+
+import org.jspecify.annotations.NullMarked;

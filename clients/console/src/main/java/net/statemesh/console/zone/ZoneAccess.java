@@ -1,0 +1,123 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.console.zone;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.time.Duration;
+import java.util.Optional;
+import net.statemesh.api.ZoneSettings;
+import net.statemesh.api.access.ConsoleNames;
+import net.statemesh.api.billing.BillingNames;
+import net.statemesh.api.error.StateMeshException;
+import net.statemesh.api.price.PriceList;
+import net.statemesh.cli.access.UserObjects;
+import net.statemesh.cli.client.ApiClient;
+import net.statemesh.cli.client.ClientErrors;
+import net.statemesh.cli.client.ClientTls;
+import net.statemesh.cli.client.Kubeconfig;
+import org.jspecify.annotations.Nullable;
+
+/** The zone as the console sees it. Clients are created on first use. */
+public final class ZoneAccess implements AutoCloseable {
+    private static final Duration CACHED = Duration.ofSeconds(2);
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
+
+    private final ConsoleConfig config;
+    private final Cached<ZoneSettings> settings = new Cached<>(CACHED, this::readSettings);
+    private final Cached<Optional<URI>> billing = new Cached<>(CACHED, this::readBilling);
+    private @Nullable ApiClient own;
+    private @Nullable HttpClient anonymous;
+
+    public ZoneAccess(ConsoleConfig config) {
+        this.config = config;
+    }
+
+    public ConsoleConfig config() {
+        return config;
+    }
+
+    /** Returns the shared client with the console's own permissions. A user's request must never choose its paths. */
+    public synchronized ApiClient own() {
+        Kubeconfig identity = config.identity().get();
+        if (own == null || !own.who().equals(identity)) {
+            // Requests may still use the previous client, which ends when it is unreachable.
+            own = new ApiClient(identity);
+        }
+        return own;
+    }
+
+    /** Opens a client that has only a user's token. */
+    public ApiClient as(String user, String token) {
+        Kubeconfig identity = config.identity().get();
+        return new ApiClient(new Kubeconfig(identity.server(), user, identity.authorityPem(), null, null, token));
+    }
+
+    /** Returns the shared client that trusts the zone CA and has no credentials. */
+    public synchronized HttpClient anonymous() {
+        if (anonymous == null) {
+            Kubeconfig identity = config.identity().get();
+            anonymous = HttpClient.newBuilder()
+                    .version(HttpClient.Version.HTTP_1_1)
+                    .connectTimeout(CONNECT_TIMEOUT)
+                    .sslContext(ClientTls.context(
+                            new Kubeconfig(identity.server(), "anonymous", identity.authorityPem(), null, null, null)))
+                    .build();
+        }
+        return anonymous;
+    }
+
+    public URI apiServer() {
+        return own().who().server();
+    }
+
+    public ZoneSettings settings() {
+        return settings.get();
+    }
+
+    public String origin() {
+        return ConsoleNames.url(settings());
+    }
+
+    /** Returns the billing service's URL, or empty in a zone without billing. */
+    public Optional<URI> billing() {
+        return billing.get();
+    }
+
+    public Optional<String> chainUrl() {
+        return config.ownChain().or(() -> settings().chainUrls().stream().findFirst());
+    }
+
+    /** Returns empty also if the permission is missing, because some permissions are installed together with their objects. */
+    public Optional<JsonNode> read(String path) {
+        try {
+            return own().findPath(path);
+        } catch (StateMeshException e) {
+            if (e.code().equals(ClientErrors.FORBIDDEN)) {
+                return Optional.empty();
+            }
+            throw e;
+        }
+    }
+
+    private ZoneSettings readSettings() {
+        return UserObjects.zone(own());
+    }
+
+    private Optional<URI> readBilling() {
+        return read("/api/v1/namespaces/" + PriceList.NAMESPACE + "/configmaps/" + BillingNames.CONFIG_MAP)
+                .map(map -> map.path("data").path(BillingNames.URL_KEY).asText())
+                .filter(url -> url.startsWith("https://"))
+                .map(URI::create);
+    }
+
+    @Override
+    public synchronized void close() {
+        if (own != null) {
+            own.close();
+        }
+        if (anonymous != null) {
+            anonymous.shutdownNow();
+        }
+    }
+}

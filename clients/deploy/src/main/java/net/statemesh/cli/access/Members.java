@@ -1,0 +1,161 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.cli.access;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+import net.statemesh.api.Hostnames;
+import net.statemesh.api.access.LoginErrors;
+import net.statemesh.api.access.ProjectRole;
+import net.statemesh.api.access.UserNames;
+import net.statemesh.cli.client.ApiClient;
+import net.statemesh.cli.client.ApiPaths;
+import net.statemesh.cli.client.ClientErrors;
+import net.statemesh.cli.client.TokenAccounts;
+
+/** The members of a project. They are RoleBindings, so the API server decides who may change them, and audits each change. */
+public record Members(ApiClient api, String project) {
+    private static final String RBAC = "rbac.authorization.k8s.io";
+
+    /** One member. The primary owner is the one that the Project names, whom only an administrator can change. */
+    public record Member(String user, ProjectRole role, boolean primary) {
+        public ObjectNode document() {
+            return JsonNodeFactory.instance
+                    .objectNode()
+                    .put("user", user)
+                    .put("role", role.word())
+                    .put("primary", primary);
+        }
+    }
+
+    /** Returns the primary owner first, and then the others by name. */
+    public List<Member> all() {
+        String owner = UserNames.canonical(
+                api.get(ApiPaths.project(project)).at("/spec/owner").asText());
+        Stream<Member> others = bindings().stream()
+                .flatMap(binding ->
+                        ProjectRole.ofClusterRole(binding.at("/roleRef/name").asText())
+                                .map(role -> new Member(userOf(binding), role, false))
+                                .stream())
+                .sorted(Comparator.comparing(Member::user));
+        return Stream.concat(
+                        Stream.of(new Member(owner, ProjectRole.OWNER, true)).filter(_ -> !owner.isEmpty()), others)
+                .toList();
+    }
+
+    /** Returns the strongest role of a user who can read the Project. */
+    public ProjectRole roleOf(String user, JsonNode projectObject) {
+        return isPrimaryOwner(user, projectObject)
+                ? ProjectRole.OWNER
+                : api
+                        .listIfAllowed(collection() + "?labelSelector="
+                                + ApiPaths.encode(ProjectRole.MEMBER_LABEL + "=" + user))
+                        .stream()
+                        .flatMap(binding -> ProjectRole.ofClusterRole(
+                                binding.at("/roleRef/name").asText())
+                                .stream())
+                        .min(Comparator.naturalOrder())
+                        .orElse(ProjectRole.VIEWER);
+    }
+
+    /** Any owner can add any user to a project, so a user's own projects come first and are the ones selected by default. */
+    public static Comparator<JsonNode> ownFirst(String user) {
+        return Comparator.comparing((JsonNode each) -> !isPrimaryOwner(user, each))
+                .thenComparing(Members::nameOf);
+    }
+
+    public static boolean isPrimaryOwner(String user, JsonNode projectObject) {
+        return UserNames.canonical(projectObject.at("/spec/owner").asText()).equals(user);
+    }
+
+    /** Adds a member, or changes a member's role. */
+    public void set(String name, ProjectRole role) {
+        String user = changeable(name);
+        List<JsonNode> present = bindings();
+        if (present.stream().filter(binding -> !userOf(binding).equals(user)).count() >= ProjectRole.MAX_MEMBERS) {
+            throw LoginErrors.error(
+                    LoginErrors.LIMIT,
+                    "Project '" + project + "' already has " + ProjectRole.MAX_MEMBERS
+                            + " members, which is the limit.",
+                    "statemesh members remove USER");
+        }
+        // A binding's role is immutable. The new binding comes first, so that owners can change their own role.
+        String wanted = "statemesh-" + role.word() + "-" + user;
+        UserObjects.create(api, collection(), binding(wanted, user, role));
+        delete(present.stream()
+                .filter(binding ->
+                        userOf(binding).equals(user) && !nameOf(binding).equals(wanted))
+                .toList());
+    }
+
+    public void remove(String name) {
+        String user = changeable(name);
+        List<JsonNode> own = bindings().stream()
+                .filter(binding -> userOf(binding).equals(user))
+                .toList();
+        if (own.isEmpty()) {
+            throw LoginErrors.error(
+                    ClientErrors.NOT_FOUND,
+                    "Project '" + project + "' has no member '" + user + "'.",
+                    "statemesh members list");
+        }
+        delete(own);
+    }
+
+    private void delete(List<JsonNode> bindings) {
+        bindings.forEach(binding -> UserObjects.delete(api, collection() + "/" + ApiPaths.encode(nameOf(binding))));
+    }
+
+    private String changeable(String name) {
+        String user = UserNames.canonical(name);
+        if (!Hostnames.isDnsLabel(user) || (user.startsWith("0x") && !UserNames.isWallet(user))) {
+            throw LoginErrors.error(
+                    ClientErrors.INVALID,
+                    "The user is '" + name
+                            + "', but must be a user name (a-z, 0-9 and -) or a wallet address (0x and 40 hexadecimal digits).",
+                    "ask the person for the name that the console shows them");
+        }
+        if (all().stream().anyMatch(member -> member.primary && member.user.equals(user))) {
+            throw LoginErrors.error(
+                    ClientErrors.INVALID,
+                    "'" + user + "' is the primary owner of project '" + project
+                            + "', and cannot be changed as a member.",
+                    "as the zone administrator: statemesh projects create " + project + " --owner USER");
+        }
+        return user;
+    }
+
+    private ObjectNode binding(String name, String user, ProjectRole role) {
+        ObjectNode binding = TokenAccounts.object(RBAC + "/v1", "RoleBinding", name);
+        binding.withObject("/metadata/labels").put(ProjectRole.MEMBER_LABEL, user);
+        binding.putObject("roleRef")
+                .put("apiGroup", RBAC)
+                .put("kind", "ClusterRole")
+                .put("name", role.clusterRole());
+        binding.putArray("subjects")
+                .addObject()
+                .put("kind", "ServiceAccount")
+                .put("name", user)
+                .put("namespace", UserNames.NAMESPACE);
+        return binding;
+    }
+
+    private List<JsonNode> bindings() {
+        return api.list(collection() + "?labelSelector=" + ApiPaths.encode(ProjectRole.MEMBER_LABEL));
+    }
+
+    private String collection() {
+        return "/apis/" + RBAC + "/v1/namespaces/" + ApiPaths.encode(project) + "/rolebindings";
+    }
+
+    private static String userOf(JsonNode binding) {
+        return binding.at("/metadata/labels").path(ProjectRole.MEMBER_LABEL).asText();
+    }
+
+    private static String nameOf(JsonNode binding) {
+        return binding.at("/metadata/name").asText();
+    }
+}

@@ -1,0 +1,65 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.zone.install;
+
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.util.ArrayList;
+import java.util.List;
+import net.statemesh.api.ApiGroup;
+import net.statemesh.api.SystemNames;
+import net.statemesh.api.access.ConsoleNames;
+import net.statemesh.api.access.SignInSettings;
+import net.statemesh.api.access.UserNames;
+
+/** The console's permissions, and its pod on an existing cluster. */
+public final class ConsoleManifests {
+    private static final String NAME = ConsoleNames.NAME;
+
+    private ConsoleManifests() {}
+
+    /** The console can issue tokens only for users, and so cannot act as the administrator or as another component. */
+    public static List<HasMetadata> roles() {
+        return List.of(
+                Roles.clusterRole(
+                        NAME,
+                        Roles.rule("authentication.k8s.io", "tokenreviews", "create"),
+                        // Self-service projects, and who is admitted.
+                        Roles.rule(ApiGroup.GROUP, "projects", "list", "create", "delete"),
+                        Roles.rule(Roles.RBAC, "rolebindings", "list"),
+                        // The audit trail.
+                        Roles.rule("", "namespaces", "get"),
+                        Roles.rule(ApiGroup.GROUP, "histories", "get", "list", "create", "patch", "delete"),
+                        // The zone's public capacity.
+                        Roles.rule("", List.of("nodes", "pods"), List.of("list"))),
+                Roles.clusterBinding(NAME)
+                        .addNewSubject(Roles.RBAC, "User", ConsoleNames.USER, null)
+                        .addNewSubject("", "ServiceAccount", NAME, SystemNames.NAMESPACE)
+                        .build(),
+                Roles.role(
+                        UserNames.NAMESPACE,
+                        NAME,
+                        Roles.rule(
+                                "", List.of("serviceaccounts", "secrets"), List.of("get", "list", "create", "delete")),
+                        Roles.rule("", "serviceaccounts/token", "create"),
+                        Roles.named(Roles.rule("", "configmaps", "get"), SignInSettings.NAME)),
+                Roles.roleBinding(UserNames.NAMESPACE, NAME)
+                        .addNewSubject(Roles.RBAC, "User", ConsoleNames.USER, null)
+                        .addNewSubject("", "ServiceAccount", NAME, SystemNames.NAMESPACE)
+                        .build());
+    }
+
+    /** The console has a pod of its own there, so that the masters' account cannot issue users' tokens. */
+    public static List<HasMetadata> onCluster(String image) {
+        Container container = ZonePods.process(image, "console", "10m", "384Mi")
+                .addNewPort()
+                .withName("http")
+                .withContainerPort(ConsoleNames.POD_PORT)
+                .withProtocol("TCP")
+                .endPort()
+                .build();
+        List<HasMetadata> all = new ArrayList<>(List.of(Roles.account(NAME)));
+        all.addAll(roles());
+        all.add(MasterPods.deployment(NAME, 1, ZonePods.pod(NAME, container)));
+        return all;
+    }
+}
