@@ -66,6 +66,7 @@
     <module>money/metering</module>
     <module>clients/deploy</module>
     <module>clients/cli</module>
+    <module>clients/console</module>
     <module>product/launcher</module>
     <module>tests/bench</module>
     <module>tests/sim</module>
@@ -376,6 +377,11 @@
       <dependency>
         <groupId>net.statemesh</groupId>
         <artifactId>cli</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>net.statemesh</groupId>
+        <artifactId>console</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -18,7 +18,9 @@ final class RootHelp {
 
     private static final List<Topic> TOPICS = List.of(
             new Topic("Applications", List.of("apps", "logs", "run", "runs", "vms", "volumes", "buckets", "domains")),
-            new Topic("Projects and access", List.of("login", "logout", "projects", "users", "tokens")),
+            new Topic(
+                    "Projects and access",
+                    List.of("login", "logout", "console", "projects", "members", "audit", "users", "tokens")),
             new Topic("Billing", List.of("bill", "prices", "wallet", "settlement", "bridge")),
             new Topic("Local zone", List.of("up", "down", "status", "doctor", "trust", "dev")),
             new Topic("Nodes and zones", List.of("node", "zone", "zones", "regions", "peers")),

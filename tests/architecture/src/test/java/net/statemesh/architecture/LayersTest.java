@@ -122,8 +122,23 @@ class LayersTest {
                             "payments",
                             "vdf")),
             Map.entry(
+                    "console",
+                    List.of(
+                            "api",
+                            "api.error",
+                            "bridge",
+                            "cli",
+                            "client",
+                            "contracts",
+                            "daemon",
+                            "directory",
+                            "evm",
+                            "machine",
+                            "payments")),
+            Map.entry(
                     "launcher",
                     List.of(
+                            "console",
                             "api",
                             "api.error",
                             "bridge",

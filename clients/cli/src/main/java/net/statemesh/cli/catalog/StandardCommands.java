@@ -43,6 +43,7 @@ import net.statemesh.cli.chain.ListTowers;
 import net.statemesh.cli.chain.TowerStatus;
 import net.statemesh.cli.completion.Completion;
 import net.statemesh.cli.domains.DomainCommands;
+import net.statemesh.cli.members.MemberCommands;
 import net.statemesh.cli.nodes.Cordon;
 import net.statemesh.cli.nodes.Drain;
 import net.statemesh.cli.nodes.ListNodes;
@@ -147,6 +148,9 @@ public final class StandardCommands implements CommandCatalog {
                 UserCommands.group(),
                 UserCommands.login(),
                 UserCommands.logout(),
+                UserCommands.console(),
+                MemberCommands.group(),
+                MemberCommands.audit(),
                 NODES,
                 RegionCommands.zones(),
                 RegionCommands.regions(),

@@ -69,9 +69,11 @@ public final class DeleteProject implements Callable<Integer> {
             if (!confirmation.given(session, "Delete project '" + name + "' with " + applications + " applications?")) {
                 return 0;
             }
-            api.delete(ApiPaths.project(name));
-            if (wait.wanted()) {
-                new ProjectWait(api).gone(name, wait.timeout());
+            if (!SelfServiceProjects.delete(session, api, name)) {
+                api.delete(ApiPaths.project(name));
+                if (wait.wanted()) {
+                    new ProjectWait(api).gone(name, wait.timeout());
+                }
             }
         }
         if (session.context().project().value().equals(name)) {

@@ -19,6 +19,7 @@ import net.statemesh.daemon.StatusPages;
 import net.statemesh.daemon.StatusPages.Page;
 import net.statemesh.identity.Subject;
 import net.statemesh.identity.Usage;
+import net.statemesh.launcher.console.ZoneConsole;
 import net.statemesh.launcher.control.ControlComponent;
 import net.statemesh.launcher.control.ControlMachine;
 import net.statemesh.launcher.control.HealthProbe;
@@ -37,6 +38,7 @@ import net.statemesh.launcher.role.RoleOptions;
 import net.statemesh.machine.Parts;
 import net.statemesh.zone.Master;
 import net.statemesh.zone.MasterConfig;
+import net.statemesh.zone.install.ConsoleManifests;
 import net.statemesh.zone.install.RegistryRoles;
 
 /** The master of a control machine. Its process also runs {@link ControlImages}. */
@@ -82,6 +84,7 @@ final class ControlMasterProgram implements Program {
             // The JDK reads its HTTP server's limits once, so the token service must have set them by now.
             ControlMetrics.start(parts, machine, NAME, client, master);
             parts.keep(Meters.inMaster(client, master));
+            parts.keep(ZoneConsole.start(machine, RegistryTokens.PORT));
             parts.keep(new ApplicationMetrics(client, master::leads, ControlRouter.STATUS_PORT)
                     .serve(new Prometheus(folder), machine.meshAddress()));
             Metrics metrics = parts.keep(new Metrics(master.figures()));
@@ -102,7 +105,11 @@ final class ControlMasterProgram implements Program {
         @Override
         public List<ZoneIdentity> identities() {
             List<ZoneIdentity> own = List.of(
-                    IDENTITY, RegistryTokens.REVIEWER, ControlMetrics.IDENTITY, ControlRegistry.identity(machine));
+                    IDENTITY,
+                    RegistryTokens.REVIEWER,
+                    ZoneConsole.IDENTITY,
+                    ControlMetrics.IDENTITY,
+                    ControlRegistry.identity(machine));
             return new Prometheus(machine.folder()).withIdentity(machine.meshAddress(), own);
         }
 
@@ -113,12 +120,15 @@ final class ControlMasterProgram implements Program {
                     Port.tcp(RegistryTokens.PORT),
                     Port.tcp(ReplicaServer.PORT),
                     Port.tcp(STATUS_PORT),
+                    Port.tcp(ZoneConsole.CONTROL_PORT),
                     Port.tcp(ControlMetrics.PORT));
         }
 
         @Override
         public List<HasMetadata> manifests() {
-            return Stream.concat(RegistryRoles.all().stream(), ControlMetrics.manifests(machine).stream())
+            return Stream.concat(
+                            Stream.concat(RegistryRoles.all().stream(), ConsoleManifests.roles().stream()),
+                            ControlMetrics.manifests(machine).stream())
                     .toList();
         }
 
@@ -134,7 +144,7 @@ final class ControlMasterProgram implements Program {
                     .withEnvironment(
                             "STATEMESH_VALIDATES",
                             Boolean.toString(machine.record().ownChain()))
-                    .confinedTo(machine.home(ControlRegistry.NAME));
+                    .confinedTo(machine.home(ControlRegistry.NAME), ZoneConsole.home(machine));
         }
 
         @Override

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,7 +29,6 @@ import net.statemesh.identity.Usage;
 import net.statemesh.kube.embedded.ApiServer;
 import net.statemesh.kube.embedded.ApiServerConfig;
 import net.statemesh.kube.embedded.PodAccess;
-import net.statemesh.kube.embedded.authz.Audit;
 import net.statemesh.kube.embedded.authz.NodeLabels;
 import net.statemesh.kube.embedded.crud.AuthorStamp;
 import net.statemesh.kube.embedded.standing.ApiService;
@@ -37,6 +37,8 @@ import net.statemesh.launcher.component.Component;
 import net.statemesh.launcher.component.Launch;
 import net.statemesh.launcher.component.Product;
 import net.statemesh.launcher.component.Site;
+import net.statemesh.launcher.console.EmbeddedAuditLog;
+import net.statemesh.launcher.console.ZoneConsole;
 import net.statemesh.launcher.folder.ChainRecord;
 import net.statemesh.launcher.folder.JsonFile;
 import net.statemesh.launcher.folder.ZoneFolder;
@@ -59,6 +61,7 @@ import net.statemesh.node.pod.PodSupport;
 import net.statemesh.zone.Master;
 import net.statemesh.zone.MasterConfig;
 import net.statemesh.zone.exact.ServerSideApply;
+import net.statemesh.zone.install.ConsoleManifests;
 import net.statemesh.zone.install.PublicAuthority;
 import net.statemesh.zone.install.RegistryRoles;
 import net.statemesh.zone.install.VolumeManifests;
@@ -147,6 +150,7 @@ public final class MasterProgram implements Program {
                                     .providing(images)
                                     .following(new ChainNodeSets()));
                     Daemon _ = VolumesProgram.alarm(url, folder);
+                    Parts _ = ZoneConsole.start(Site.in(folder), RegistryTokens.PORT);
                     Parts _ = Meters.inMaster(client, master);
                     Parts _ = applicationMetrics(folder, client, master);
                     RegistryClearing _ = RegistryClearing.start(client, registry, folder.registryImages())) {
@@ -182,7 +186,10 @@ public final class MasterProgram implements Program {
         // Scaling and stopping create no release, so they do not change the author.
         AuthorStamp authors = new AuthorStamp(
                 "applications." + ApiGroup.GROUP, Annotations.AUTHOR, List.of("replicas", "stopped"), List.of(MASTER));
-        return ApiServer.start(apiServer(file, pki), Audit.NONE, List.of(authors));
+        return ApiServer.start(
+                apiServer(file, pki),
+                new EmbeddedAuditLog(Path.of(file.stateFolder()), Clock.systemUTC()),
+                List.of(authors));
     }
 
     static ApiServerConfig apiServer(MasterFile file, Path pki) {
@@ -210,7 +217,10 @@ public final class MasterProgram implements Program {
         try (KubernetesClient administrator = RoleClient.ofAdministrator(server, pki, INSTALLER)) {
             new ZoneInstaller(
                             administrator,
-                            Stream.concat(VolumeManifests.all().stream(), RegistryRoles.all().stream())
+                            Stream.concat(
+                                            VolumeManifests.all().stream(),
+                                            Stream.concat(
+                                                    RegistryRoles.all().stream(), ConsoleManifests.roles().stream()))
                                     .toList())
                     .onOwnEngine()
                     .install(file.zone());
@@ -236,6 +246,7 @@ public final class MasterProgram implements Program {
                     new ZoneIdentity(
                             NAME, new Subject(MASTER, "statemesh:masters"), Usage.CLIENT, List.of(), List.of()),
                     RegistryTokens.REVIEWER,
+                    ZoneConsole.IDENTITY,
                     new ZoneIdentity(
                             API_SERVER,
                             new Subject("statemesh:api-server"),

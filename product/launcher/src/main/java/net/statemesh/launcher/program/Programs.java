@@ -56,6 +56,7 @@ public final class Programs {
     /** What only pods, units or people start. */
     private static final List<Program> ELSEWHERE = List.of(
             new ControllersProgram(),
+            new ConsoleProgram(),
             new AttesterProgram(),
             new MemberProgram(),
             new StoragePodProgram(),

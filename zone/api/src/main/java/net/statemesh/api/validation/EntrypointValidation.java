@@ -6,6 +6,7 @@ import java.util.stream.Collectors;
 import net.statemesh.api.Hostnames;
 import net.statemesh.api.Reason;
 import net.statemesh.api.ZoneSettings;
+import net.statemesh.api.access.ConsoleNames;
 import net.statemesh.api.application.ApplicationSpec;
 import net.statemesh.api.application.Entrypoint;
 import net.statemesh.api.application.PortSpec;
@@ -108,6 +109,11 @@ record EntrypointValidation(Violations violations, ApplicationSpec spec, ZoneSet
         String accepted = "a name that ends with ." + Hostnames.suffix(zone);
         boolean inZone = Hostnames.isDnsName(host) && Hostnames.isInZone(host, zone);
         violations.require(inZone, field, host, accepted);
+        violations.require(
+                !host.equals(ConsoleNames.host(zone)),
+                field,
+                host,
+                "another name, because the zone's console has this one");
         if (owners.isReserved(host)) {
             violations.add(new Violation(
                     field, host, accepted + " and is not reserved for another project's buckets", Reason.HOST_TAKEN));

@@ -100,6 +100,8 @@ public final class Roles {
                         List.of("update")),
                 rule(METRICS, "pods", "list"),
                 wall(RBAC, "rolebindings"),
+                // the members of projects
+                rule(RBAC, List.of("rolebindings"), FOLLOW),
                 // RBAC lets the master grant only what it holds itself: an owner may get a project, and a deploy token
                 // its releases
                 rule(
@@ -217,6 +219,8 @@ public final class Roles {
                 rule("", "serviceaccounts", "list", "create", "patch", "delete"),
                 rule("", "serviceaccounts/token", "create"),
                 rule(RBAC, List.of("roles", "rolebindings"), List.of("create")),
+                // members
+                rule(RBAC, "rolebindings", "list", "delete"),
                 // kubectl get all, and kubectl get endpoints
                 rule("", List.of("services", "endpoints", "replicationcontrollers"), LIST),
                 rule("apps", List.of("deployments", "replicasets", "statefulsets", "daemonsets"), LIST),

@@ -15,6 +15,7 @@ import net.statemesh.api.Annotations;
 import net.statemesh.api.Labels;
 import net.statemesh.api.SystemNames;
 import net.statemesh.api.ZoneSettings;
+import net.statemesh.api.access.ProjectRole;
 import net.statemesh.api.access.UserNames;
 import net.statemesh.api.crd.Definitions;
 import net.statemesh.api.domain.CertificateSecrets;
@@ -168,6 +169,8 @@ public final class ZoneManifests {
                 Roles.leaseReader(),
                 Roles.leaseReaderBinding(),
                 Roles.projectOwner(),
+                MemberRoles.of(ProjectRole.DEVELOPER),
+                MemberRoles.of(ProjectRole.VIEWER),
                 ServicePermissions.role(),
                 Roles.zoneReader(),
                 Roles.zoneReaderBinding(),
