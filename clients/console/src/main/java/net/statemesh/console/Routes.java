@@ -28,6 +28,7 @@ import net.statemesh.console.login.Caller;
 import net.statemesh.console.login.LoginRoutes;
 import net.statemesh.console.login.OpenRequests;
 import net.statemesh.console.login.Origins;
+import net.statemesh.console.market.Market;
 import net.statemesh.console.projects.ProjectRoutes;
 import net.statemesh.console.proxy.ChainRpc;
 import net.statemesh.console.proxy.Forwarder;
@@ -40,6 +41,7 @@ import net.statemesh.machine.Parts;
 final class Routes implements HttpServer.Handler, AutoCloseable {
     private static final String BILLING = "/api/billing/";
     private static final String HISTORY = "/api/history/";
+    private static final String MARKET = "/api/market/";
     private static final Pattern PUBLIC_BILLING = Pattern.compile(BILLING + "(v1/zone|v1/wallets/.*|payments/.*)");
     private static final Duration CLEANUP_INTERVAL = Duration.ofMinutes(10);
     private static final int MAX_PUBLIC_REQUESTS = 16;
@@ -54,6 +56,7 @@ final class Routes implements HttpServer.Handler, AutoCloseable {
     private final LoginRoutes logins;
     private final ProjectRoutes projects;
     private final ChainRpc chain;
+    private final Market market;
 
     Routes(ZoneAccess zone, InstantSource clock) {
         this.zone = zone;
@@ -66,6 +69,7 @@ final class Routes implements HttpServer.Handler, AutoCloseable {
         logins = new LoginRoutes(zone, authenticator, open, clock);
         projects = new ProjectRoutes(zone, clock);
         chain = new ChainRpc(zone);
+        market = new Market(parts.keep(new MarketSources(zone)));
         repeat("console-streams", open::endRevoked, OpenRequests.CHECK_INTERVAL);
         repeat("console-cleanup", logins::removeExpired, CLEANUP_INTERVAL);
     }
@@ -89,6 +93,8 @@ final class Routes implements HttpServer.Handler, AutoCloseable {
                     ConsoleErrors.FORBIDDEN, "Only pages of " + zone.origin() + " may call the console's API.");
         } else if (path.equals("/api/zone")) {
             exchange.send(descriptions.call(this::describeZone));
+        } else if (path.startsWith(MARKET)) {
+            exchange.send(market.handle(exchange.method(), path.substring(MARKET.length()), exchange.smallJson()));
         } else if (PUBLIC_BILLING.matcher(path).matches()) {
             servePublicBilling(exchange);
         } else if (!logins.serve(exchange)) {

@@ -16,7 +16,6 @@ import io.netty.handler.timeout.IdleStateEvent;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.concurrent.Semaphore;
-import net.statemesh.api.access.LoginErrors;
 import net.statemesh.api.error.StateMeshException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -74,8 +73,7 @@ final class Connection extends SimpleChannelInboundHandler<HttpObject> {
         int size = body.size() + content.content().readableBytes();
         int needed = Math.max(0, size - FREE_BODY_BYTES - reservedBytes);
         if (size > MAX_BODY_BYTES) {
-            refusal =
-                    LoginErrors.error(ConsoleErrors.TOO_LARGE, "The body is larger than " + MAX_BODY_BYTES + " bytes.");
+            refusal = ConsoleErrors.tooLarge(MAX_BODY_BYTES);
         } else if (budget.tryAcquire(needed)) {
             reservedBytes += needed;
             body.writeBytes(ByteBufUtil.getBytes(content.content()));

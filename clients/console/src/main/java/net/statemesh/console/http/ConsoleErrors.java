@@ -62,6 +62,10 @@ public final class ConsoleErrors {
         return LoginErrors.error(NOT_FOUND, "This zone has no " + what + ".");
     }
 
+    public static StateMeshException tooLarge(int maxBytes) {
+        return LoginErrors.error(TOO_LARGE, "The body is larger than " + maxBytes + " bytes.");
+    }
+
     public static StateMeshException busy(String sentence) {
         return LoginErrors.error(BUSY, sentence, "try again in a moment");
     }

@@ -104,6 +104,14 @@ public final class Exchange {
         return Json.parse(body);
     }
 
+    /** For anonymous requests, whose parsed bodies no other limit covers. */
+    public JsonNode smallJson() {
+        if (body.length > Connection.FREE_BODY_BYTES) {
+            throw ConsoleErrors.tooLarge(Connection.FREE_BODY_BYTES);
+        }
+        return json();
+    }
+
     public Exchange setHeader(String name, String value) {
         response.set(name, value);
         return this;

@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.net.URI;
 import java.util.List;
 import java.util.Set;
-import net.statemesh.api.access.LoginErrors;
 import net.statemesh.console.http.ConsoleErrors;
 import net.statemesh.console.http.Exchange;
 import net.statemesh.console.http.Json;
@@ -59,7 +58,7 @@ public final class ChainRpc {
         }
         URI node = URI.create(zone.chainUrl().orElseThrow(() -> ConsoleErrors.notFound("chain")));
         if (exchange.body().length > MAX_BODY_BYTES) {
-            throw LoginErrors.error(ConsoleErrors.TOO_LARGE, "The body is larger than " + MAX_BODY_BYTES + " bytes.");
+            throw ConsoleErrors.tooLarge(MAX_BODY_BYTES);
         }
         permits.run(() -> {
             JsonNode body = exchange.json();

@@ -56,15 +56,19 @@ public final class ZoneAccess implements AutoCloseable {
     /** Returns the shared client that trusts the zone CA and has no credentials. */
     public synchronized HttpClient anonymous() {
         if (anonymous == null) {
-            Kubeconfig identity = config.identity().get();
             anonymous = HttpClient.newBuilder()
                     .version(HttpClient.Version.HTTP_1_1)
                     .connectTimeout(CONNECT_TIMEOUT)
-                    .sslContext(ClientTls.context(
-                            new Kubeconfig(identity.server(), "anonymous", identity.authorityPem(), null, null, null)))
+                    .sslContext(ClientTls.context(anonymousIdentity()))
                     .build();
         }
         return anonymous;
+    }
+
+    /** Trusts the zone CA, and has no credentials. */
+    public Kubeconfig anonymousIdentity() {
+        Kubeconfig identity = config.identity().get();
+        return new Kubeconfig(identity.server(), "anonymous", identity.authorityPem(), null, null, null);
     }
 
     public URI apiServer() {
