@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.PersistentVolumeBuilder;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Quantity;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import net.statemesh.api.Quantities;
@@ -31,7 +32,7 @@ record Binding(ZoneObjects objects) {
                 .edit()
                 .editSpec()
                 .withCapacity(capacity)
-                .withAccessModes(claim.getSpec().getAccessModes())
+                .withAccessModes(accessModes(claim))
                 .withStorageClassName(className)
                 .withNewClaimRef()
                 .withApiVersion("v1")
@@ -67,6 +68,15 @@ record Binding(ZoneObjects objects) {
                         .withAccessModes(claim.getSpec().getAccessModes())
                         .endStatus()
                         .build());
+    }
+
+    /** A kubelet passes the first mode to the driver, which then lets a second node stand by. Only one node ever writes. */
+    private static List<String> accessModes(PersistentVolumeClaim claim) {
+        List<String> claimed = claim.getSpec().getAccessModes();
+        return claim.getMetadata().getAnnotations().containsKey(VolumeNames.MIGRATABLE)
+                        && claimed.equals(List.of("ReadWriteOnce"))
+                ? List.of("ReadWriteMany", "ReadWriteOnce")
+                : claimed;
     }
 
     /** For whoever waits to mount it. */

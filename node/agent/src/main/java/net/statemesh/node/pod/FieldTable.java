@@ -72,7 +72,7 @@ final class FieldTable {
             SecurityContext: capabilities:Capabilities seccompProfile:SeccompProfile appArmorProfile:AppArmorProfile procMount=Default
             SecurityContext: seLinuxOptions:SELinuxOptions !windowsOptions
             Capabilities: add drop
-            VolumeMount: name mountPath readOnly subPath subPathExpr mountPropagation=None recursiveReadOnly=Disabled|IfPossible
+            VolumeMount: name mountPath readOnly subPath subPathExpr mountPropagation=None|HostToContainer recursiveReadOnly=Disabled|IfPossible
             Volume: name emptyDir:EmptyDirVolumeSource configMap:ConfigMapVolumeSource secret:SecretVolumeSource
             Volume: projected:ProjectedVolumeSource downwardAPI:DownwardAPIVolumeSource hostPath:HostPathVolumeSource !image !ephemeral
             Volume: persistentVolumeClaim:PersistentVolumeClaimVolumeSource

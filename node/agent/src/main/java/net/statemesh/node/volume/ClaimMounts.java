@@ -76,6 +76,7 @@ final class ClaimMounts implements MountRecovery.Mounts {
                         pod,
                         claim,
                         publish(
+                                pod,
                                 volume.getSpec(),
                                 folder,
                                 PrivateFiles.directory(ofPod(folder, uid)).resolve(claim)));
@@ -189,7 +190,7 @@ final class ClaimMounts implements MountRecovery.Mounts {
                 .orElseThrow(() -> new IOException("its PersistentVolume is gone, or is not one of a CSI driver"));
     }
 
-    private Path publish(PersistentVolumeSpec spec, Path folder, Path target) throws IOException {
+    private Path publish(Pod pod, PersistentVolumeSpec spec, Path folder, Path target) throws IOException {
         CSIPersistentVolumeSource source = spec.getCsi();
         PrivateFiles.replace(
                 folder.resolve("source"),
@@ -199,7 +200,12 @@ final class ClaimMounts implements MountRecovery.Mounts {
                 .getMountBuilder()
                 .setFsType(Objects.requireNonNullElse(source.getFsType(), ""))
                 .addAllMountFlags(spec.getMountOptions());
-        capability.getAccessModeBuilder().setMode(Csi.Capability.AccessMode.Mode.SINGLE_NODE_WRITER);
+        capability
+                .getAccessModeBuilder()
+                .setMode(
+                        spec.getAccessModes().indexOf("ReadWriteMany") == 0
+                                ? Csi.Capability.AccessMode.Mode.MULTI_NODE_MULTI_WRITER
+                                : Csi.Capability.AccessMode.Mode.SINGLE_NODE_WRITER);
         String staged = folder.resolve("staged").toString();
         Map<String, String> secrets = secrets(source.getNodeStageSecretRef());
         call(folder, (driver, handle) -> {
@@ -216,6 +222,8 @@ final class ClaimMounts implements MountRecovery.Mounts {
                     .setTargetPath(target.toString())
                     .setVolumeCapability(capability)
                     .putAllVolumeContext(source.getVolumeAttributes())
+                    .putVolumeContext(
+                            "csi.storage.k8s.io/pod.name", pod.getMetadata().getName())
                     .build());
         });
         return target;

@@ -2,6 +2,7 @@
 package net.statemesh.node.volume;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -25,6 +26,21 @@ public record Mount(Path point, String type) {
     /** Whether something is mounted on this folder, which is given without links in its path. */
     public static boolean isOn(Path folder) throws IOException {
         return all().stream().anyMatch(mount -> mount.point().equals(folder));
+    }
+
+    /** Whether the mount that holds this path is shared or a slave. */
+    static boolean propagatesTo(Path path) {
+        try {
+            Path real = path.toRealPath();
+            return Files.readAllLines(Path.of("/proc/self/mountinfo")).stream()
+                    .filter(line -> real.startsWith(parse(line).point()))
+                    .reduce((upper, next) ->
+                            parse(next).point().startsWith(parse(upper).point()) ? next : upper)
+                    .filter(line -> line.matches(".* (shared|master):\\d+ .*"))
+                    .isPresent();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     public static Mount parse(String line) {

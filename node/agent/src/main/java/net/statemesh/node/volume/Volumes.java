@@ -26,6 +26,7 @@ import net.statemesh.node.container.PodFields;
 import net.statemesh.node.container.References;
 import net.statemesh.node.container.SubPathExpressions;
 import net.statemesh.node.cri.wire.Mount;
+import net.statemesh.node.cri.wire.MountPropagation;
 import net.statemesh.node.kube.Claims;
 import net.statemesh.node.state.PodPaths;
 import net.statemesh.node.state.PrivateFiles;
@@ -128,6 +129,7 @@ public final class Volumes {
                     .setHostPath(source.toString())
                     // what the agent writes again at every start must be out of reach of what it starts
                     .setReadonly(isReadOnly(volume, wanted))
+                    .setPropagation(propagation(wanted, source))
                     .build());
         }
         mounts.add(terminationMessage(container, attempt, pod));
@@ -136,6 +138,14 @@ public final class Volumes {
             mounts.add(hosts(fields));
         }
         return mounts;
+    }
+
+    /** The runtime refuses propagation from a private mount, and the mounts of a local node are private. Nothing is mounted below those. */
+    private static MountPropagation propagation(VolumeMount wanted, Path source) {
+        return "HostToContainer".equals(wanted.getMountPropagation())
+                        && net.statemesh.node.volume.Mount.propagatesTo(source)
+                ? MountPropagation.PROPAGATION_HOST_TO_CONTAINER
+                : MountPropagation.PROPAGATION_PRIVATE;
     }
 
     private Path layOut(Volume volume, PodFields fields, References references) {

@@ -140,7 +140,7 @@ class FieldTableTest {
                             {"name": "data", "mountPropagation": "Bidirectional"}]}]}""")))
                 .hasValueSatisfying(refusal -> assertThat(refusal.message())
                         .isEqualTo("spec.containers[web].volumeMounts[data].mountPropagation is Bidirectional;"
-                                + " accepted: None."));
+                                + " accepted: None, HostToContainer."));
         assertThat(FieldTable.refusal(JSON.readTree("{\"hostUsers\": false}")))
                 .hasValueSatisfying(
                         refusal -> assertThat(refusal.message()).isEqualTo("spec.hostUsers is false; accepted: true."));

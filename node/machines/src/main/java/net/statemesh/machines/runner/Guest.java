@@ -2,17 +2,18 @@
 package net.statemesh.machines.runner;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.ServerSocketChannel;
-import java.nio.file.Files;
+import java.nio.channels.SocketChannel;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
-import net.statemesh.api.vm.RunnerConfig;
 import net.statemesh.api.vm.RunnerPod;
 
 /** Supervises one QEMU process. */
@@ -21,26 +22,42 @@ final class Guest {
     private static final int BUTTON_INTERVAL_SECONDS = 3;
     private static final int QUIT_SECONDS = 5;
 
-    private final Process qemu;
-    private final Qmp qmp;
-    private final Disks disks;
-    private final Consumer<String> log;
-    private volatile boolean isStopping;
+    /** QEMU pauses in these states after a disk or KVM error. Another node may own the disk now, so the guest must not continue. */
+    private static final List<String> FAILED_STATES = List.of("io-error", "internal-error");
 
-    private Guest(Process qemu, Qmp qmp, Disks disks, Consumer<String> log) {
-        this.qemu = qemu;
-        this.qmp = qmp;
-        this.disks = disks;
-        this.log = log;
+    /** Why QEMU has exited. */
+    enum Outcome {
+        POWERED_OFF,
+        STOPPED,
+        MIGRATED
     }
 
-    static Guest start(RunnerConfig config, PodFiles files, Disks disks, Consumer<String> log) throws IOException {
-        List<String> command = QemuCommand.of(
-                config,
-                files,
-                Files.exists(files.tinyMarker(config.disks().getFirst())),
-                Files.readAllLines(files.at("/etc/resolv.conf")));
-        try (ServerSocketChannel monitor = Sockets.listen(files.scratch(QemuCommand.QMP_SOCKET))) {
+    final Qmp qmp;
+    final Scrollback scrollback;
+
+    /** Held during a migration, in which the disks must keep their sizes. */
+    final Lock sizes = new ReentrantLock();
+
+    private final Process qemu;
+    private final Disks disks;
+    private final Consumer<String> log;
+    private volatile boolean isPoweredOff;
+    private volatile boolean isStopping;
+    private volatile boolean hasMigrated;
+
+    private Guest(Process qemu, SocketChannel monitor, Scrollback scrollback, Disks disks) {
+        this.qemu = qemu;
+        this.scrollback = scrollback;
+        this.disks = disks;
+        log = disks.log();
+        synchronized (this) {
+            qmp = new Qmp(monitor, this::handle);
+        }
+    }
+
+    /** Starts QEMU with the guest paused. */
+    static Guest start(List<String> command, Disks disks) throws IOException {
+        try (ServerSocketChannel monitor = Sockets.listen(disks.files().scratch(QemuCommand.QMP_SOCKET))) {
             Process qemu = new ProcessBuilder(command)
                     .redirectError(ProcessBuilder.Redirect.INHERIT)
                     .start();
@@ -48,48 +65,42 @@ final class Guest {
                 qemu.waitFor();
                 ((Closeable) monitor).close();
             });
-            SerialConsole.serve(qemu, files);
-            return new Guest(qemu, new Qmp(monitor.accept()), disks, log);
+            Scrollback scrollback = SerialConsole.serve(qemu, disks.files());
+            return new Guest(qemu, monitor.accept(), scrollback, disks);
         } catch (ClosedChannelException e) {
             throw new IOException("QEMU did not start", e);
         }
     }
 
-    /** Runs the guest until QEMU exits, and returns whether the guest powered off without being asked to. */
-    boolean run(Sockets.Transfer onRunning) throws IOException, InterruptedException {
-        qmp.send("qmp_capabilities");
+    /** Lets the guest execute. */
+    void resume() throws IOException, InterruptedException {
         growDisks();
-        qmp.send("cont");
-        Sockets.background(() -> {
-            while (!qemu.waitFor(RESIZE_INTERVAL)) {
-                growDisks();
-            }
-        });
-        boolean isPoweredOff = false;
-        for (JsonNode message = qmp.receive(); message != null; message = qmp.receive()) {
-            if (message.has("error")) {
-                log.accept(message.path("id").asText() + " failed: "
-                        + message.at("/error/desc").asText());
-            }
-            switch (message.path("event").asText()) {
-                case "RESUME" -> onRunning.run();
-                case "RESET" -> log.accept("the guest has reset");
-                case "SHUTDOWN" ->
-                    isPoweredOff |= message.at("/data/reason").asText().equals("guest-shutdown");
-                case "BLOCK_IO_ERROR" ->
-                    log.accept(message.at("/data/node-name").asText() + " failed: "
-                            + message.at("/data/reason").asText());
-                // QEMU pauses after a disk or KVM error. Another node may own the disk now, so the guest must not
-                // continue.
-                case "STOP" -> qmp.send("quit");
-                default -> {}
-            }
+        qmp.call("cont");
+    }
+
+    /** Grows the disks as requested until QEMU exits. */
+    Outcome supervise() throws IOException, InterruptedException {
+        while (!qemu.waitFor(RESIZE_INTERVAL)) {
+            growDisks();
         }
-        int exitCode = qemu.waitFor();
+        qmp.awaitClose();
+        if (hasMigrated) {
+            return Outcome.MIGRATED;
+        }
         if (!isPoweredOff && !isStopping) {
-            throw new IOException("QEMU exited unexpectedly with code " + exitCode);
+            throw new IOException("QEMU exited unexpectedly with code " + qemu.exitValue());
         }
-        return !isStopping;
+        return isStopping ? Outcome.STOPPED : Outcome.POWERED_OFF;
+    }
+
+    /** Discards this copy of a guest whose disks have moved to another node. */
+    void depart() {
+        hasMigrated = true;
+        kill();
+    }
+
+    void kill() {
+        qemu.destroyForcibly();
     }
 
     /** Presses the power button repeatedly, because a guest that is still booting ignores it. */
@@ -99,15 +110,15 @@ final class Guest {
             for (int seconds = 0;
                     seconds < RunnerPod.SHUTDOWN_SECONDS && qemu.isAlive();
                     seconds += BUTTON_INTERVAL_SECONDS) {
-                qmp.send("system_powerdown");
-                if (qemu.waitFor(BUTTON_INTERVAL_SECONDS, TimeUnit.SECONDS)) {
+                qmp.send("system_powerdown", Map.of());
+                if (qemu.waitFor(BUTTON_INTERVAL_SECONDS, TimeUnit.SECONDS) && !hasMigrated) {
                     log.accept("the guest has shut down");
                 }
             }
             if (qemu.isAlive()) {
                 log.accept("the guest did not shut down within " + RunnerPod.SHUTDOWN_SECONDS
                         + " s, so it is powered off");
-                qmp.send("quit");
+                qmp.send("quit", Map.of());
                 qemu.waitFor(QUIT_SECONDS, TimeUnit.SECONDS);
             }
         } catch (InterruptedException _) {
@@ -115,21 +126,47 @@ final class Guest {
         }
     }
 
-    private void growDisks() {
-        for (String disk : disks.config().disks()) {
-            try {
-                disks.growth(disk).ifPresent(bytes -> {
-                    log.accept("growing the disk " + disk + " to " + (bytes >> 20) + " MiB");
-                    qmp.send(
-                            "block_resize",
-                            JsonNodeFactory.instance
-                                    .objectNode()
-                                    .put("node-name", QemuCommand.blockNode(disk))
-                                    .put("size", bytes));
+    private synchronized void handle(JsonNode event) {
+        switch (event.path("event").asText()) {
+            case "RESET" -> log.accept("the guest has reset");
+            case "SHUTDOWN" ->
+                isPoweredOff = isPoweredOff || event.at("/data/reason").asText().equals("guest-shutdown");
+            case "BLOCK_IO_ERROR" ->
+                log.accept(event.at("/data/node-name").asText() + " failed: "
+                        + event.at("/data/reason").asText());
+            case "STOP" -> {
+                var _ = qmp.status().thenAccept(status -> {
+                    if (FAILED_STATES.contains(status.path("status").asText())) {
+                        qmp.send("quit", Map.of());
+                    }
                 });
-            } catch (IOException e) {
-                log.accept("the size of the disk " + disk + " cannot be read: " + e.getMessage());
             }
+            default -> {}
+        }
+    }
+
+    private void growDisks() throws InterruptedException {
+        if (!sizes.tryLock()) {
+            return;
+        }
+        try {
+            for (String disk : disks.config().disks()) {
+                grow(disk);
+            }
+        } finally {
+            sizes.unlock();
+        }
+    }
+
+    private void grow(String disk) throws InterruptedException {
+        try {
+            long bytes = disks.growth(disk).orElse(0);
+            if (bytes > 0) {
+                log.accept("growing the disk " + disk + " to " + (bytes >> 20) + " MiB");
+                qmp.call("block_resize", Map.of("node-name", QemuCommand.blockNode(disk), "size", bytes));
+            }
+        } catch (IOException e) {
+            log.accept("the size of the disk " + disk + " cannot be checked or changed: " + e.getMessage());
         }
     }
 }

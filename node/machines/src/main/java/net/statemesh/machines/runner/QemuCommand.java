@@ -3,10 +3,16 @@ package net.statemesh.machines.runner;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.UUID;
+import java.util.function.Function;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import net.statemesh.api.vm.RunnerConfig;
 import net.statemesh.api.vm.VmSpec;
@@ -19,6 +25,8 @@ final class QemuCommand {
     /** RFC 5737 reserves this range, so it hides no address that a guest might need. */
     private static final String GUEST_NETWORK = "192.0.2.0/24";
 
+    private static final ObjectMapper JSON = new ObjectMapper();
+
     private final RunnerConfig config;
     private final PodFiles files;
     private final List<String> words =
@@ -29,15 +37,34 @@ final class QemuCommand {
         this.files = files;
     }
 
-    /** @param resolverLines the pod's {@code /etc/resolv.conf} */
-    static List<String> of(RunnerConfig config, PodFiles files, boolean isTiny, List<String> resolverLines) {
+    /** Returns the command for a guest that boots from its disks. */
+    static List<String> booting(RunnerConfig config, PodFiles files) throws IOException {
+        return of(config, files, Files.exists(files.tinyMarker(config.disks().getFirst())), Drive::fileNode).words;
+    }
+
+    /** Returns the command for a guest that arrives by live migration. It has the same devices, but no files behind them yet. */
+    static List<String> receiving(RunnerConfig config, PodFiles files, boolean isTiny, ToLongFunction<Drive> sizeBytes)
+            throws IOException {
+        QemuCommand command = of(config, files, isTiny, drive -> drive.emptyNode(sizeBytes.applyAsLong(drive)));
+        command.add("-incoming", "defer");
+        return command.words;
+    }
+
+    private static QemuCommand of(
+            RunnerConfig config, PodFiles files, boolean isTiny, Function<Drive, Map<String, Object>> backend)
+            throws IOException {
         QemuCommand command = new QemuCommand(config, files);
+        for (Drive drive : Drive.of(config, files)) {
+            Map<String, Object> lower = backend.apply(drive);
+            command.add("-blockdev", JSON.writeValueAsString(lower));
+            command.add("-blockdev", JSON.writeValueAsString(drive.rawNodeOver(lower)));
+        }
         command.machine();
         command.boot(isTiny);
         // The interface comes before the disks, so that another disk does not change its PCI address and its name.
-        command.network(resolverLines);
+        command.network(Files.readAllLines(files.at("/etc/resolv.conf")));
         command.disks();
-        return List.copyOf(command.words);
+        return command;
     }
 
     static String blockNode(String disk) {
@@ -65,11 +92,8 @@ final class QemuCommand {
 
     private void boot(boolean isTiny) {
         if (config.firmware() == VmSpec.Firmware.UEFI) {
-            add("-drive", "if=pflash,format=raw,readonly=on,file=" + ImagePaths.UEFI_CODE);
-            add(
-                    "-drive",
-                    "if=pflash,format=raw,file="
-                            + files.uefiVariables(config.disks().getFirst()));
+            add("-blockdev", "driver=file,node-name=uefi-code,read-only=on,filename=" + ImagePaths.UEFI_CODE);
+            add("-machine", "pflash0=uefi-code,pflash1=" + Drive.UEFI_VARIABLES);
         }
         if (isTiny) {
             add("-kernel", files.at(ImagePaths.TINY + "/kernel").toString());
@@ -92,13 +116,8 @@ final class QemuCommand {
         add("-device", "virtio-net-pci,netdev=net,romfile=");
     }
 
-    /** The format is never probed, because a guest could write a qcow2 header to its disk. */
     private void disks() {
         for (String disk : config.disks()) {
-            add(
-                    "-blockdev",
-                    "driver=file,node-name=%s,filename=%s,cache.direct=on,discard=unmap,locking=on"
-                            .formatted(blockNode(disk), files.disk(disk)));
             add(
                     "-device",
                     "virtio-blk-pci,drive=%s,serial=%s,werror=stop,rerror=stop%s"

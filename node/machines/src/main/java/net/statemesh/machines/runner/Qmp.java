@@ -5,51 +5,111 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.net.SocketException;
 import java.nio.channels.Channels;
 import java.nio.channels.SocketChannel;
-import org.jspecify.annotations.Nullable;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 
-/** A connection that speaks the QEMU Machine Protocol. Any thread may send, and one thread receives. */
+/** A connection that speaks the QEMU Machine Protocol. Any thread may send commands. */
 final class Qmp {
     private static final ObjectMapper JSON = new ObjectMapper();
+    private static final Duration RESPONSE_LIMIT = Duration.ofSeconds(15);
 
     private final SocketChannel channel;
-    private final BufferedReader lines;
+    private final Map<Long, CompletableFuture<JsonNode>> pending = new ConcurrentHashMap<>();
+    private final AtomicLong lastId = new AtomicLong();
+    private final Thread reader;
 
-    Qmp(SocketChannel channel) {
+    /** @param events receives each event in the thread that reads responses, so it must not wait for one */
+    Qmp(SocketChannel channel, Consumer<JsonNode> events) {
         this.channel = channel;
-        lines = new BufferedReader(Channels.newReader(channel, UTF_8));
+        reader = Sockets.background(() -> read(events));
+        send("qmp_capabilities", Map.of("enable", List.of("oob")));
     }
 
-    void send(String command) {
-        send(command, JSON.createObjectNode());
+    /** Returns the result of a command. */
+    JsonNode call(String command, Map<String, ?> arguments) throws IOException, InterruptedException {
+        try {
+            return request("execute", command, arguments).get(RESPONSE_LIMIT.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (ExecutionException e) {
+            throw new IOException(
+                    "QEMU's command " + command + " failed: "
+                            + String.valueOf(e.getCause()).replaceFirst("^\\S+ ", ""),
+                    e);
+        } catch (TimeoutException e) {
+            throw new IOException(
+                    "QEMU did not respond to " + command + " within " + RESPONSE_LIMIT.toSeconds() + " s", e);
+        }
     }
 
-    /** The response has the command's name as its {@code id}. */
-    synchronized void send(String command, ObjectNode arguments) {
+    JsonNode call(String command) throws IOException, InterruptedException {
+        return call(command, Map.of());
+    }
+
+    /** Sends a command whose result does not matter. */
+    void send(String command, Map<String, ?> arguments) {
+        var _ = request("execute", command, arguments);
+    }
+
+    /** Sends a command that QEMU executes even while its main loop is blocked. */
+    void sendOutOfBand(String command, Map<String, ?> arguments) {
+        var _ = request("exec-oob", command, arguments);
+    }
+
+    CompletableFuture<JsonNode> status() {
+        return request("execute", "query-status", Map.of());
+    }
+
+    /** Waits until QEMU has closed the connection and all of its events have been delivered. */
+    void awaitClose() throws InterruptedException {
+        reader.join();
+    }
+
+    private synchronized CompletableFuture<JsonNode> request(String kind, String command, Map<String, ?> arguments) {
+        long id = lastId.incrementAndGet();
+        CompletableFuture<JsonNode> response = new CompletableFuture<>();
+        pending.put(id, response);
         try {
             channel.write(UTF_8.encode(
-                    JSON.createObjectNode()
-                                    .put("execute", command)
-                                    .put("id", command)
-                                    .set("arguments", arguments) + "\n"));
+                    JSON.writeValueAsString(Map.of(kind, command, "id", id, "arguments", arguments)) + "\n"));
         } catch (IOException _) {
-            // QEMU has exited, which the receiving thread reports.
+            failPending();
+        }
+        return response;
+    }
+
+    private void read(Consumer<JsonNode> events) throws IOException {
+        try (BufferedReader lines = new BufferedReader(Channels.newReader(channel, UTF_8))) {
+            for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+                JsonNode message = JSON.readTree(line);
+                CompletableFuture<JsonNode> response =
+                        pending.remove(message.path("id").asLong());
+                if (response == null) {
+                    events.accept(message);
+                } else if (message.has("error")) {
+                    response.completeExceptionally(
+                            new IOException(message.at("/error/desc").asText()));
+                } else {
+                    response.complete(message.path("return"));
+                }
+            }
+        } finally {
+            failPending();
         }
     }
 
-    /** Returns the next response or event, or null once QEMU has exited. */
-    @Nullable
-    JsonNode receive() throws IOException {
-        try {
-            String line = lines.readLine();
-            return line == null ? null : JSON.readTree(line);
-        } catch (SocketException _) {
-            return null;
-        }
+    private synchronized void failPending() {
+        pending.values().forEach(response -> response.completeExceptionally(new IOException("QEMU has exited")));
+        pending.clear();
     }
 }

@@ -5,14 +5,10 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.lang.ref.Reference;
 import java.net.InetSocketAddress;
-import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
-import java.util.ArrayList;
 import java.util.List;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.api.vm.RunnerConfig;
@@ -21,12 +17,15 @@ import net.statemesh.api.vm.RunnerPod;
 /** Prepares the disks and the cloud-init seed, runs the guest, and reports the outcome with the exit codes of {@link RunnerPod}. */
 public final class Runner {
     private final PodFiles files;
+    private final RunnerConfig config;
+    private final Disks disks;
+    private final Volumes volumes;
 
-    /** Keeps the locks reachable, because the garbage collector closes unreachable channels. */
-    private final List<FileLock> locks = new ArrayList<>();
-
-    private Runner(PodFiles files) {
+    private Runner(PodFiles files) throws IOException {
         this.files = files;
+        config = new ObjectMapper().readValue(files.at(RunnerPod.CONFIG).toFile(), RunnerConfig.class);
+        disks = new Disks(config, files, Runner::log);
+        volumes = new Volumes(config.disks().stream().map(files::volume).toList());
     }
 
     /** The only argument is the root of the pod's files. */
@@ -38,63 +37,95 @@ public final class Runner {
             exitCode = runner.run();
         } catch (StateMeshException e) {
             log(e.sentence());
-            Files.writeString(files.at("/dev/termination-log"), e.sentence());
-            exitCode = RunnerPod.EXIT_REJECTED;
+            exitCode = runner.report(RunnerPod.EXIT_REJECTED, e.sentence());
         } catch (IOException e) {
-            log("error: " + (e instanceof FileSystemException ? e : e.getMessage()));
+            log("error: " + describe(e));
             exitCode = 1;
         } finally {
-            Reference.reachabilityFence(runner.locks);
+            Reference.reachabilityFence(runner.volumes);
         }
         System.exit(exitCode);
     }
 
     private int run() throws IOException, InterruptedException {
         // The node restarts the container until the master has deleted the pod.
-        Path poweredOff = files.scratch("powered-off");
-        if (Files.exists(poweredOff)) {
-            return RunnerPod.EXIT_POWERED_OFF;
+        if (Files.exists(outcomeFile())) {
+            List<String> outcome = Files.readAllLines(outcomeFile());
+            return report(Integer.parseInt(outcome.getFirst()), outcome.getLast());
         }
-        RunnerConfig config =
-                new ObjectMapper().readValue(files.at(RunnerPod.CONFIG).toFile(), RunnerConfig.class);
-        for (String disk : config.disks()) {
-            lock(disk);
-        }
+        String source = System.getenv(RunnerPod.MIGRATE_FROM);
+        return source == null || Files.exists(files.scratch("arrived")) ? boot() : receive(source);
+    }
+
+    private int boot() throws IOException, InterruptedException {
+        volumes.open();
         Seed.write(config, files);
-        Disks disks = new Disks(config, files, Runner::log);
         disks.prepare();
         if (config.importOnly()) {
-            becomeReady();
+            becomeReady(_ -> {});
             // The master now replaces this pod.
             Thread.currentThread().join();
         }
-        Guest guest = Guest.start(config, files, disks, Runner::log);
+        Guest guest = Guest.start(QemuCommand.booting(config, files), disks);
+        guest.resume();
+        return supervise(guest);
+    }
+
+    private int receive(String source) throws IOException, InterruptedException {
+        // This stays if the runner is killed. A second attempt in the same pod could find the first one's request for
+        // the disks.
+        conclude(RunnerPod.EXIT_MIGRATION_FAILED, "the target pod was killed");
+        Seed.write(config, files);
+        Guest guest;
+        try {
+            guest = new Arrival(source, disks, volumes).receive();
+        } catch (IOException e) {
+            log("the migration failed: " + describe(e));
+            int exitCode = e instanceof Arrival.UnsuitableException
+                    ? RunnerPod.EXIT_NODE_UNSUITABLE
+                    : RunnerPod.EXIT_MIGRATION_FAILED;
+            return report(conclude(exitCode, describe(e)), describe(e));
+        }
+        Files.createFile(files.scratch("arrived"));
+        Files.delete(outcomeFile());
+        return supervise(guest);
+    }
+
+    private int supervise(Guest guest) throws IOException, InterruptedException {
         Runtime.getRuntime().addShutdownHook(new Thread(guest::shutDown, "shut down the guest"));
-        boolean isPoweredOff = guest.run(() -> {
-            log("the guest is running " + (config.kvm() ? "with KVM" : "in software emulation"));
-            becomeReady();
-        });
-        if (!isPoweredOff) {
-            return 0;
-        }
-        Files.createFile(poweredOff);
-        log("the guest powered itself off");
-        return RunnerPod.EXIT_POWERED_OFF;
+        log("the guest is running " + (config.kvm() ? "with KVM" : "in software emulation"));
+        becomeReady(new Departure(guest, disks, volumes)::serve);
+        return switch (guest.supervise()) {
+            case STOPPED -> 0;
+            case MIGRATED -> conclude(RunnerPod.EXIT_MIGRATED, "the guest has migrated");
+            case POWERED_OFF -> {
+                log("the guest powered itself off");
+                yield conclude(RunnerPod.EXIT_POWERED_OFF, "the guest powered itself off");
+            }
+        };
     }
 
-    /** A volume is fenced between nodes, but two pods on one node can both mount it. */
-    private void lock(String disk) throws IOException {
-        FileLock lock = FileChannel.open(
-                        files.volume(disk).resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)
-                .tryLock();
-        if (lock == null) {
-            throw new IOException("another virtual machine is using the disk " + disk);
-        }
-        locks.add(lock);
+    /** Records an outcome that every later start of this container repeats. */
+    private int conclude(int exitCode, String message) throws IOException {
+        Files.write(outcomeFile(), List.of(Integer.toString(exitCode), message.replace('\n', ' ')));
+        return exitCode;
     }
 
-    private static void becomeReady() throws IOException {
-        Sockets.serve(ServerSocketChannel.open().bind(new InetSocketAddress(RunnerPod.READY_PORT)), _ -> {});
+    private int report(int exitCode, String message) throws IOException {
+        Files.writeString(files.at("/dev/termination-log"), message);
+        return exitCode;
+    }
+
+    private Path outcomeFile() {
+        return files.scratch("outcome");
+    }
+
+    private static void becomeReady(Sockets.Handler handler) throws IOException {
+        Sockets.serve(ServerSocketChannel.open().bind(new InetSocketAddress(RunnerPod.READY_PORT)), handler);
+    }
+
+    private static String describe(IOException e) {
+        return String.valueOf(e instanceof FileSystemException ? e : e.getMessage());
     }
 
     private static void log(String line) {

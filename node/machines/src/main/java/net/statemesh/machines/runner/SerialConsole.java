@@ -17,13 +17,15 @@ final class SerialConsole {
         this.keyboard = keyboard;
     }
 
-    static void serve(Process qemu, PodFiles files) throws IOException {
+    /** Returns the buffer that collects the port's output. */
+    static Scrollback serve(Process qemu, PodFiles files) throws IOException {
         SerialConsole console = new SerialConsole(qemu.getOutputStream());
         Sockets.background(() -> qemu.getInputStream().transferTo(console.scrollback));
         Sockets.serve(
                 Sockets.listen(files.at(RunnerPod.SCROLLBACK)),
                 client -> console.scrollback.copyTo(Channels.newOutputStream(client), 0));
         Sockets.serve(Sockets.listen(files.at(RunnerPod.CONSOLE)), console::attach);
+        return console.scrollback;
     }
 
     private void attach(SocketChannel client) throws IOException {

@@ -39,12 +39,25 @@ public final class Takeover {
     private final Consumer<Outcome> outcome;
     private final List<Surroundings.Connection> connections = new ArrayList<>();
     private final Set<String> silent;
+    private final boolean isForced;
     private long deadlineMillis;
     private boolean isProbing = true;
     private @Nullable Proposal proposal;
 
     /** Token and attachment as in {@link VolumeState.Term}. */
     public Takeover(Surroundings world, VolumeState volume, long token, long attachment, Consumer<Outcome> outcome) {
+        this(world, volume, token, attachment, false, outcome);
+    }
+
+    /** @param isForced whether it fences a live writer instead of giving way to it */
+    public Takeover(
+            Surroundings world,
+            VolumeState volume,
+            long token,
+            long attachment,
+            boolean isForced,
+            Consumer<Outcome> outcome) {
+        this.isForced = isForced;
         this.world = world;
         this.volume = volume;
         this.outcome = outcome;
@@ -76,7 +89,7 @@ public final class Takeover {
             return;
         }
         silent.remove(node);
-        if (!writer.isEmpty() && !writer.equals(world.node())) {
+        if (!isForced && !writer.isEmpty() && !writer.equals(world.node())) {
             stopProbing();
             outcome.accept(new Lost("is in use on " + writer));
         } else if (silent.isEmpty()) {

@@ -19,9 +19,19 @@ public final class Heads implements AutoCloseable {
     }
 
     /** Returns at once; see {@link Claim} for the last two. */
-    public synchronized AttachedVolume attach(String volume, VolumeKey key, long attachment, boolean isResumed) {
+    public AttachedVolume attach(String volume, VolumeKey key, long attachment, boolean isResumed) {
+        return attach(new Claim(volume, attachment, key.check(), isResumed), key);
+    }
+
+    /** Attaches a volume even if another node is using it. That node is fenced. */
+    public AttachedVolume takeOver(String volume, VolumeKey key, long attachment) {
+        return attach(new Claim(volume, attachment, key.check(), false, true), key);
+    }
+
+    private synchronized AttachedVolume attach(Claim claim, VolumeKey key) {
+        String volume = claim.volume();
         Optional.ofNullable(tenures.get(volume)).ifPresent(before -> before.end("gets a user on this node"));
-        Tenure tenure = new Tenure(around, new Claim(volume, attachment, key.check(), isResumed));
+        Tenure tenure = new Tenure(around, claim);
         tenures.put(volume, tenure);
         return new AttachedVolume(tenure, key);
     }

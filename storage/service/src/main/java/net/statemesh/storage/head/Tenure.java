@@ -212,7 +212,8 @@ final class Tenure {
         } else if (state.copies().placed().isEmpty()) {
             obstacle = "has no nodes for its replicas yet";
         } else {
-            takeover = new Takeover(world, state, RANDOM.nextLong(), claim.attachment(), this::attempted);
+            takeover = new Takeover(
+                    world, state, RANDOM.nextLong(), claim.attachment(), claim.isForced() && !hasHeld, this::attempted);
         }
     }
 

@@ -106,7 +106,8 @@ public final class NodeMachine {
 
     /** Never lazily: what still writes there must not go on while another node gets the volume. */
     void unmount(Path point) throws IOException, InterruptedException {
-        if (isMounted(point)) {
+        // A volume can be mounted on top of its standby folder.
+        while (isMounted(point)) {
             run("umount", point);
         }
     }

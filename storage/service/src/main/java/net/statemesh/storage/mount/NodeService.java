@@ -9,6 +9,7 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +21,8 @@ import java.util.stream.Collectors;
 import net.statemesh.csi.v1.Csi;
 import net.statemesh.csi.v1.NodeGrpc;
 import net.statemesh.machine.DnsNames;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The CSI Node service. Every call is idempotent, also across a restart of the storage service. */
 final class NodeService extends NodeGrpc.NodeImplBase implements AutoCloseable {
@@ -30,12 +33,20 @@ final class NodeService extends NodeGrpc.NodeImplBase implements AutoCloseable {
 
     private static final Csi.Nothing NOTHING = Csi.Nothing.getDefaultInstance();
 
+    /** A guest is paused while its request waits. */
+    private static final Duration STANDBY_INTERVAL = Duration.ofMillis(10);
+
+    private static final Duration STANDBY_RETRY = Duration.ofSeconds(1);
+    private static final Logger LOG = LoggerFactory.getLogger(NodeService.class);
+
     private final String node;
     private final Path folder;
     private final Function<Path, VolumeDevice> devices;
     private final NodeMachine machine;
     private final Map<String, StagedVolume> volumes = new ConcurrentHashMap<>();
     private final Set<String> busy = ConcurrentHashMap.newKeySet();
+    private final DeferredVolumes deferred;
+    private final Map<String, Thread> standbys = new ConcurrentHashMap<>();
 
     /** @param devices returns the device of the volume that has the given folder */
     NodeService(String node, Path folder, Function<Path, VolumeDevice> devices, NodeMachine machine)
@@ -46,11 +57,15 @@ final class NodeService extends NodeGrpc.NodeImplBase implements AutoCloseable {
         this.folder = Files.setPosixFilePermissions(
                 Files.createDirectories(folder), PosixFilePermissions.fromString("rwx------"));
         this.devices = devices;
-        try (DirectoryStream<Path> staged = Files.newDirectoryStream(folder)) {
+        try (DirectoryStream<Path> staged = Files.newDirectoryStream(folder, Files::isDirectory)) {
             for (Path each : staged) {
                 volume(each.getFileName().toString()).resume();
             }
         }
+        deferred = new DeferredVolumes(folder);
+        deferred.all()
+                .forEach((id, entry) ->
+                        Optional.ofNullable(entry.standby()).ifPresent(target -> watchStandby(id, target)));
     }
 
     Map<String, Long> filesBytes() {
@@ -86,8 +101,22 @@ final class NodeService extends NodeGrpc.NodeImplBase implements AutoCloseable {
     public void nodeStageVolume(Csi.StageRequest request, StreamObserver<Csi.Nothing> answer) {
         alone(request.getVolumeId(), answer, () -> {
             require(request.getVolumeCapability());
-            volume(request.getVolumeId())
-                    .stage(request.getSecretsOrDefault(CsiDriver.KEY, ""), path(request.getStagingTargetPath()));
+            String id = request.getVolumeId();
+            String key = request.getSecretsOrDefault(CsiDriver.KEY, "");
+            Path point = path(request.getStagingTargetPath());
+            if (request.getVolumeCapability().getAccessMode().getMode()
+                    == Csi.Capability.AccessMode.Mode.MULTI_NODE_MULTI_WRITER) {
+                deferred.put(
+                        id,
+                        new DeferredVolumes.Entry(
+                                key,
+                                point,
+                                deferred.find(id)
+                                        .map(DeferredVolumes.Entry::standby)
+                                        .orElse(null)));
+            } else {
+                volume(id).stage(key, point, false);
+            }
             return NOTHING;
         });
     }
@@ -98,6 +127,7 @@ final class NodeService extends NodeGrpc.NodeImplBase implements AutoCloseable {
             volume(request.getVolumeId()).unstage(path(request.getPath()));
             if (mountPoint(request.getVolumeId()).isEmpty()) {
                 volumes.remove(request.getVolumeId());
+                deferred.remove(request.getVolumeId());
             }
             return NOTHING;
         });
@@ -111,7 +141,16 @@ final class NodeService extends NodeGrpc.NodeImplBase implements AutoCloseable {
                     BindOptions.of(request.getVolumeCapability().getMount().getMountFlagsList(), request.getReadonly());
             Path staged = path(request.getStagingTargetPath());
             Path target = path(request.getTargetPath());
-            if (!mountPoint(request.getVolumeId()).equals(Optional.of(staged)) || !machine.isMounted(staged)) {
+            String id = request.getVolumeId();
+            DeferredVolumes.Entry entry = deferred.find(id).orElse(null);
+            if (entry != null && !volume(id).isWorking()) {
+                if (StandbyFolder.isFor(request.getVolumeContextOrDefault(StandbyFolder.POD_NAME, ""))) {
+                    standBy(id, entry, target);
+                    return NOTHING;
+                }
+                volume(id).stage(entry.key(), entry.point(), false);
+            }
+            if (!mountPoint(id).equals(Optional.of(staged)) || !machine.isMounted(staged)) {
                 throw new IOException("the volume is not staged at " + staged);
             }
             if (!shows(target, staged)) {
@@ -127,9 +166,64 @@ final class NodeService extends NodeGrpc.NodeImplBase implements AutoCloseable {
         });
     }
 
+    private void standBy(String id, DeferredVolumes.Entry entry, Path target) throws IOException, InterruptedException {
+        if (entry.standby() == null) {
+            new StandbyFolder(machine, target).create();
+            deferred.put(id, entry.withStandby(target));
+            watchStandby(id, target);
+        } else if (!target.equals(entry.standby())) {
+            throw new IOException("another pod on this node is waiting for the volume");
+        }
+    }
+
+    private void watchStandby(String id, Path target) {
+        standbys.put(id, Thread.startVirtualThread(() -> {
+            try {
+                while (deferred.standingBy(id, target).isPresent()) {
+                    Thread.sleep(serveStandby(id, new StandbyFolder(machine, target)));
+                }
+            } catch (InterruptedException _) {
+                // The service is closing, and the next process continues.
+            } finally {
+                standbys.remove(id, Thread.currentThread());
+            }
+        }));
+    }
+
+    /** Mounts the volume if the pod has asked for it, and returns when to look again. */
+    private Duration serveStandby(String id, StandbyFolder standby) throws InterruptedException {
+        try {
+            StandbyFolder.Request request = standby.request().orElse(null);
+            if (request == null || !busy.add(id)) {
+                return STANDBY_INTERVAL;
+            }
+            try {
+                DeferredVolumes.Entry entry =
+                        deferred.standingBy(id, standby.target()).orElse(null);
+                if (entry != null) {
+                    standby.dismiss(request);
+                    volume(id).stage(entry.key(), entry.point(), request == StandbyFolder.Request.TAKE_OVER);
+                    machine.run("mount", "-o", "bind", entry.point(), standby.target());
+                    deferred.put(id, entry.withStandby(null));
+                }
+                return Duration.ZERO;
+            } finally {
+                busy.remove(id);
+            }
+        } catch (IOException | IllegalArgumentException e) {
+            LOG.warn("event=standby-not-mounted volume={} cause=\"{}\"", id, e.getMessage());
+            return STANDBY_RETRY;
+        }
+    }
+
     @Override
     public void nodeUnpublishVolume(Csi.VolumeAtPath request, StreamObserver<Csi.Nothing> answer) {
         alone(request.getVolumeId(), answer, () -> {
+            DeferredVolumes.Entry entry = deferred.standingBy(request.getVolumeId(), path(request.getPath()))
+                    .orElse(null);
+            if (entry != null) {
+                deferred.put(request.getVolumeId(), entry.withStandby(null));
+            }
             machine.unmount(path(request.getPath()));
             Files.deleteIfExists(path(request.getPath()));
             return NOTHING;
@@ -153,6 +247,9 @@ final class NodeService extends NodeGrpc.NodeImplBase implements AutoCloseable {
                 throw inProgress();
             }
             Path path = Path.of(request.getPath());
+            if (deferred.standingBy(id, path).isPresent()) {
+                return VolumeStatistics.of(path);
+            }
             StagedVolume volume = volumes.get(id);
             Path staged = mountPoint(id).orElse(null);
             if (volume == null || staged == null || !path.isAbsolute() || Files.notExists(path)) {
@@ -243,6 +340,7 @@ final class NodeService extends NodeGrpc.NodeImplBase implements AutoCloseable {
 
     @Override
     public void close() {
+        standbys.values().forEach(Thread::interrupt);
         volumes.values().forEach(StagedVolume::close);
     }
 }

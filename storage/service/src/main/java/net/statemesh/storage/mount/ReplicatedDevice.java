@@ -34,6 +34,11 @@ final class ReplicatedDevice implements VolumeDevice {
     }
 
     @Override
+    public Attachment takeOver(String key, long attachment) {
+        return new Attached(heads.takeOver(id, new VolumeKey(key), attachment), device);
+    }
+
+    @Override
     public void hold(long sizeBytes, Device.Use use) throws IOException, InterruptedException {
         device.hold(sizeBytes, use);
     }

@@ -80,7 +80,7 @@ final class StagedVolume implements AutoCloseable {
             return;
         }
         Note note = Json.read(Files.readAllBytes(noteFile()), Note.class);
-        Attachment volume = attach(note, true);
+        Attachment volume = watched(device.attach(note.key, note.attachment, true));
         mountPoint = note.point;
         Thread.startVirtualThread(() -> {
             try {
@@ -93,9 +93,15 @@ final class StagedVolume implements AutoCloseable {
         });
     }
 
-    void stage(String key, Path point) throws IOException, InterruptedException {
+    boolean isWorking() throws IOException, InterruptedException {
         Path current = mountPoint;
-        if (current != null && failure(current).isEmpty() && machine.isMounted(current)) {
+        return current != null && failure(current).isEmpty() && machine.isMounted(current);
+    }
+
+    /** @param isForced whether to fence another node that is using the volume, instead of waiting for it */
+    void stage(String key, Path point, boolean isForced) throws IOException, InterruptedException {
+        Path current = mountPoint;
+        if (current != null && isWorking()) {
             if (!current.equals(point)) {
                 throw new IOException("the volume is already staged at " + current + "; unstage it there first");
             }
@@ -103,7 +109,7 @@ final class StagedVolume implements AutoCloseable {
         }
         unstage(current == null ? point : current);
         try {
-            mount(new Note(key, new SecureRandom().nextLong() | 1, point));
+            mount(new Note(key, new SecureRandom().nextLong() | 1, point), isForced);
         } catch (IOException | InterruptedException | RuntimeException e) {
             LOG.warn("event=not-mounted volume={} cause=\"{}\"", id, e.getMessage());
             unstage(point);
@@ -111,9 +117,12 @@ final class StagedVolume implements AutoCloseable {
         }
     }
 
-    private void mount(Note note) throws IOException, InterruptedException {
+    private void mount(Note note, boolean isForced) throws IOException, InterruptedException {
         long beginMillis = Libc.bootMillis();
-        Attachment volume = attach(note, false);
+        Attachment volume = watched(
+                isForced
+                        ? device.takeOver(note.key, note.attachment)
+                        : device.attach(note.key, note.attachment, false));
         volume.awaitReady(ATTACHING);
         long attachedMillis = Libc.bootMillis();
         Files.createDirectories(folder);
@@ -132,8 +141,8 @@ final class StagedVolume implements AutoCloseable {
                 Libc.bootMillis() - attachedMillis);
     }
 
-    private Attachment attach(Note note, boolean isResumed) {
-        Attachment volume = parts.keep(device.attach(note.key, note.attachment, isResumed));
+    private Attachment watched(Attachment volume) {
+        parts.keep(volume);
         parts.keep(Daemon.start("fence " + id, Set.of(IOException.class), () -> {
             // an interrupt comes before the end that this process itself makes, which the device is to outlive
             if (volume.hasEnded() && !Thread.currentThread().isInterrupted()) {

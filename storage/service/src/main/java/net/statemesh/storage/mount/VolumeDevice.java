@@ -33,6 +33,9 @@ interface VolumeDevice {
     /** Returns at once. {@link net.statemesh.storage.head.Claim} describes the last two parameters. */
     Attachment attach(String key, long attachment, boolean isResumed);
 
+    /** Like {@link #attach}, but fences another node that is using the volume. */
+    Attachment takeOver(String key, long attachment);
+
     /** Exposes the first {@code sizeBytes} of the volume as a block device for as long as anything uses it. */
     void hold(long sizeBytes, Device.Use use) throws IOException, InterruptedException;
 

@@ -75,6 +75,12 @@ final class FakeDevice implements VolumeDevice {
     }
 
     @Override
+    public Attachment takeOver(String key, long attachment) {
+        obstacle = "";
+        return attach(key, attachment, false);
+    }
+
+    @Override
     public void hold(long bytes, Device.Use use) throws IOException, InterruptedException {
         use.of("/dev/fake");
     }

@@ -30,7 +30,22 @@ public final class RunnerPod {
     /** A Unix socket that sends the scrollback and closes. */
     public static final String SCROLLBACK = SCRATCH + "/scrollback";
 
-    /** Accepts connections once the guest executes, or once the import of {@link RunnerConfig#importOnly} is complete. */
+    /** Has {@link #CERTIFICATE} and {@link #KEY} while the guest is to leave this pod, and is empty otherwise. */
+    public static final String OUTGOING_IDENTITY = "/etc/vm/outgoing";
+
+    /** In the target pod of a live migration, has the same files as {@link #OUTGOING_IDENTITY} in the source pod. */
+    public static final String INCOMING_IDENTITY = "/etc/vm/incoming";
+
+    public static final String CERTIFICATE = "tls.crt";
+    public static final String KEY = "tls.key";
+
+    /** The environment variable that gives the target pod of a live migration the source pod's address. */
+    public static final String MIGRATE_FROM = "MIGRATE_FROM";
+
+    /**
+     * Accepts connections once the guest executes, or once the import of {@link RunnerConfig#importOnly} is complete. The target of a live
+     * migration also connects here.
+     */
     public static final int READY_PORT = 65_022;
 
     /** How long the guest has to react to its power button. */
@@ -41,6 +56,15 @@ public final class RunnerPod {
 
     /** The exit code for an invalid image or invalid user data. The termination message has the cause. */
     public static final int EXIT_REJECTED = 65;
+
+    /** The exit code of a target pod that did not receive the guest. The termination message has the cause. */
+    public static final int EXIT_MIGRATION_FAILED = 66;
+
+    /** Like {@link #EXIT_MIGRATION_FAILED}, if another attempt on the same node would fail too. */
+    public static final int EXIT_NODE_UNSUITABLE = 67;
+
+    /** The exit code of a source pod whose disks have moved to the target. */
+    public static final int EXIT_MIGRATED = 68;
 
     private RunnerPod() {}
 }

@@ -40,6 +40,9 @@ public final class VolumeNames {
     /** Annotation of a claim that has asked for too much, where Kubernetes lets nobody take that back: {@code REQUEST=SIZE}, the size that counts for it. */
     public static final String SIZE_INSTEAD = ApiGroup.GROUP + "/size-instead";
 
+    /** Annotation of a claim that is a virtual machine's disk. The target of a live migration may start before it has such a volume. */
+    public static final String MIGRATABLE = ApiGroup.GROUP + "/migratable";
+
     /** Annotation of a claim that is not bound: why. */
     public static final String WAITS_FOR = ApiGroup.GROUP + "/waits-for";
 

@@ -25,6 +25,7 @@ import net.statemesh.zone.event.EventRecorder;
 import net.statemesh.zone.plan.application.Action;
 import net.statemesh.zone.plan.application.MountBlueprint;
 import net.statemesh.zone.plan.application.Observation;
+import net.statemesh.zone.plan.vm.VmPods;
 import org.jspecify.annotations.Nullable;
 
 /** Writes the claims and the files of an application: when they change, and before a replica is made that needs them. */
@@ -73,7 +74,11 @@ final class MountWriter {
                 writeFiles(blueprint, seen.pods());
             }
             for (Mounts.Volume volume : spec.volumes()) {
-                writeClaim(blueprint.claim(volume), volume.size(), node)
+                PersistentVolumeClaim wanted = blueprint.claim(volume);
+                if (VmPods.isMachine(application)) {
+                    wanted.getMetadata().getAnnotations().put(VolumeNames.MIGRATABLE, "true");
+                }
+                writeClaim(wanted, volume.size(), node)
                         .ifPresent(claim -> made.forEach(pod -> VolumeTopology.steer(client, pod, claim)));
             }
             // on any other node, the replica would wait for the volume until the run has finished
@@ -123,6 +128,7 @@ final class MountWriter {
             return Optional.empty();
         }
         PersistentVolumeClaim changed = present.edit().build();
+        changed.getMetadata().getAnnotations().putAll(wanted.getMetadata().getAnnotations());
         boolean isOpen = present.getSpec().getVolumeName() == null;
         long moreBytes = Quantities.bytes(size)
                 - Quantities.bytes(

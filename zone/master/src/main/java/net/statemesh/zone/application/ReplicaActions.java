@@ -25,18 +25,25 @@ public final class ReplicaActions {
 
     /** Ends that somebody asked for. */
     private static final Set<String> ON_PURPOSE = Set.of(
-            Reason.SCALED_DOWN, Reason.NEW_REVISION, Reason.APPLICATION_STOPPED, Reason.NODE_DRAINED, Reason.DRAINED);
+            Reason.SCALED_DOWN,
+            Reason.NEW_REVISION,
+            Reason.APPLICATION_STOPPED,
+            Reason.NODE_DRAINED,
+            Reason.DRAINED,
+            Reason.MIGRATED);
 
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaActions.class);
 
     private final KubernetesClient client;
     private final EventRecorder events;
     private final DrainMarks marks;
+    private final MigrationWriter migrations;
 
     public ReplicaActions(KubernetesClient client, EventRecorder events, Clock clock) {
         this.client = client;
         this.events = events;
         this.marks = new DrainMarks(client, clock);
+        this.migrations = new MigrationWriter(client, clock);
     }
 
     /** Gives what the API server said when it refused a replica, and then leaves the rest undone; empty when all is done. */
@@ -68,6 +75,9 @@ public final class ReplicaActions {
 
     private String create(Application application, Action.Create create, PodView pods) {
         try {
+            if (create.reason().equals(Reason.MIGRATION_STARTED)) {
+                migrations.prepare(create.pod(), pods.ofApplication(ObjectKey.of(application)));
+            }
             Pod pod = client.resource(create.pod()).create();
             pods.created(pod);
             String name = pod.getMetadata().getName();

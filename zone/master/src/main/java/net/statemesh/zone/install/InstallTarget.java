@@ -26,7 +26,8 @@ enum InstallTarget {
     HasMetadata adapt(HasMetadata object) {
         return switch (this) {
             case EXISTING_CLUSTER -> object;
-            case EXISTING_CLUSTER_WITH_POLICIES -> StrictEntrypoints.preservingUnknownFields(object);
+            case EXISTING_CLUSTER_WITH_POLICIES ->
+                VolumeManifests.withPodInfo(StrictEntrypoints.preservingUnknownFields(object));
             case EMBEDDED -> ZoneManifests.onOwnEngine(object);
             case DEDICATED_CLUSTER ->
                 ZoneManifests.onDedicatedCluster(StrictEntrypoints.preservingUnknownFields(object));

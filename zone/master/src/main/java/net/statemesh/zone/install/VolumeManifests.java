@@ -4,6 +4,7 @@ package net.statemesh.zone.install;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.storage.CSIDriver;
 import io.fabric8.kubernetes.api.model.storage.CSIDriverBuilder;
 import io.fabric8.kubernetes.api.model.storage.StorageClass;
 import io.fabric8.kubernetes.api.model.storage.StorageClassBuilder;
@@ -39,8 +40,16 @@ public final class VolumeManifests {
     public static List<HasMetadata> onControlMachines(String machinesConfigMap) {
         List<HasMetadata> all = new ArrayList<>(all());
         all.addAll(HostStorageRoles.all(machinesConfigMap));
-        all.add(driver());
+        all.add(withPodInfo(driver()));
         return List.copyOf(all);
+    }
+
+    /** Live migration needs the driver to know which pod mounts a volume. Before Kubernetes 1.29, an upgrade cannot change this field. */
+    static HasMetadata withPodInfo(HasMetadata object) {
+        return object instanceof CSIDriver driver
+                        && driver.getMetadata().getName().equals(VolumeNames.DRIVER)
+                ? driver.edit().editSpec().withPodInfoOnMount(true).endSpec().build()
+                : object;
     }
 
     /** With attachments, Kubernetes would wait six minutes for a dead node. The driver itself keeps a second node out. */

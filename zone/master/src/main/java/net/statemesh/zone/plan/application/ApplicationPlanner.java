@@ -21,6 +21,7 @@ import net.statemesh.api.application.Release;
 import net.statemesh.api.application.ReplicaState;
 import net.statemesh.api.application.UpdateStrategy;
 import net.statemesh.api.node.NodeLife;
+import net.statemesh.zone.plan.vm.VmPods;
 import org.jspecify.annotations.Nullable;
 
 /** Decides what an application needs next. The same observation always gives the same plan. */
@@ -35,6 +36,7 @@ public final class ApplicationPlanner {
     // drained or ended by this plan
     private final Set<String> leaving = new HashSet<>();
     private int withheldByQuota;
+    private @Nullable LiveMigration migration;
 
     private ApplicationPlanner(Observation seen) {
         this.seen = seen;
@@ -142,6 +144,9 @@ public final class ApplicationPlanner {
         replicas.stream()
                 .filter(replica -> roster.life(replica) == NodeLife.DEAD)
                 .forEach(replica -> end(replica, Reason.NODE_DEAD));
+        if (VmPods.isMachine(seen.application()) && wanted > 0 && migrate(revision, live)) {
+            return;
+        }
         Rollout rollout = Rollout.next(wanted, UpdateStrategy.SIMULTANEOUS, revision, live, _ -> false);
         rollout.removals()
                 .forEach(removal ->
@@ -150,6 +155,23 @@ public final class ApplicationPlanner {
         if (replicas.stream().noneMatch(replica -> roster.life(replica).reports())) {
             create(seen.application(), rollout.create(), revision, new ReplicaNumbers(seen.pods()));
         }
+    }
+
+    /** Returns whether a live migration determines this plan. */
+    private boolean migrate(String revision, List<Replica> live) {
+        if (!live.stream().allMatch(replica -> replica.revision().equals(revision))) {
+            return false;
+        }
+        LiveMigration planned = new LiveMigration(
+                seen,
+                roster,
+                live,
+                source -> blueprint(seen.application(), revision)
+                        .migrationTarget(new ReplicaNumbers(seen.pods()).next(), source));
+        planned.endings().forEach(each -> end(each.replica(), each.reason(), each.why()));
+        planned.target().ifPresent(pod -> actions.add(new Action.Create(pod, Reason.MIGRATION_STARTED)));
+        migration = planned;
+        return planned.isUnderWay() || !planned.endings().isEmpty();
     }
 
     /** Requests in flight come first. */
@@ -197,15 +219,19 @@ public final class ApplicationPlanner {
     }
 
     private void end(Replica replica, String reason) {
+        end(replica, reason, why(replica, reason));
+    }
+
+    private void end(Replica replica, String reason, String why) {
         if (ended.add(replica.uid())) {
             leaving.add(replica.uid());
             actions.add(new Action.End(
-                    replica.name(), replica.uid(), roster.nobodyIsLeft(replica), reason, endMessage(replica, reason)));
+                    replica.name(),
+                    replica.uid(),
+                    roster.nobodyIsLeft(replica),
+                    reason,
+                    "ended replica " + replica.name() + where(replica) + ": " + why));
         }
-    }
-
-    private String endMessage(Replica replica, String reason) {
-        return "ended replica " + replica.name() + where(replica) + ": " + why(replica, reason);
     }
 
     private static String where(Replica replica) {
@@ -227,8 +253,7 @@ public final class ApplicationPlanner {
         if (wanted == 0) {
             return;
         }
-        String host = Hostnames.generated(seen.application().getMetadata().getName(), seen.id(), seen.zone());
-        PodBlueprint blueprint = new PodBlueprint(application, seen.id(), revision, host);
+        PodBlueprint blueprint = blueprint(application, revision);
         Pod first = blueprint.pod(numbers.next());
         int allowed = Math.min(wanted, seen.allowance().fits(first));
         withheldByQuota += wanted - allowed;
@@ -236,6 +261,11 @@ public final class ApplicationPlanner {
             Pod pod = i == 0 ? first : blueprint.pod(numbers.next());
             actions.add(new Action.Create(pod, Reason.REPLICA_CREATED));
         }
+    }
+
+    private PodBlueprint blueprint(Application application, String revision) {
+        String host = Hostnames.generated(seen.application().getMetadata().getName(), seen.id(), seen.zone());
+        return new PodBlueprint(application, seen.id(), revision, host);
     }
 
     /** Time alone changes a plan when a pause, a drain or a release's deadline ends, or a container has run long enough to be judged. */
@@ -248,6 +278,7 @@ public final class ApplicationPlanner {
                         replicas.stream().map(this::drainLeft).flatMap(Optional::stream),
                         Stream.ofNullable(releases.recheckAfter()),
                         Stream.ofNullable(timetable.recheckAfter()),
+                        Stream.ofNullable(migration).flatMap(planned -> planned.recheckAfter().stream()),
                         starting ? Stream.of(Readiness.PATIENCE) : Stream.<Duration>empty())
                 .flatMap(Function.identity())
                 .filter(Duration::isPositive)

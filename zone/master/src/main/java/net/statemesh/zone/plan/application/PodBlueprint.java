@@ -28,6 +28,7 @@ import net.statemesh.api.application.Entrypoint;
 import net.statemesh.api.application.Placement;
 import net.statemesh.api.application.ReplicaPorts;
 import net.statemesh.api.application.Requirements;
+import net.statemesh.zone.plan.vm.MigrationPods;
 import net.statemesh.zone.plan.vm.VmPods;
 
 /** From an application to one of its pods; the same every time but for the name. */
@@ -70,9 +71,20 @@ public final class PodBlueprint {
 
     /** @param number no other pod of this application has it */
     Pod pod(int number) {
+        return pod(Integer.toString(number));
+    }
+
+    /** Returns a pod that receives the running guest of another one. */
+    Pod migrationTarget(int number, Pod source) {
+        Pod pod = pod(MigrationPods.TARGET_INFIX + "-" + number);
+        MigrationPods.prepareAsTarget(pod, source);
+        return pod;
+    }
+
+    private Pod pod(String suffix) {
         ApplicationSpec spec = application.getSpec();
-        ObjectMetaBuilder metadata = ApplicationParts.metadata(application, id, revision + "-" + number);
-        return new PodBuilder()
+        ObjectMetaBuilder metadata = ApplicationParts.metadata(application, id, revision + "-" + suffix);
+        Pod pod = new PodBuilder()
                 .withMetadata(metadata.addToLabels(Labels.REVISION, revision)
                         .addToLabels(Labels.PRIORITY, spec.priority().label())
                         .withAnnotations(spec.annotations())
@@ -87,6 +99,10 @@ public final class PodBlueprint {
                 .withSubdomain(application.getMetadata().getName())
                 .endSpec()
                 .build();
+        if (VmPods.isMachine(application)) {
+            MigrationPods.prepareAsSource(pod);
+        }
+        return pod;
     }
 
     private static String json(ReplicaPorts ports) {

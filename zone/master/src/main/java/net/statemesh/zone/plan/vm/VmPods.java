@@ -15,9 +15,13 @@ import net.statemesh.zone.plan.Confinement;
 public final class VmPods {
     private VmPods() {}
 
+    public static boolean isMachine(Application application) {
+        return Absent.map(application.getMetadata().getLabels()).containsKey(VirtualMachine.LABEL);
+    }
+
     /** Removes all privileges and requests the KVM device. The pod of any other application is returned unchanged. */
     public static PodSpec adapt(Application application, PodSpec pod) {
-        if (!Absent.map(application.getMetadata().getLabels()).containsKey(VirtualMachine.LABEL)) {
+        if (!isMachine(application)) {
             return pod;
         }
         PodSpec adapted = pod.edit()
