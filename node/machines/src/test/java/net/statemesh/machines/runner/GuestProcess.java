@@ -22,6 +22,7 @@ import net.statemesh.api.vm.RunnerConfig;
 import net.statemesh.api.vm.RunnerPod;
 import net.statemesh.api.vm.VmImage;
 import net.statemesh.api.vm.VmSpec;
+import net.statemesh.machine.SystemProgram;
 import net.statemesh.machines.image.RunnerImage;
 
 /** The runner with real QEMU, in an empty network namespace. */
@@ -53,15 +54,13 @@ record GuestProcess(PodFiles files, Process process, Path log) implements AutoCl
                 List.of());
     }
 
-    static GuestProcess start(PodFiles files, VmSpec.Firmware firmware) throws IOException {
+    static GuestProcess start(PodFiles files, VmSpec.Firmware firmware, String... environment) throws IOException {
         new ObjectMapper()
                 .writeValue(files.at(RunnerPod.CONFIG).toFile(), config(new VmImage("tiny", null, null), firmware));
-        List<String> command = new ArrayList<>(List.of(
-                "unshare",
-                "--net",
-                System.getProperty("java.home") + "/bin/java",
-                "-cp",
-                System.getProperty("java.class.path")));
+        List<String> command = new ArrayList<>(List.of("unshare", "--net", "env"));
+        command.addAll(List.of(environment));
+        command.addAll(
+                List.of(System.getProperty("java.home") + "/bin/java", "-cp", System.getProperty("java.class.path")));
         command.addAll(RunnerImage.JVM_OPTIONS);
         command.addAll(List.of(Runner.class.getName(), files.root().toString()));
         Path log = Files.createTempFile(files.root(), "runner", ".log");
@@ -93,6 +92,27 @@ record GuestProcess(PodFiles files, Process process, Path log) implements AutoCl
                         assertThat(new String(scrollback.readAllBytes(), UTF_8)).containsPattern("(?s)" + pattern);
                     }
                 });
+    }
+
+    void awaitLog(String pattern) {
+        await().atMost(LIMIT).untilAsserted(() -> assertThat(log).content().containsPattern("(?s)" + pattern));
+    }
+
+    /** Joins the two namespaces by a veth pair, on which this runner is {@code 198.18.NETWORK.1}. */
+    void connectTo(GuestProcess other, int network) throws IOException, InterruptedException {
+        await().atMost(LIMIT).until(() -> hasOwnNetwork() && other.hasOwnNetwork());
+        SystemProgram.Result result = SystemProgram.of(
+                        List.of("sh", "-ec", """
+            nsenter -t %1$d -n ip link add v%3$d type veth peer v%3$d netns %2$d
+            nsenter -t %1$d -n sh -ec 'ip address add 198.18.%3$d.1/24 dev v%3$d; ip link set v%3$d up'
+            nsenter -t %2$d -n sh -ec 'ip address add 198.18.%3$d.2/24 dev v%3$d; ip link set v%3$d up'
+            """.formatted(process.pid(), other.process.pid(), network)))
+                .run();
+        assertThat(result.succeeded()).as(result.output()).isTrue();
+    }
+
+    private boolean hasOwnNetwork() throws IOException {
+        return !Files.isSameFile(Path.of("/proc/" + process.pid() + "/ns/net"), Path.of("/proc/self/ns/net"));
     }
 
     int exitCode() throws InterruptedException {

@@ -115,7 +115,7 @@ final class NodeService extends NodeGrpc.NodeImplBase implements AutoCloseable {
                                         .map(DeferredVolumes.Entry::standby)
                                         .orElse(null)));
             } else {
-                volume(id).stage(key, point, false);
+                volume(id).stage(key, point);
             }
             return NOTHING;
         });
@@ -148,7 +148,7 @@ final class NodeService extends NodeGrpc.NodeImplBase implements AutoCloseable {
                     standBy(id, entry, target);
                     return NOTHING;
                 }
-                volume(id).stage(entry.key(), entry.point(), false);
+                volume(id).stage(entry.key(), entry.point());
             }
             if (!mountPoint(id).equals(Optional.of(staged)) || !machine.isMounted(staged)) {
                 throw new IOException("the volume is not staged at " + staged);

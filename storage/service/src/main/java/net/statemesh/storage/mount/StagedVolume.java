@@ -98,6 +98,10 @@ final class StagedVolume implements AutoCloseable {
         return current != null && failure(current).isEmpty() && machine.isMounted(current);
     }
 
+    void stage(String key, Path point) throws IOException, InterruptedException {
+        stage(key, point, false);
+    }
+
     /** @param isForced whether to fence another node that is using the volume, instead of waiting for it */
     void stage(String key, Path point, boolean isForced) throws IOException, InterruptedException {
         Path current = mountPoint;

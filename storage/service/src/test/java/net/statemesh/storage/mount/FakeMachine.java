@@ -56,6 +56,9 @@ final class FakeMachine implements NodeMachine.Runner {
                 return new SystemProgram.Result(isMounted(point) ? 0 : 1, false, options.getOrDefault(point, ""), "");
             }
             case "mount" -> {
+                if (words.contains("--make-shared")) {
+                    break;
+                }
                 Path source = words.contains("-t")
                         ? Files.createTempDirectory(fileSystems, "xfs")
                         : Path.of(words.get(words.size() - 2)).toRealPath();

@@ -126,6 +126,77 @@ class NodeServiceTest {
         return condition.getAbnormal() ? Optional.of(condition.getMessage()) : Optional.empty();
     }
 
+    private void stageMigratable() {
+        Csi.Capability.Builder capability = mount("xfs").toBuilder();
+        capability.getAccessModeBuilder().setMode(Csi.Capability.AccessMode.Mode.MULTI_NODE_MULTI_WRITER);
+        device.obstacle = "the volume is in use on node-2";
+        assertThat(stage(ID, staged.toString(), capability.build())).isEqualTo(Code.OK);
+    }
+
+    private Code publishTo(String pod) {
+        Csi.PublishRequest request = Csi.PublishRequest.newBuilder()
+                .setVolumeId(ID)
+                .setStagingTargetPath(staged.toString())
+                .setTargetPath(target.toString())
+                .setVolumeCapability(mount(""))
+                .putVolumeContext(StandbyFolder.POD_NAME, pod)
+                .build();
+        return code(NodeServiceTest.<Csi.Nothing>call(response -> service.nodePublishVolume(request, response)));
+    }
+
+    @Test
+    void ordinaryPodWaitsForAMigratableVolumeThatAnotherNodeUses() {
+        stageMigratable();
+        assertThat(publishTo("demo-x7k2p-abcde-1")).isEqualTo(Code.FAILED_PRECONDITION);
+        assertThat(machine.isMounted(target)).isFalse();
+
+        device.obstacle = "";
+        assertThat(publishTo("demo-x7k2p-abcde-1")).isEqualTo(Code.OK);
+        assertThat(service.staged()).containsExactly(ID);
+    }
+
+    @Test
+    void migrationTargetTakesTheVolumeOnlyWhenItAsksAlsoAfterARestart() throws IOException {
+        stageMigratable();
+        assertThat(List.of(publishTo("demo-incoming-1"), publishTo("demo-incoming-1")))
+                .containsOnly(Code.OK);
+        service.close();
+        service = new NodeService("node-1", root.resolve("run"), _ -> device, machine.machine());
+        assertThat(failure(target)).isEmpty();
+        assertThat(device.attaches).isEmpty();
+
+        Files.writeString(target.resolve("take-over"), "1");
+
+        await().ignoreExceptions()
+                .until(() -> Files.isSameFile(staged, target) && failure(target).isEmpty());
+        await().until(() -> unpublish() == Code.OK);
+        assertThat(unstage()).isEqualTo(Code.OK);
+        assertThat(root.resolve("run")).isEmptyDirectory();
+    }
+
+    @Test
+    void requestToMountWaitsForTheOtherNode() throws IOException {
+        stageMigratable();
+        publishTo("demo-incoming-1");
+
+        Files.writeString(target.resolve("mount"), "1");
+
+        await().until(() -> !device.attaches.isEmpty() && device.openAttachments.get() == 0);
+        assertThat(service.staged()).isEmpty();
+        device.obstacle = "";
+        await().until(() -> service.staged().contains(ID));
+    }
+
+    @Test
+    void abandonedMigrationLeavesNothingAndNeverTouchesTheVolume() {
+        stageMigratable();
+        publishTo("demo-incoming-1");
+
+        assertThat(List.of(unpublish(), unstage())).containsOnly(Code.OK);
+        assertThat(device.attaches).isEmpty();
+        assertThat(root.resolve("run")).isEmptyDirectory();
+    }
+
     @Test
     void everyCallCanBeRepeated() {
         assertThat(List.of(stage(), stage(), publish(target, false), publish(target, false)))

@@ -10,8 +10,9 @@ import net.statemesh.api.vm.RunnerPod;
 import net.statemesh.api.vm.VirtualMachine;
 import net.statemesh.api.vm.VmSettings;
 import net.statemesh.api.vm.VmStatus;
+import net.statemesh.contract.StateMeshCommand;
 
-/** A virtual machine whose guest powers off. It stays until its project is deleted. */
+/** A virtual machine whose guest migrates and then powers off. It stays until its project is deleted. */
 record PlayedMachines(PlayedCloud zone, String project) {
     void run() {
         KubernetesClient admin = zone.admin();
@@ -28,8 +29,14 @@ record PlayedMachines(PlayedCloud zone, String project) {
             spec: {allowEmulation: true, memory: 128Mi, image: {source: tiny}, disks: [{name: root, size: 1Gi}]}
             """, VirtualMachine.class));
         machine.create();
-        String pod = await().until(() -> machine.get().getStatus(), status -> status.phase() == VmStatus.Phase.RUNNING)
-                .pod();
+        VmStatus source =
+                await().until(() -> machine.get().getStatus(), status -> status.phase() == VmStatus.Phase.RUNNING);
+        StateMeshCommand operator = zone.commands("admin", "system:masters");
+        operator.run("node", "drain", source.node(), "--no-wait");
+        await().until(() ->
+                admin.pods().inNamespace(project).withName(source.pod()).get() == null);
+        operator.run("node", "uncordon", source.node());
+        String pod = await().until(() -> machine.get().getStatus().pod(), name -> name.contains("-incoming-"));
         admin.pods()
                 .inNamespace(project)
                 .withName(pod)

@@ -332,6 +332,18 @@ class StorageServiceTest {
     }
 
     @Test
+    void takeOverFencesALiveUserAndKeepsItsWrites() throws Exception {
+        AttachedVolume first = volume;
+        byte[] written = LoopbackZone.read(first, 0, 4096);
+
+        volume = zone.service(2).heads().takeOver(id, new VolumeKey(key), 7).awaitReady(LoopbackZone.PATIENCE);
+
+        assertThatThrownBy(() -> LoopbackZone.write(first, 0, new byte[4096]).join())
+                .hasMessageContaining("used elsewhere meanwhile");
+        assertThat(LoopbackZone.read(volume, 0, 4096)).isEqualTo(written);
+    }
+
+    @Test
     void nodeThatIsNotTheHeadChangesNothingAndOtherIdentitiesOfTheZoneAreNotHeard() throws Exception {
         Call open = new Call(0, zone.state(id).term().epoch(), 99, new Request.Open("node-2"));
         try (Transport node = new Transport(zone.credentials(new Subject(Credentials.commonName("node-2"))));

@@ -26,6 +26,9 @@ import net.statemesh.zone.plan.vm.MigrationPods;
 record MigrationWriter(KubernetesClient client, Clock clock) {
     private static final Duration VALIDITY = Duration.ofDays(365);
 
+    /** Also the name of the issuer, because a TLS client offers only a certificate whose issuer the server names. */
+    private static final String NAME = "migration";
+
     /** Does nothing for a pod that is not the target of one of these replicas. */
     void prepare(Pod target, List<Pod> replicas) {
         replicas.stream()
@@ -48,9 +51,8 @@ record MigrationWriter(KubernetesClient client, Clock clock) {
 
     /** Both runners trust only this certificate. It is deleted with the source pod, so no node keeps a key for later migrations. */
     private Secret secret(Pod source) {
-        Identity identity = CertificateAuthority.create(
-                        "migration issuer", List.of(), VALIDITY, clock, new SecureRandom())
-                .issue(new Subject("migration"), AlternativeNames.NONE, Usage.CLIENT_AND_SERVER, VALIDITY);
+        Identity identity = CertificateAuthority.create(NAME, List.of(), VALIDITY, clock, new SecureRandom())
+                .issue(new Subject(NAME), AlternativeNames.NONE, Usage.CLIENT_AND_SERVER, VALIDITY);
         return new SecretBuilder()
                 .withNewMetadata()
                 .withNamespace(source.getMetadata().getNamespace())
