@@ -51,6 +51,15 @@ public final class Reason {
     /** The image or the user data of a virtual machine is invalid. */
     public static final String BOOT_DATA_REJECTED = "BootDataRejected";
 
+    /** The pod that receives a running guest was created. */
+    public static final String MIGRATION_STARTED = "MigrationStarted";
+
+    /** The guest has left this pod for another node. */
+    public static final String MIGRATED = "Migrated";
+
+    /** An attempt to move a running guest has failed. */
+    public static final String MIGRATION_FAILED = "MigrationFailed";
+
     // why a replica started or ended
     public static final String REPLICA_CREATED = "ReplicaCreated";
     public static final String REPLICA_NOT_CREATED = "ReplicaNotCreated";
