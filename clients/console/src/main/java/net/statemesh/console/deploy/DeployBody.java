@@ -1,0 +1,109 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.console.deploy;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.fabric8.kubernetes.api.model.Quantity;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.IntStream;
+import net.statemesh.api.application.Mounts;
+import net.statemesh.cli.build.BuildSettings;
+import net.statemesh.cli.build.BuildSource;
+import net.statemesh.cli.deploy.AppSettings;
+import net.statemesh.cli.deploy.DeployOptions;
+import net.statemesh.cli.deploy.DeployRequest;
+import net.statemesh.cli.deploy.FileSettings;
+import net.statemesh.cli.deploy.SpecEdit;
+import net.statemesh.cli.deploy.Upload;
+import net.statemesh.cli.source.git.GitAddress;
+import net.statemesh.console.http.ConsoleErrors;
+import org.jspecify.annotations.Nullable;
+
+/** Turns the body of a plan or a deploy into a request of the deploy library. */
+final class DeployBody {
+    private static final String COMPOSE_FILE = "compose.yaml";
+    private static final List<String> OF_COMPOSE = List.of("compose", "files", "variables", "onlyNew");
+    private static final List<String> OF_APPLICATION = List.of(
+            "name",
+            "image",
+            "git",
+            "port",
+            "replicas",
+            "cpu",
+            "memory",
+            "env",
+            "secretEnv",
+            "unsetEnv",
+            "volumes",
+            "onlyNew");
+    private static final List<String> OF_VOLUME = List.of("name", "path", "size", "storageClass");
+
+    private DeployBody() {}
+
+    static DeployRequest parse(JsonNode body) {
+        boolean isCompose = body.has("compose");
+        RequestFields fields = new RequestFields(body, "", isCompose ? OF_COMPOSE : OF_APPLICATION);
+        return (isCompose ? compose(fields) : application(fields))
+                .with(new DeployOptions(fields.flag("onlyNew"), true, DeployOptions.DEFAULT.timeout()));
+    }
+
+    private static DeployRequest compose(RequestFields fields) {
+        Map<String, byte[]> files = new HashMap<>();
+        fields.textsByName("files").forEach((path, text) -> files.put(path, text.getBytes(UTF_8)));
+        if (files.put(COMPOSE_FILE, fields.required("compose").getBytes(UTF_8)) != null) {
+            throw ConsoleErrors.invalid("files", "without " + COMPOSE_FILE + ", which is the field 'compose'");
+        }
+        Upload upload = new Upload(files, Set.of(), fields.textsByName("variables"));
+        return DeployRequest.files(upload.files(List.of(COMPOSE_FILE)), FileSettings.DEFAULT);
+    }
+
+    private static DeployRequest application(RequestFields fields) {
+        String name = fields.required("name");
+        String image = fields.text("image");
+        String git = fields.text("git");
+        if (git == null) {
+            return DeployRequest.image(name, image, settings(fields));
+        }
+        if (image != null) {
+            throw ConsoleErrors.invalid("git", "absent if 'image' is given");
+        }
+        return DeployRequest.source(
+                name, new BuildSource.Git(GitAddress.parse(git)), BuildSettings.DEFAULT, settings(fields));
+    }
+
+    private static AppSettings settings(RequestFields fields) {
+        List<JsonNode> volumes = fields.list("volumes");
+        return AppSettings.builder()
+                .port(fields.number("port"))
+                .replicas(fields.number("replicas"))
+                .cpu(fields.text("cpu"))
+                .memory(fields.text("memory"))
+                .env(fields.textsByName("env"))
+                .secretEnv(fields.textsByName("secretEnv"))
+                .unsetEnv(fields.texts("unsetEnv"))
+                .edit(SpecEdit.volumes(IntStream.range(0, volumes.size())
+                        .mapToObj(index -> volume(volumes.get(index), "volumes[" + index + "]."))
+                        .toList()))
+                .build();
+    }
+
+    private static Mounts.Volume volume(JsonNode object, String prefix) {
+        RequestFields fields = new RequestFields(object, prefix, OF_VOLUME);
+        return new Mounts.Volume(
+                fields.required("name"),
+                fields.required("path"),
+                size(fields.text("size"), prefix + "size"),
+                fields.text("storageClass"));
+    }
+
+    private static @Nullable Quantity size(@Nullable String text, String field) {
+        if (text != null && !text.matches("\\d{1,15}(\\.\\d{1,9})?([KMGTP]i|[kMGTP])?")) {
+            throw ConsoleErrors.invalid(field, "a size such as 500Mi or 10Gi");
+        }
+        return text == null ? null : new Quantity(text);
+    }
+}

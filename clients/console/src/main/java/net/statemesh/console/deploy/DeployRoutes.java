@@ -1,0 +1,115 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.console.deploy;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import net.statemesh.api.error.StateMeshException;
+import net.statemesh.cli.application.DeployListener;
+import net.statemesh.cli.client.ApiClient;
+import net.statemesh.cli.client.SelfReviews;
+import net.statemesh.cli.deploy.DeployOptions;
+import net.statemesh.cli.deploy.DeployRequest;
+import net.statemesh.cli.deploy.Deployer;
+import net.statemesh.console.http.ConsoleErrors;
+import net.statemesh.console.http.Exchange;
+import net.statemesh.console.http.Json;
+import net.statemesh.console.login.Caller;
+import net.statemesh.console.zone.ZoneAccess;
+
+/** The requests that change a project's applications. Each has a client with only the caller's token. */
+public final class DeployRoutes {
+    private static final Pattern PATH = Pattern.compile(
+            "/api/projects/(?<project>[a-z0-9-]{1,63})/(?:(?<verb>plan|deploy|rollback)|applications/(?<name>[a-z0-9-]{1,63}))");
+    private static final Duration DELETE_TIMEOUT = Duration.ofSeconds(50);
+    private static final int MAX_NOTES = 1_000;
+
+    private final DeploySlots plans = new DeploySlots("plans", 4, 8);
+    private final DeploySlots changes = new DeploySlots("deploys", 4, 32);
+    private final ZoneAccess zone;
+
+    public DeployRoutes(ZoneAccess zone) {
+        this.zone = zone;
+    }
+
+    public static boolean handles(String path) {
+        return PATH.matcher(path).matches();
+    }
+
+    public void serve(Exchange exchange, Caller caller) {
+        Matcher path = PATH.matcher(exchange.path());
+        if (!path.matches() || !exchange.method().equals(path.group("verb") == null ? "DELETE" : "POST")) {
+            throw ConsoleErrors.notFound("such path");
+        }
+        String project = path.group("project");
+        Consumer<ApiClient> work = switch (path.group("verb")) {
+            case null -> api -> delete(exchange, api, project, path.group("name"));
+            case "plan" -> api -> plan(exchange, api, project);
+            case "deploy" -> api -> deploy(exchange, api, project);
+            default -> api -> rollback(exchange, api, project);
+        };
+        ("plan".equals(path.group("verb")) ? plans : changes).run(caller.name(), () -> {
+            try (ApiClient api = zone.as(caller.name(), caller.token())) {
+                requireDeveloper(api, caller, project);
+                work.accept(api);
+            }
+        });
+    }
+
+    /** The API server checks each write again. This check keeps everybody else from having files parsed, and says the same for a project that does not exist. */
+    private static void requireDeveloper(ApiClient api, Caller caller, String project) {
+        if (!new SelfReviews(api).may("patch", "applications", project, "")) {
+            throw new StateMeshException(
+                    ConsoleErrors.FORBIDDEN,
+                    "'" + caller.name() + "' may not change the applications of project '" + project + "'.",
+                    List.of(),
+                    List.of("ask an owner of the project for the role developer"));
+        }
+    }
+
+    private static void plan(Exchange exchange, ApiClient api, String project) {
+        ArrayNode notes = Json.MAPPER.createArrayNode();
+        DeployListener listener = new DeployListener() {
+            @Override
+            public void progress(String line) {
+                if (notes.size() < MAX_NOTES) {
+                    notes.add(line);
+                }
+            }
+
+            @Override
+            public void done(String line) {
+                progress(line);
+            }
+        };
+        ObjectNode plan = Deployer.inServer(api, project, listener)
+                .plan(DeployBody.parse(exchange.json()))
+                .document();
+        exchange.send(plan.set("notes", notes));
+    }
+
+    private static void deploy(Exchange exchange, ApiClient api, String project) {
+        DeployRequest request = DeployBody.parse(exchange.json());
+        ProgressStream.serve(
+                exchange, listener -> Deployer.inServer(api, project, listener).deploy(request));
+    }
+
+    private static void rollback(Exchange exchange, ApiClient api, String project) {
+        RequestFields fields = new RequestFields(exchange.json(), "", List.of("name", "release"));
+        String name = fields.required("name");
+        Integer release = fields.number("release");
+        ProgressStream.serve(
+                exchange,
+                listener -> Deployer.inServer(api, project, listener)
+                        .rollback(name, release == null ? null : Long.valueOf(release), DeployOptions.DEFAULT));
+    }
+
+    private static void delete(Exchange exchange, ApiClient api, String project, String name) {
+        Deployer.inServer(api, project, DeployListener.SILENT).delete(name, DELETE_TIMEOUT);
+        exchange.sendNoContent();
+    }
+}
