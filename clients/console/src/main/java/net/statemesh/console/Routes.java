@@ -18,6 +18,7 @@ import net.statemesh.api.access.SignInSetting;
 import net.statemesh.api.access.SignInSettings;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.access.UserObjects;
+import net.statemesh.console.deploy.DeployRoutes;
 import net.statemesh.console.http.ConsoleErrors;
 import net.statemesh.console.http.Exchange;
 import net.statemesh.console.http.HttpServer;
@@ -55,6 +56,7 @@ final class Routes implements HttpServer.Handler, AutoCloseable {
     private final OpenRequests open;
     private final LoginRoutes logins;
     private final ProjectRoutes projects;
+    private final DeployRoutes deploys;
     private final ChainRpc chain;
     private final Market market;
 
@@ -68,6 +70,7 @@ final class Routes implements HttpServer.Handler, AutoCloseable {
         open = new OpenRequests(authenticator);
         logins = new LoginRoutes(zone, authenticator, open, clock);
         projects = new ProjectRoutes(zone, clock);
+        deploys = new DeployRoutes(zone);
         chain = new ChainRpc(zone);
         market = new Market(parts.keep(new MarketSources(zone)));
         repeat("console-streams", open::endRevoked, OpenRequests.CHECK_INTERVAL);
@@ -112,6 +115,8 @@ final class Routes implements HttpServer.Handler, AutoCloseable {
         String path = exchange.path();
         if (path.startsWith(KubernetesProxy.PREFIX)) {
             new KubernetesProxy(zone).serve(exchange, caller.token());
+        } else if (DeployRoutes.handles(path)) {
+            deploys.serve(exchange, caller);
         } else if (path.startsWith(ProjectRoutes.PREFIX)) {
             projects.serve(exchange, caller);
         } else if (path.startsWith(BILLING)) {
