@@ -16,7 +16,7 @@ final class ObjectsRecipe implements ServiceRecipe {
     public void describe(ServiceImageDraft image) throws IOException {
         image.java(
                         "objects-",
-                        "errors-",
+                        "machine-",
                         "jackson-annotations-",
                         "jackson-core-",
                         "jackson-databind-",
@@ -26,6 +26,8 @@ final class ObjectsRecipe implements ServiceRecipe {
                         "netty-handler-",
                         "netty-resolver-",
                         "netty-transport-",
+                        "slf4j-api-",
+                        "slf4j-jdk14-",
                         "sqlite-jdbc-")
                 .librariesOf(List.of(image.product().root().resolve("native/libsqlitejdbc.so")));
     }

@@ -45,7 +45,7 @@ public final class ProductImage {
     private static final int PROGRAM = 0755;
     private static final int FILE = 0644;
     /** A Kubernetes has an API server already. */
-    private static final List<String> LEFT_OUT = List.of("kube-embedded-", "sqlite-jdbc-");
+    private static final List<String> LEFT_OUT = List.of("kube-embedded-");
     /** Jars of native libraries alone, which are unpacked already. */
     private static final Pattern NATIVE_JAR = Pattern.compile(".*-(linux|osx|windows)-(x86_64|aarch_64)\\.jar");
 

@@ -229,7 +229,8 @@ final class ZoneBuckets {
             ServerDeclaration wanted = ServerDeclaration.of(host, buckets, keys, before);
             volume.markEmpty(wanted.buckets().isEmpty() && before.buckets().isEmpty());
             ServerReport after = before;
-            if (!wanted.equals(declared)) {
+            // The server checks object locks when it gets a declaration.
+            if (!wanted.equals(declared) || !wanted.deleted().isEmpty()) {
                 declared = null;
                 after = servers.declare(server, wanted.next());
                 declared = wanted.next();

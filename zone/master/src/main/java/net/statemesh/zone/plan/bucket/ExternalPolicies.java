@@ -10,14 +10,8 @@ import net.statemesh.api.bucket.BucketKey;
 
 /** The names and the policies of a bucket on an external cluster, where all projects share one namespace. */
 public final class ExternalPolicies {
-    private static final List<String> READ = List.of(
-            "s3:GetObject",
-            "s3:GetObjectVersion",
-            "s3:GetObjectTagging",
-            "s3:ListBucket",
-            "s3:ListBucketVersions",
-            "s3:GetBucketLocation",
-            "s3:GetBucketVersioning");
+    /** SeaweedFS rejects several exact action names, and reads {@code s3:GetObjectTagging} as a permission to write tags. */
+    private static final List<String> READ = List.of("s3:Get*", "s3:List*");
 
     private static final List<String> WRITE = List.of(
             "s3:PutObject",
@@ -26,21 +20,13 @@ public final class ExternalPolicies {
             "s3:PutObjectTagging",
             "s3:DeleteObjectTagging",
             "s3:AbortMultipartUpload",
-            "s3:ListMultipartUploadParts",
-            "s3:ListBucketMultipartUploads",
-            "s3:GetObjectRetention",
-            "s3:PutObjectRetention",
-            "s3:GetObjectLegalHold");
+            "s3:PutObjectRetention");
 
     /** A bucket policy is left out, because it could grant more than these lists, or lock the zone out. */
     private static final List<String> ADMIN = List.of(
-            "s3:GetBucketCORS",
-            "s3:PutBucketCORS",
-            "s3:GetLifecycleConfiguration",
-            "s3:PutLifecycleConfiguration",
+            "s3:PutBucketCors",
             "s3:PutBucketVersioning",
             "s3:PutObjectLegalHold",
-            "s3:GetBucketObjectLockConfiguration",
             "s3:PutBucketObjectLockConfiguration");
 
     private ExternalPolicies() {}

@@ -14,7 +14,8 @@ public record Obstacle(String reason, String message) {
 
     public static final Obstacle LOCKED = new Obstacle(
             Reason.OBJECTS_LOCKED,
-            "Object lock protects some objects. The bucket is deleted when their protection ends.");
+            "Object lock protects some objects, so the bucket is closed and is erased when their protection ends."
+                    + " To open it again, repeat the deletion without --force.");
 
     public static Obstacle notEmpty(Bucket bucket) {
         return new Obstacle(

@@ -21,7 +21,7 @@ public enum Treatment {
         if (stored == null) {
             return RELEASE;
         }
-        if (bucket.getSpec().deleteObjects() || stored.isLocked() || "Deleting".equals(stored.state())) {
+        if (bucket.getSpec().deleteObjects() || "Deleting".equals(stored.state())) {
             return ERASE;
         }
         if (!stored.isEmpty()) {

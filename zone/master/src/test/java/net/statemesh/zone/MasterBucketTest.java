@@ -1,0 +1,190 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.zone;
+
+import static net.statemesh.zone.PlayedBucket.assertDenied;
+import static net.statemesh.zone.PlayedBucket.get;
+import static net.statemesh.zone.PlayedBucket.put;
+import static net.statemesh.zone.TestZone.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.client.dsl.Resource;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import net.statemesh.api.ConditionTypes;
+import net.statemesh.api.Reason;
+import net.statemesh.api.bucket.ObjectServerNames;
+import net.statemesh.api.project.Project;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import software.amazon.awssdk.services.s3.S3Client;
+
+/** The controller with a real API server and a real object server. */
+@Tag("long")
+class MasterBucketTest extends MasterFixture {
+    private PlayedObjectServer server;
+    private PlayedBucket photos;
+
+    @BeforeEach
+    void prepare(@TempDir Path folder) {
+        server = new PlayedObjectServer(zone.admin(), project, folder);
+        photos = new PlayedBucket(zone.admin(), project, "photos");
+    }
+
+    @AfterEach
+    void stopServer() {
+        server.close();
+    }
+
+    @Test
+    void theLastBucketTakesTheServerWithIt() throws IOException {
+        start("{}").close();
+        PlayedBucket second = new PlayedBucket(zone.admin(), project, "second").create("{}");
+        second.awaitReady();
+        Set<String> pods = podNames();
+
+        photos.resource().delete();
+        photos.awaitGone();
+        assertThat(podNames()).isEqualTo(pods);
+
+        second.resource().delete();
+        await().untilAsserted(() -> {
+            assertThat(zone.application(project, ObjectServerNames.NAME)).isNull();
+            assertThat(claim().get()).isNull();
+            assertThat(zone.admin().secrets().inNamespace(project).list().getItems())
+                    .isEmpty();
+        });
+    }
+
+    @Test
+    void aDeletedBucketServesItsObjectsUntilTheirErasureIsRequested() throws IOException {
+        new PlayedBucket(zone.admin(), project, "second").create("{}");
+        try (S3Client s3 = start("{}")) {
+            put(s3, "photos", "a");
+            photos.resource().delete();
+            assertThat(photos.awaitReason(Reason.BUCKET_NOT_EMPTY).objects()).isOne();
+            assertThat(get(s3, "photos", "a")).isEqualTo("content of a");
+
+            photos.patch("{'spec': {'deleteObjects': true}}").awaitGone();
+            assertThat(photos.create("{}").awaitReady().objects()).isZero();
+            assertDenied(() -> put(s3, "photos", "a"));
+        }
+    }
+
+    @Test
+    void dataOutlivesABucketWhoseFinalizerWasRemoved() throws IOException {
+        try (S3Client s3 = start("{}")) {
+            put(s3, "photos", "a");
+        }
+        photos.resource().delete();
+        photos.patch("{'metadata': {'finalizers': null}}").awaitGone();
+        await().until(() -> zone.application(project, ObjectServerNames.NAME) == null
+                && podNames().isEmpty());
+
+        assertThat(claim().get()).isNotNull();
+        try (S3Client s3 = start("{}")) {
+            assertThat(get(s3, "photos", "a")).isEqualTo("content of a");
+        }
+    }
+
+    @Test
+    void objectLockHoldsUpAForcedDeletion() throws IOException {
+        try (S3Client s3 = start("{objectLock: true, deleteObjects: true}")) {
+            put(s3, "photos", "a");
+            s3.putObjectLegalHold(request -> request.bucket("photos").key("a").legalHold(hold -> hold.status("ON")));
+            photos.resource().delete();
+            photos.awaitReason(Reason.OBJECTS_LOCKED);
+
+            photos.patch("{'spec': {'deleteObjects': false}}").awaitReason(Reason.BUCKET_NOT_EMPTY);
+            assertThat(get(s3, "photos", "a")).isEqualTo("content of a");
+        }
+    }
+
+    @Test
+    void aNewLeaderKeepsTheKeysAndAppliesARevocation() throws IOException {
+        try (S3Client kept = start("{keys: [{name: default}, {name: leaked}]}");
+                S3Client leaked = photos.s3("leaked", server.endpoint())) {
+            put(leaked, "photos", "a");
+            zone.killMaster();
+            photos.patch("{'spec': {'keys': [{'name': 'default'}]}}");
+            zone.startMaster();
+            photos.awaitReady();
+
+            assertDenied(() -> get(leaked, "photos", "a"));
+            assertThat(get(kept, "photos", "a")).isEqualTo("content of a");
+            photos.patch("{'spec': {'keys': []}}").awaitReady();
+            assertDenied(() -> get(kept, "photos", "a"));
+        }
+    }
+
+    @Test
+    void aDeletedVolumeIsNotReplacedByAnEmptyOne() throws IOException {
+        start("{}").close();
+        server.close();
+        claim().delete();
+
+        assertThat(photos.refresh().awaitReason(Reason.BUCKET_DATA_MISSING).message())
+                .contains("volumes restore");
+        assertThat(claim().get()).isNull();
+        photos.patch("{'spec': {'deleteObjects': true}}").resource().delete();
+        photos.awaitGone();
+    }
+
+    @Test
+    void aBucketThatNeverStartedLeavesNothing() {
+        photos.create("{}").awaitReason(Reason.OBJECT_SERVER_UNAVAILABLE);
+        photos.resource().delete();
+
+        await().until(() -> claim().get() == null && zone.application(project, ObjectServerNames.NAME) == null);
+    }
+
+    @Test
+    void aProjectWithBucketsCanBeDeleted() throws IOException {
+        try (S3Client s3 = start("{}")) {
+            put(s3, "photos", "a");
+        }
+        zone.admin().resources(Project.class).withName(project).delete();
+
+        await().until(() -> zone.project(project) == null);
+    }
+
+    @Test
+    void anInvalidNameIsExplained() {
+        PlayedBucket dotted = new PlayedBucket(zone.admin(), project, "my.photos").create("{}");
+
+        assertThat(dotted.awaitReason(Reason.INVALID).message()).contains("3 to 40 characters");
+        assertThat(claim().get()).isNull();
+    }
+
+    @Test
+    void noOtherProjectCanTakeTheHostsOfAProjectsBuckets() {
+        String host = ObjectServerNames.host("victim", TestZone.SETTINGS);
+        for (Map.Entry<String, String> wanted :
+                Map.of("path", host, "virtual", "photos." + host).entrySet()) {
+            zone.deploy(
+                    project,
+                    wanted.getKey(),
+                    web("web:1").entrypoints(List.of(at(wanted.getValue()))).build());
+            await().untilAsserted(() -> assertThat(condition(project, wanted.getKey(), ConditionTypes.ACCEPTED)
+                            .reason())
+                    .isEqualTo(Reason.HOST_TAKEN));
+        }
+    }
+
+    private S3Client start(String spec) throws IOException {
+        photos.create(spec);
+        server.start();
+        photos.awaitReady();
+        return photos.s3("default", server.endpoint());
+    }
+
+    private Resource<PersistentVolumeClaim> claim() {
+        return zone.admin().persistentVolumeClaims().inNamespace(project).withName(ObjectServerNames.NAME);
+    }
+}
