@@ -23,6 +23,11 @@
     </dependency>
     <dependency>
       <groupId>net.statemesh</groupId>
+      <artifactId>objects</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>net.statemesh</groupId>
       <artifactId>validator</artifactId>
     </dependency>
     <dependency>

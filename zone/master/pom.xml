@@ -88,6 +88,11 @@
     </dependency>
     <dependency>
       <groupId>net.statemesh</groupId>
+      <artifactId>objects</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>net.statemesh</groupId>
       <artifactId>simulator</artifactId>
       <scope>test</scope>
     </dependency>
