@@ -90,6 +90,7 @@ public final class VolumeController implements AutoCloseable {
             throw e;
         }
         ZoneObjects objects = parts.keep(new ZoneObjects(client));
+        parts.keep(new FileSystemClaims(objects));
         means = new Reconciliation.Means(
                 objects,
                 storage,

@@ -20,6 +20,7 @@ import java.util.stream.Collectors;
 import net.statemesh.api.ConditionTypes;
 import net.statemesh.api.Labels;
 import net.statemesh.api.StatusConditions;
+import net.statemesh.api.files.FileSystemNames;
 import net.statemesh.api.node.NodeUse;
 import net.statemesh.api.node.Seat;
 import net.statemesh.api.volume.Volume;
@@ -62,11 +63,28 @@ final class ZoneObjects implements AutoCloseable {
     /** Those that are StateMesh's to serve. One that is bound stays so when its class is deleted. */
     List<PersistentVolumeClaim> claims() {
         return claims.getStore().list().stream()
+                .filter(claim -> !FileSystemNames.serves(claim.getSpec().getAccessModes()))
                 .filter(claim -> classOf(claim).isPresent()
                         || volume(
                                         claim.getMetadata().getNamespace(),
                                         String.valueOf(claim.getSpec().getVolumeName()))
                                 .isPresent())
+                .toList();
+    }
+
+    /** Returns the claims that get a file system instead of a volume. */
+    List<PersistentVolumeClaim> fileSystemClaims() {
+        return claims.getStore().list().stream()
+                .filter(claim -> FileSystemNames.serves(claim.getSpec().getAccessModes()))
+                .filter(claim -> classOf(claim).isPresent()
+                        || persistent(FileSystemClaims.volumeName(claim)).isPresent())
+                .toList();
+    }
+
+    List<PersistentVolume> persistentOf(String driver) {
+        return persistent.getStore().list().stream()
+                .filter(volume -> volume.getSpec().getCsi() != null
+                        && driver.equals(volume.getSpec().getCsi().getDriver()))
                 .toList();
     }
 

@@ -410,8 +410,9 @@ class VolumeControllerTest {
                 claim("shared", "1Gi")
                         .editSpec()
                         .withAccessModes("ReadWriteMany")
+                        .withVolumeMode("Block")
                         .endSpec(),
-                "the accepted value is ReadWriteOnce");
+                "the accepted value is Filesystem");
         assertWaits(claim("endless", "5Ti"), "up to " + Quantities.ofBytes(VolumeNames.MAX_BYTES));
         assertWaits(from("unknown", "https://s3.example/other#"), "AWS_ACCESS_KEY_ID");
     }

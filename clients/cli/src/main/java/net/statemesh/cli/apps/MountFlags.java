@@ -24,6 +24,7 @@ import net.statemesh.api.application.EnvVariable;
 import net.statemesh.api.application.Mounts;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.CliErrors;
+import net.statemesh.cli.files.SharedFlag;
 import net.statemesh.cli.output.Sizes;
 import net.statemesh.cli.volumes.TypedSize;
 import picocli.CommandLine.Option;
@@ -59,11 +60,17 @@ final class MountFlags {
             description = "Remove the mount at this path. A volume keeps its data. Repeatable.")
     List<String> unmounted = new ArrayList<>();
 
+    @Option(
+            names = "--shared",
+            paramLabel = "NAME:PATH[:ro]",
+            description = "Mount a file system that all replicas can write at once. It is created if necessary.")
+    List<String> shared = new ArrayList<>();
+
     /** Pipes can be read only once. */
     private final Map<String, byte[]> read = new HashMap<>();
 
     boolean isEmpty() {
-        return Stream.of(volumes, files, secrets, scratch, unmounted).allMatch(List::isEmpty);
+        return Stream.of(volumes, files, secrets, scratch, shared, unmounted).allMatch(List::isEmpty);
     }
 
     /** @param store tells where the content of a secret will be */
@@ -73,6 +80,7 @@ final class MountFlags {
         spec.files().forEach(each -> byPath.put(each.path(), each));
         spec.secrets().forEach(each -> byPath.put(each.path(), each));
         spec.scratch().forEach(each -> byPath.put(each.path(), each));
+        spec.shared().forEach(each -> byPath.put(each.path(), each));
         unmounted.forEach(path -> byPath.remove(path.replaceFirst("/$", "")));
         volumes.stream().map(MountFlags::volume).forEach(each -> byPath.put(each.path(), each));
         files.stream().map(this::file).forEach(each -> byPath.put(each.path(), each));
@@ -85,13 +93,16 @@ final class MountFlags {
         List<ContainerSpec> containers = new ArrayList<>(spec.containers());
         containers.set(
                 0, containers.getFirst().withEnv(secrets(containers.getFirst().env(), byPath, store)));
-        return spec.toBuilder()
-                .containers(containers)
-                .volumes(all(byPath, Mounts.Volume.class))
-                .files(all(byPath, Mounts.File.class))
-                .secrets(all(byPath, Mounts.Secret.class))
-                .scratch(all(byPath, Mounts.Scratch.class))
-                .build();
+        return SharedFlag.apply(
+                shared,
+                spec.toBuilder()
+                        .shared(all(byPath, Mounts.Shared.class))
+                        .containers(containers)
+                        .volumes(all(byPath, Mounts.Volume.class))
+                        .files(all(byPath, Mounts.File.class))
+                        .secrets(all(byPath, Mounts.Secret.class))
+                        .scratch(all(byPath, Mounts.Scratch.class))
+                        .build());
     }
 
     private static Mounts.Volume volume(String text) {

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** How to reach a bucket. Secrets come from environment variables, because other users of the machine can see arguments. */
-final class BucketOptions {
+public final class BucketOptions {
     static final String HELP =
             "Credentials come from AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY, AWS_SESSION_TOKEN, AWS_REGION and STATEMESH_BACKUP_PASSPHRASE. Values that are not set come from the project's stored credentials.";
 
@@ -55,12 +55,12 @@ final class BucketOptions {
             description = "path (default) sends requests to HOST/BUCKET, and virtual sends them to BUCKET.HOST.")
     private @Nullable AddressingStyle style;
 
-    boolean isGiven() {
+    public boolean isGiven() {
         return caBundle != null || style != null;
     }
 
     /** Converts what the user typed to {@code https://HOST/BUCKET/FOLDER}. */
-    static String url(String option, String typed, Map<String, String> variables) {
+    public static String url(String option, String typed, Map<String, String> variables) {
         String endpoint = value(variables, "AWS_ENDPOINT_URL_S3")
                 .or(() -> value(variables, "AWS_ENDPOINT_URL"))
                 .orElse("https://s3." + region(variables).orElse(DEFAULT_REGION) + ".amazonaws.com")
@@ -80,7 +80,7 @@ final class BucketOptions {
     }
 
     /** What is given overrides what the project has stored. The access key, its secret and its token are replaced together. */
-    BackupAccess access(String url, Map<String, String> variables, Optional<BackupAccess> stored) {
+    public BackupAccess access(String url, Map<String, String> variables, Optional<BackupAccess> stored) {
         boolean hasNewKey = value(variables, ACCESS_KEY).isPresent()
                 || value(variables, SECRET_KEY).isPresent();
         Optional<BackupAccess> storedKey = stored.filter(_ -> !hasNewKey);

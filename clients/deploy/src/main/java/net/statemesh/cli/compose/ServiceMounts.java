@@ -40,16 +40,23 @@ final class ServiceMounts {
     private final Findings findings;
     private final Amounts amounts;
     private final Secrecy secrecy;
+    private final SharedVolumes sharing;
     private final Function<byte[], EnvVariable.SecretKey> keeper;
     private final Map<String, Path> layer = new TreeMap<>();
     private final Map<Value, Path> dataFolders = new LinkedHashMap<>();
     private final List<Mounts.Volume> volumes = new ArrayList<>();
+    private final List<Mounts.Shared> shared = new ArrayList<>();
     private final List<Mounts.Scratch> scratch = new ArrayList<>();
     private final Map<String, Mounts.File> files = new LinkedHashMap<>();
     private final Map<String, Mounts.Secret> secrets = new LinkedHashMap<>();
 
     ServiceMounts(
-            ComposeProject project, Value service, Secrecy secrecy, Function<byte[], EnvVariable.SecretKey> keeper) {
+            ComposeProject project,
+            Value service,
+            Secrecy secrecy,
+            SharedVolumes sharing,
+            Function<byte[], EnvVariable.SecretKey> keeper) {
+        this.sharing = sharing;
         this.project = project;
         this.service = service;
         this.findings = project.findings();
@@ -95,6 +102,7 @@ final class ServiceMounts {
         service.get("secrets").items().forEach(reference -> given(reference, "secret", SECRETS));
         service.get("configs").items().forEach(reference -> given(reference, "config", "/"));
         spec.volumes(volumes)
+                .shared(shared)
                 .scratch(scratch)
                 .files(List.copyOf(files.values()))
                 .secrets(List.copyOf(secrets.values()));
@@ -121,6 +129,10 @@ final class ServiceMounts {
         }
         declared(mount, "volume").ifPresent(volume -> {
             String name = mount.get("source").text();
+            if (sharing.isFileSystem(name)) {
+                fileSystem(mount, volume, target);
+                return;
+            }
             if (mount.get("read_only").isTrue()) {
                 findings.note(mount, "read-only is ignored: the volume is writable", "");
             }
@@ -142,6 +154,21 @@ final class ServiceMounts {
                     size,
                     own.get("class").isGiven() ? own.get("class").text() : null));
         });
+    }
+
+    private void fileSystem(Value mount, Value volume, String target) {
+        String key = mount.get("source").text();
+        String name = isExternal(volume) ? Names.label(outerName(volume, key)) : sharing.fileSystemOf(key);
+        Value own = volume.get("x-statemesh");
+        if (own.get("size").isGiven() || own.get("class").isGiven()) {
+            findings.note(
+                    own,
+                    "'size' and 'class' are ignored for a shared volume",
+                    "to set a quota: statemesh files update " + name + " --size SIZE");
+        }
+        findings.note(
+                volume, "it is the shared file system '" + name + "', which starts without the image's files", "");
+        shared.add(new Mounts.Shared(name, target, mount.get("read_only").isTrue()));
     }
 
     private void anonymous(Value mount, String target) {
@@ -226,9 +253,11 @@ final class ServiceMounts {
                 + (Mounts.MAX_FILES_BYTES >> 10) + " KiB";
         Optional<Path> secret =
                 copies.files().values().stream().filter(this::isSecret).findFirst();
-        boolean hidden = Stream.concat(
+        boolean hidden = Stream.of(
                         volumes.stream().map(Mounts.Volume::path),
+                        shared.stream().map(Mounts.Shared::path),
                         scratch.stream().map(Mounts.Scratch::path))
+                .flatMap(paths -> paths)
                 .anyMatch(above -> target.startsWith(above + "/"));
         if (secret.isPresent()) {
             findings.stop(

@@ -7,18 +7,24 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import net.statemesh.api.Hostnames;
+import net.statemesh.api.files.FileSystemNames;
 
-/** Refuses storage that several services share. A volume is attached to one application, so the others would not see its data. */
+/** Decides which named volumes become file systems, and refuses any other storage that several services share. */
 final class SharedVolumes {
     private static final String ADVICE =
-            "give each service its own, put shared files into their images, or let one serve them to the other";
+            "mount a named volume without 'shared: false' in both, which becomes a shared file system";
 
     private record DataFolder(String service, Value mount, Path folder) {}
 
     private final ComposeProject project;
     private final List<DataFolder> dataFolders = new ArrayList<>();
 
-    SharedVolumes(ComposeProject project) {
+    private final List<String> selected;
+
+    /** @param selected the services that are deployed */
+    SharedVolumes(ComposeProject project, List<String> selected) {
+        this.selected = selected;
         this.project = project;
     }
 
@@ -27,20 +33,54 @@ final class SharedVolumes {
         folders.forEach((mount, folder) -> dataFolders.add(new DataFolder(service, mount, folder)));
     }
 
-    void check(List<String> services) {
+    /** Whether a named volume becomes a file system, because the file says so or because several replicas mount it. */
+    boolean isFileSystem(String volume) {
+        Value stated = project.get("volumes", volume, "x-statemesh", "shared");
+        return stated.isTrue() || (!stated.isFalse() && replicasWith(volume) > 1);
+    }
+
+    /** Services without a profile count even if they are not deployed now, so that deploying a single service gives the same result. */
+    private long replicasWith(String volume) {
+        return project.get("services").fields().entrySet().stream()
+                .filter(service -> selected.contains(service.getKey())
+                        || service.getValue().get("profiles").texts().isEmpty())
+                .map(Map.Entry::getValue)
+                .filter(service -> service.get("volumes").items().stream()
+                        .anyMatch(mount -> mount.get("type").text().equals("volume")
+                                && mount.get("source").text().equals(volume)))
+                .mapToLong(service -> service.get("deploy", "replicas")
+                                .or(service.get("scale"))
+                                .textOr("1")
+                                .matches("[01]")
+                        ? 1
+                        : 2)
+                .sum();
+    }
+
+    /** Returns the name of the file system for a volume of this compose project. */
+    String fileSystemOf(String volume) {
+        return Hostnames.shortened(Names.label(project.name() + "-" + volume), FileSystemNames.MAX_LENGTH);
+    }
+
+    void check() {
         Map<String, String> users = new HashMap<>();
-        for (String service : services) {
+        for (String service : selected) {
             for (Value mount : project.get("services", service, "volumes").items()) {
-                String type = mount.get("source").isGiven() ? mount.get("type").text() : "";
-                Optional<String> user = switch (type) {
-                    case "volume" ->
-                        Optional.of(users.computeIfAbsent(mount.get("source").text(), _ -> service));
-                    case "bind" -> ownerOfFolder(service, mount);
-                    default -> Optional.empty();
-                };
+                String source = mount.get("source").text();
+                Optional<String> user =
+                        switch (source.isEmpty() ? "" : mount.get("type").text()) {
+                            case "volume" ->
+                                Optional.of(users.computeIfAbsent(source, _ -> service))
+                                        .filter(_ -> !isFileSystem(source));
+                            case "bind" -> ownerOfFolder(service, mount);
+                            default -> Optional.empty();
+                        };
                 user.filter(other -> !other.equals(service))
                         .ifPresent(other -> project.findings()
-                                .stop(mount, "'" + other + "' has this volume, and services cannot share one", ADVICE));
+                                .stop(
+                                        mount,
+                                        "'" + other + "' has this volume, and only one service can mount it",
+                                        ADVICE));
             }
         }
     }

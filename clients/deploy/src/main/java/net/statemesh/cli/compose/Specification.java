@@ -45,7 +45,7 @@ final class Specification {
             services.*.deploy.update_config: order
             volumes: *:m
             volumes.*: name external:bm labels:? x-statemesh:m
-            volumes.*.x-statemesh: size class
+            volumes.*.x-statemesh: size class shared:b
             networks: *:m
             networks.*: name external:bm internal:b attachable:b labels:?
             secrets: *:m

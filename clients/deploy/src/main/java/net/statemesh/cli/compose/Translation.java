@@ -47,7 +47,7 @@ public final class Translation {
 
     private Translation(ComposeProject project, Selection selection, boolean embedded, SecretKeeper keeper) {
         this.embedded = embedded;
-        this.shared = new SharedVolumes(project);
+        this.shared = new SharedVolumes(project, selection.inOrder());
         this.project = project;
         this.findings = project.findings();
         this.amounts = new Amounts(findings);
@@ -112,7 +112,7 @@ public final class Translation {
             workloads.add(workload);
         }
         names.checkUse(specs);
-        shared.check(selection.inOrder());
+        shared.check();
         return workloads;
     }
 
@@ -136,6 +136,7 @@ public final class Translation {
                 project,
                 service,
                 secrecy,
+                shared,
                 content ->
                         new EnvVariable.SecretKey(keeper.keep(Names.label(name), Map.of("value", content)), "value"));
         ApplicationSpec spec = spec(name, service, image, mounts, life == Workload.Life.ONCE);

@@ -259,7 +259,7 @@ class TranslationTest {
         IntStream.range(0, 33).forEach(i -> many.file("site/" + i, "x"));
         assertThat(many.stops()).singleElement().asString().contains("compose.yaml:4", "more than 32 files");
         assertThat(ProjectFolder.ofWeb("volumes: [data:/data]\nscale: 2")
-                        .override("volumes: {data: }")
+                        .override("volumes: {data: {x-statemesh: {shared: false}}}")
                         .stops())
                 .singleElement()
                 .asString()

@@ -217,16 +217,18 @@ class WellKnownStacksTest {
     }
 
     @Test
-    void nextcloudWhoseVolumeIsSharedIsRefused() {
-        assertThat(ProjectFolder.of("""
+    void nextcloudSharesItsVolumeAsAFileSystem() {
+        Stack stack = ProjectFolder.of("""
                 services:
                   cloud: {image: nextcloud:fpm, volumes: ["html:/var/www/html"]}
                   front: {image: nginx, volumes: ["html:/var/www/html:ro"]}
                 volumes: {html: }
-                """).stops())
-                .singleElement()
-                .asString()
-                .startsWith("compose.yaml:3: services.front.volumes[0]: 'cloud' has this volume");
+                """).stack();
+
+        assertThat(ProjectFolder.workload(stack, "cloud").spec().shared())
+                .containsExactly(new Mounts.Shared("shop-html", "/var/www/html", false));
+        assertThat(ProjectFolder.workload(stack, "front").spec().shared())
+                .containsExactly(new Mounts.Shared("shop-html", "/var/www/html", true));
     }
 
     @Test

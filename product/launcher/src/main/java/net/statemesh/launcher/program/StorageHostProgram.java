@@ -17,6 +17,7 @@ import net.statemesh.launcher.role.Role;
 import net.statemesh.launcher.role.RoleLife;
 import net.statemesh.launcher.role.RoleOptions;
 import net.statemesh.machine.AtomicFile;
+import net.statemesh.mounts.FilesDriver;
 import net.statemesh.storage.mount.NodeMachine;
 import net.statemesh.volumes.cluster.Enrolment;
 
@@ -48,6 +49,11 @@ final class StorageHostProgram implements Program {
         AtomicReference<String> used = new AtomicReference<>(Files.readString(credentials));
         AtomicFile.makeFolder(options.file("--data"));
         try (RoleLife life = new RoleLife();
+                FilesDriver _ = new FilesDriver(
+                        storage.node(),
+                        storage.address(),
+                        storage.pluginFolder(),
+                        options.file("--data").resolveSibling("file-cache"));
                 Enrolment enrolment = new Enrolment(
                         () -> new KubernetesClientBuilder()
                                 .withConfig(KubeconfigAccess.of(options))

@@ -33,6 +33,7 @@ import net.statemesh.launcher.role.RoleLife;
 import net.statemesh.launcher.role.RoleOptions;
 import net.statemesh.launcher.supervisor.ComponentSpec;
 import net.statemesh.launcher.supervisor.Listening;
+import net.statemesh.mounts.FilesDriver;
 import net.statemesh.node.state.PodPaths;
 import net.statemesh.storage.StorageConfig;
 import net.statemesh.storage.StorageService;
@@ -138,6 +139,11 @@ public final class StorageProgram implements Program {
         StorageConfig config = Json.read(Files.readAllBytes(options.file("--config")), StorageConfig.class);
         try (RoleLife life = new RoleLife();
                 StorageService service = new StorageService(config);
+                FilesDriver _ = new FilesDriver(
+                        config.node(),
+                        Transport.socket(config.address()).getHostString(),
+                        config.pluginFolder(),
+                        config.folder().resolveSibling("file-cache"));
                 Metrics metrics = new Metrics(service);
                 StatusPages _ = StatusPages.start(
                         Transport.socket(config.statusAddress()),

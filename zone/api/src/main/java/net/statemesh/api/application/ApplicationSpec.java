@@ -136,7 +136,11 @@ public record ApplicationSpec(
         @JsonPropertyDescription(
                 "While this is set, a new release runs as a canary and receives this percentage of the requests.")
         @Nullable
-        Integer canaryPercent) {
+        Integer canaryPercent,
+
+        @Size(max = Mounts.MAX_SHARED)
+        @JsonPropertyDescription("File systems that all replicas, and other applications, can write at once.")
+        List<Mounts.Shared> shared) {
     public static final int MAX_REPLICAS = 1000;
     public static final int MAX_CONTAINERS = 32;
     public static final int MAX_ENTRYPOINTS = 64;
@@ -169,6 +173,71 @@ public record ApplicationSpec(
         secrets = Absent.list(secrets);
         scratch = Absent.list(scratch);
         schedules = Absent.list(schedules);
+        shared = Absent.list(shared);
+    }
+
+    /**
+     * For programs written against earlier versions.
+     *
+     * @deprecated use {@link #of}
+     */
+    @Deprecated(forRemoval = false)
+    @SuppressWarnings("InlineMeSuggester")
+    public ApplicationSpec(
+            List<ContainerSpec> containers,
+            List<ContainerSpec> initContainers,
+            List<String> imagePullSecrets,
+            Integer replicas,
+            UpdateStrategy updateStrategy,
+            List<Entrypoint> entrypoints,
+            Map<String, String> annotations,
+            Integer terminationGracePeriodSeconds,
+            @Nullable Requirements requirements,
+            @Nullable Placement placement,
+            Priority priority,
+            Boolean stopped,
+            @Nullable String restartNonce,
+            Integer drainSeconds,
+            Integer progressDeadlineSeconds,
+            Boolean automaticRollback,
+            @Nullable Access access,
+            @Nullable Egress egress,
+            List<Mounts.Volume> volumes,
+            List<Mounts.File> files,
+            List<Mounts.Secret> secrets,
+            List<Mounts.Scratch> scratch,
+            @Nullable Autoscaling autoscaling,
+            @Nullable Task releaseCommand,
+            List<Schedule> schedules,
+            @Nullable Integer canaryPercent) {
+        this(
+                containers,
+                initContainers,
+                imagePullSecrets,
+                replicas,
+                updateStrategy,
+                entrypoints,
+                annotations,
+                terminationGracePeriodSeconds,
+                requirements,
+                placement,
+                priority,
+                stopped,
+                restartNonce,
+                drainSeconds,
+                progressDeadlineSeconds,
+                automaticRollback,
+                access,
+                egress,
+                volumes,
+                files,
+                secrets,
+                scratch,
+                autoscaling,
+                releaseCommand,
+                schedules,
+                canaryPercent,
+                List.of());
     }
 
     /**

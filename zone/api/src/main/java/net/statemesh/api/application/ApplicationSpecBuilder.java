@@ -33,6 +33,7 @@ public final class ApplicationSpecBuilder {
     private @Nullable Task releaseCommand;
     private List<Schedule> schedules = List.of();
     private @Nullable Integer canaryPercent;
+    private List<Mounts.Shared> shared = List.of();
 
     ApplicationSpecBuilder(List<ContainerSpec> containers) {
         this.containers = containers;
@@ -65,6 +66,7 @@ public final class ApplicationSpecBuilder {
         releaseCommand = spec.releaseCommand();
         schedules = spec.schedules();
         canaryPercent = spec.canaryPercent();
+        shared = spec.shared();
     }
 
     public ApplicationSpecBuilder containers(List<ContainerSpec> value) {
@@ -197,6 +199,11 @@ public final class ApplicationSpecBuilder {
         return this;
     }
 
+    public ApplicationSpecBuilder shared(List<Mounts.Shared> value) {
+        shared = value;
+        return this;
+    }
+
     public ApplicationSpec build() {
         return new ApplicationSpec(
                 containers,
@@ -224,6 +231,7 @@ public final class ApplicationSpecBuilder {
                 autoscaling,
                 releaseCommand,
                 schedules,
-                canaryPercent);
+                canaryPercent,
+                shared);
     }
 }

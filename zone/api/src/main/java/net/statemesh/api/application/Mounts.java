@@ -16,6 +16,9 @@ import org.jspecify.annotations.Nullable;
 public final class Mounts {
     public static final int MAX_OF_A_KIND = 32;
 
+    /** Each mount of a file system costs its node a process. */
+    public static final int MAX_SHARED = 8;
+
     /** Of all files of an application together; those of several releases have to fit into one ConfigMap. */
     public static final int MAX_FILES_BYTES = 256 << 10;
 
@@ -47,6 +50,23 @@ public final class Mounts {
         /** The name of its PersistentVolumeClaim. */
         public String claim(String application) {
             return size == null ? name : application + "-" + name;
+        }
+    }
+
+    /** A file system of the project. */
+    @JsonIgnoreProperties(ignoreUnknown = true)
+    public record Shared(
+            @Required
+            @Size(min = 1, max = 63)
+            @JsonPropertyDescription("Name of the file system. It is created in the zone's storage if necessary.")
+            String name,
+
+            @Required @Size(max = 1024) String path,
+
+            @JsonPropertyDescription("If true, the containers cannot change the files.")
+            Boolean readOnly) {
+        public Shared {
+            readOnly = Absent.or(readOnly, false);
         }
     }
 

@@ -34,6 +34,21 @@ final class MountValidation {
             path(field, volume.path(), false);
             Optional.ofNullable(volume.size()).ifPresent(size -> size(field, size));
         });
+        Violations.Unique fileSystems = violations.new Unique("a file system that the application names once");
+        each("shared", spec.shared(), (field, shared) -> {
+            violations.require(
+                    FileSystemValidation.isName(shared.name()),
+                    field + ".name",
+                    shared.name(),
+                    FileSystemValidation.NAME);
+            fileSystems.check(field + ".name", shared.name());
+            path(field, shared.path(), false);
+        });
+        violations.require(
+                spec.shared().size() <= Mounts.MAX_SHARED,
+                "spec.shared",
+                spec.shared().size() + " file systems",
+                "at most " + Mounts.MAX_SHARED);
         each("scratch", spec.scratch(), (field, scratch) -> {
             path(field, scratch.path(), false);
             size(field, scratch.size());

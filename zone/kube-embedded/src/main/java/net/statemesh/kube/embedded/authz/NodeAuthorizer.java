@@ -4,6 +4,7 @@ package net.statemesh.kube.embedded.authz;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import net.statemesh.kube.embedded.authn.User;
 import net.statemesh.kube.embedded.object.Json;
 import net.statemesh.kube.embedded.rules.PodReferences;
@@ -104,10 +105,11 @@ public final class NodeAuthorizer implements Authorizer {
     }
 
     private static boolean isSecretOf(JsonNode volume, Attributes wanted) {
-        JsonNode secret = volume.at("/spec/csi/nodeStageSecretRef");
         return wanted.resource().equals("secrets")
-                && Json.text(secret, "namespace").equals(wanted.namespace())
-                && Json.text(secret, "name").equals(wanted.name());
+                && Stream.of("/spec/csi/nodeStageSecretRef", "/spec/csi/nodePublishSecretRef")
+                        .map(volume::at)
+                        .anyMatch(secret -> Json.text(secret, "namespace").equals(wanted.namespace())
+                                && Json.text(secret, "name").equals(wanted.name()));
     }
 
     /** By what the volume says of its claim: a claim may name any volume, and a later one may have the same name. */

@@ -20,6 +20,9 @@ import net.statemesh.api.SystemNames;
 import net.statemesh.api.application.Access;
 import net.statemesh.api.application.Application;
 import net.statemesh.api.application.Egress;
+import net.statemesh.api.application.Mounts;
+import net.statemesh.api.bucket.ObjectServerNames;
+import net.statemesh.api.files.FileSystemNames;
 
 /** From who may connect to an application, and what it may connect to, to the NetworkPolicy that says so. */
 public final class AccessBlueprint {
@@ -61,7 +64,9 @@ public final class AccessBlueprint {
         if (egress != null) {
             policy.editSpec()
                     .addToPolicyTypes("Egress")
-                    .withEgress(dns(), blueprint.reached(egress))
+                    .withEgress(
+                            dns(),
+                            blueprint.reached(egress, application.getSpec().shared()))
                     .endSpec();
         }
         return Optional.of(policy.build());
@@ -74,9 +79,14 @@ public final class AccessBlueprint {
         return peers;
     }
 
-    private NetworkPolicyEgressRule reached(Egress egress) {
+    private NetworkPolicyEgressRule reached(Egress egress, List<Mounts.Shared> shared) {
         List<NetworkPolicyPeer> peers = new ArrayList<>(List.of(peer(name)));
         egress.to().forEach(each -> peers.add(peer(each)));
+        // A mount connects from the replica's address, to its metadata service and to the project's object server.
+        shared.forEach(each -> peers.add(peer(FileSystemNames.service(each.name()))));
+        if (!shared.isEmpty()) {
+            peers.add(peer(ObjectServerNames.NAME));
+        }
         egress.addresses()
                 .forEach(range -> peers.add(new NetworkPolicyPeerBuilder()
                         .withNewIpBlock()

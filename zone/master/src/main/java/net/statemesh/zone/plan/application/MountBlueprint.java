@@ -11,6 +11,7 @@ import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodSpec;
+import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.VolumeBuilder;
 import io.fabric8.kubernetes.api.model.VolumeMount;
@@ -28,6 +29,7 @@ import net.statemesh.api.Labels;
 import net.statemesh.api.application.Application;
 import net.statemesh.api.application.ApplicationSpec;
 import net.statemesh.api.application.Mounts;
+import net.statemesh.api.files.FileSystemNames;
 import org.jspecify.annotations.Nullable;
 
 /** From the volumes, files, secrets and scratch folders of an application to those of its pods, and to the objects that they name. */
@@ -74,6 +76,13 @@ public final class MountBlueprint {
                 .filter(Mounts.File::live)
                 .collect(Collectors.groupingBy(Mounts.File::folder, TreeMap::new, Collectors.toList()))
                 .forEach((folder, files) -> add(folder, null, showing(files)));
+        spec.shared()
+                .forEach(each -> add(
+                        each.path(),
+                        null,
+                        new VolumeBuilder()
+                                .withNewPersistentVolumeClaim(
+                                        FileSystemNames.sharedClaim(each.name()), each.readOnly())));
     }
 
     List<Volume> volumes() {
@@ -98,6 +107,22 @@ public final class MountBlueprint {
                 .withStorageClassName(volume.storageClass())
                 .withNewResources()
                 .addToRequests("storage", volume.size())
+                .endResources()
+                .endSpec()
+                .build();
+    }
+
+    /** All applications that mount the file system use this claim. Its request is nominal, and is not a quota. */
+    public PersistentVolumeClaim claim(Mounts.Shared shared) {
+        return new PersistentVolumeClaimBuilder()
+                .withNewMetadata()
+                .withNamespace(application.getMetadata().getNamespace())
+                .withName(FileSystemNames.sharedClaim(shared.name()))
+                .endMetadata()
+                .withNewSpec()
+                .withAccessModes("ReadWriteMany")
+                .withNewResources()
+                .addToRequests("storage", new Quantity("1Mi"))
                 .endResources()
                 .endSpec()
                 .build();

@@ -52,6 +52,7 @@ public final class Revision {
                         relevant.add(file.live() ? new Mounts.File(file.path(), null, null, file.mode(), true) : file));
         relevant.addAll(spec.secrets());
         relevant.addAll(spec.scratch());
+        relevant.addAll(spec.shared());
         try {
             return letters(sha256(CANONICAL.writeValueAsBytes(relevant)));
         } catch (JsonProcessingException e) {

@@ -16,6 +16,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import net.statemesh.api.StatusConditions;
+import net.statemesh.api.files.FileSystemNames;
 import net.statemesh.api.node.NodeLife;
 import net.statemesh.api.run.Run;
 import net.statemesh.zone.plan.application.MountBlueprint;
@@ -68,11 +69,12 @@ public sealed interface RunPlacement {
         return beingScheduled ? new Later() : new Anywhere();
     }
 
-    /** The names of the PersistentVolumeClaims that a pod mounts. */
+    /** The names of the PersistentVolumeClaims that tie a pod to one node. */
     static Set<String> claims(Pod pod) {
         return pod.getSpec().getVolumes().stream()
                 .flatMap(volume -> Stream.ofNullable(volume.getPersistentVolumeClaim()))
                 .map(claim -> claim.getClaimName())
+                .filter(claim -> !FileSystemNames.isSharedClaim(claim))
                 .collect(Collectors.toSet());
     }
 }

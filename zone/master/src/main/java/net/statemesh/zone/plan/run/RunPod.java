@@ -135,6 +135,7 @@ public sealed interface RunPod {
                 .files(template.files())
                 .secrets(template.secrets())
                 .scratch(template.scratch())
+                .shared(template.shared())
                 .build();
     }
 

@@ -1,0 +1,52 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.cli.files;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import net.statemesh.api.files.FileSystemNames;
+import net.statemesh.api.volume.BackupAccess;
+import net.statemesh.cli.volumes.BucketOptions;
+
+/** The passphrase and the bucket keys in the environment. They are not options, because other users of the machine can see arguments. */
+record Credentials(Map<String, String> variables) {
+    static final String PASSPHRASE = "STATEMESH_FILES_PASSPHRASE";
+
+    Optional<String> passphrase() {
+        return value(PASSPHRASE);
+    }
+
+    /** Returns the keys and connection settings for a bucket. */
+    BackupAccess bucket(BucketOptions options, String url, BackupAccess defaults) {
+        for (String variable : List.of(FileSystemNames.ACCESS_KEY, FileSystemNames.SECRET_KEY)) {
+            if (value(variable).isEmpty()) {
+                throw FileSystemErrors.of(
+                        FileSystemErrors.INVALID,
+                        variable + " is not set, and " + url + " needs a key.",
+                        "export " + FileSystemNames.ACCESS_KEY + "=… " + FileSystemNames.SECRET_KEY + "=…");
+            }
+        }
+        return options.access(url, variables, Optional.of(defaults));
+    }
+
+    /** Returns the entries for the file system's Secret. Empty ones replace those of an earlier key. */
+    static Map<String, String> entries(BackupAccess access) {
+        return Map.of(
+                FileSystemNames.ACCESS_KEY, access.accessKey(),
+                FileSystemNames.SECRET_KEY, access.secretKey(),
+                FileSystemNames.SESSION_TOKEN, access.sessionToken(),
+                FileSystemNames.CA_BUNDLE, access.caBundle());
+    }
+
+    /** A file of variables that was saved on Windows leaves a carriage return on each value. */
+    private Optional<String> value(String name) {
+        return Optional.ofNullable(variables.get(name))
+                .map(text -> text.replaceFirst("\r$", ""))
+                .filter(text -> !text.isEmpty());
+    }
+
+    @Override
+    public String toString() {
+        return "Credentials";
+    }
+}

@@ -1,0 +1,58 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.cli.files;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.fabric8.kubernetes.api.model.Quantity;
+import net.statemesh.api.files.FileSystemNames;
+import net.statemesh.api.files.FileSystemSpec;
+import net.statemesh.api.files.FileSystemStatus;
+
+/** A FileSystem as the API returned it. */
+public record FileSystemView(JsonNode document) {
+    static final ObjectMapper JSON = new ObjectMapper();
+
+    public String name() {
+        return document.at("/metadata/name").asText();
+    }
+
+    public FileSystemSpec spec() {
+        return JSON.convertValue(document.path("spec"), FileSystemSpec.class);
+    }
+
+    FileSystemStatus status() {
+        return document.has("status")
+                ? JSON.convertValue(document.get("status"), FileSystemStatus.class)
+                : FileSystemStatus.NEW;
+    }
+
+    boolean isObserved() {
+        return status().observedGeneration()
+                == document.at("/metadata/generation").asLong();
+    }
+
+    boolean isReady() {
+        return status().phase() == FileSystemStatus.Phase.READY;
+    }
+
+    String phase() {
+        return document.at("/status/phase").asText("Pending");
+    }
+
+    /** The phase, and the message if there is one. */
+    String state() {
+        return phase() + (status().message() == null ? "" : ": " + status().message());
+    }
+
+    String bucket() {
+        FileSystemSpec.OwnBucket own = spec().bucket();
+        return own == null
+                ? FileSystemNames.service(name()) + " (zone)"
+                : own.url() + (own.existingObjects() ? " (read-only)" : "");
+    }
+
+    String quota() {
+        Quantity size = spec().size();
+        return size == null ? "none" : size.toString();
+    }
+}

@@ -1,0 +1,223 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.cli.files;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import net.statemesh.api.ApiGroup;
+import net.statemesh.api.Hostnames;
+import net.statemesh.api.error.StateMeshException;
+import net.statemesh.api.files.FileSystemNames;
+import net.statemesh.api.files.FileSystemStatus;
+import net.statemesh.cli.client.ApiClient;
+import net.statemesh.cli.client.ApiPaths;
+import net.statemesh.cli.client.ObjectStates;
+import net.statemesh.cli.output.Console;
+import net.statemesh.cli.projects.ProjectLookup;
+import net.statemesh.cli.text.Nearest;
+import net.statemesh.cli.volumes.ProjectVolumes;
+import net.statemesh.cli.volumes.VolumeView;
+
+/** The file systems of a project, through the API. */
+public record ProjectFileSystems(ApiClient api, String project) {
+    String path() {
+        return collection("filesystems");
+    }
+
+    String path(String name) {
+        return path() + "/" + ApiPaths.encode(name);
+    }
+
+    String bucketPath(String name) {
+        return collection("buckets") + "/" + FileSystemNames.service(name);
+    }
+
+    private String collection(String resource) {
+        return "/apis/" + ApiGroup.API_VERSION + "/namespaces/" + ApiPaths.encode(project) + "/" + resource;
+    }
+
+    List<FileSystemView> all() {
+        List<FileSystemView> all =
+                api.list(path()).stream().map(FileSystemView::new).toList();
+        if (all.isEmpty()) {
+            ProjectLookup.require(api, project);
+        }
+        return all;
+    }
+
+    Optional<FileSystemView> lookUp(String name) {
+        return Optional.of(name)
+                .filter(Hostnames::isDnsLabel)
+                .flatMap(_ -> api.find(path(name)))
+                .map(FileSystemView::new);
+    }
+
+    public FileSystemView find(String name) {
+        return lookUp(name)
+                .orElseThrow(() -> new StateMeshException(
+                        FileSystemErrors.NOT_FOUND,
+                        "Project '" + project + "' has no file system '" + name + "'.",
+                        Nearest.didYouMean(
+                                name, all().stream().map(FileSystemView::name).toList()),
+                        List.of("statemesh files list")));
+    }
+
+    /** Fails unless the file system is ready. */
+    public FileSystemView findReady(String name) {
+        FileSystemView fileSystem = find(name);
+        if (!fileSystem.isReady()) {
+            throw new StateMeshException(
+                    FileSystemErrors.UNAVAILABLE,
+                    "The file system '" + name + "' is not ready.",
+                    List.of(fileSystem.state()),
+                    List.of("statemesh files info " + name));
+        }
+        return fileSystem;
+    }
+
+    /** Returns the decoded entries of a Secret of the project. */
+    public Optional<Map<String, String>> secret(String name) {
+        return api.find(secretPath(name))
+                .map(secret -> secret.path("data")
+                        .propertyStream()
+                        .collect(Collectors.toMap(
+                                Map.Entry::getKey,
+                                entry -> new String(
+                                        Base64.getDecoder()
+                                                .decode(entry.getValue().asText()),
+                                        UTF_8))));
+    }
+
+    /** Creates the Secret with the passphrase and the bucket keys, or changes some of its entries. */
+    void storeKeys(String name, Map<String, String> entries) {
+        String secretName = FileSystemNames.keysSecret(name);
+        ObjectNode secret =
+                FileSystemView.JSON.createObjectNode().put("apiVersion", "v1").put("kind", "Secret");
+        secret.putObject("metadata").put("name", secretName).putObject("labels").put(FileSystemNames.LABEL, name);
+        entries.forEach((key, value) ->
+                secret.withObjectProperty("data").put(key, Base64.getEncoder().encodeToString(value.getBytes(UTF_8))));
+        if (api.find(secretPath(secretName)).isPresent()) {
+            api.mergePatch(secretPath(secretName), secret);
+        } else {
+            api.create(ApiPaths.secrets(project), secret);
+        }
+    }
+
+    void deleteKeys(String name) {
+        String path = secretPath(FileSystemNames.keysSecret(name));
+        api.find(path).ifPresent(_ -> api.delete(path));
+    }
+
+    private String secretPath(String name) {
+        return ApiPaths.secrets(project) + "/" + name;
+    }
+
+    /** Returns the Bucket that the master has created for this name. It can outlive the file system. */
+    Optional<JsonNode> zoneBucket(String name) {
+        return api.find(bucketPath(name))
+                .filter(bucket -> bucket.at("/metadata/labels")
+                        .path(FileSystemNames.LABEL)
+                        .asText()
+                        .equals(name));
+    }
+
+    ProjectVolumes volumes() {
+        return new ProjectVolumes(api, project);
+    }
+
+    Optional<VolumeView> metadataVolume(String name) {
+        return volumes().all().stream()
+                .filter(volume -> !volume.isDeleted() && volume.name().equals(FileSystemNames.metadataClaim(name)))
+                .findFirst();
+    }
+
+    /** Returns the names of the claims that get this file system. */
+    List<String> claims(String name) {
+        return api.list(ApiPaths.claims(project)).stream()
+                .filter(claim -> FileSystemNames.serves(claim.at("/spec/accessModes")
+                        .valueStream()
+                        .map(JsonNode::asText)
+                        .toList()))
+                .filter(claim -> claim.at("/spec/volumeName").asText("files-").startsWith("files-"))
+                .map(claim -> claim.at("/metadata/name").asText())
+                .filter(claim -> FileSystemNames.ofClaim(claim).equals(name))
+                .toList();
+    }
+
+    /** Returns the applications that name the file system, also stopped ones, and the unfinished pods that mount it. */
+    List<String> users(String name) {
+        List<String> claims = claims(name);
+        Stream<String> applications = api.list(ApiPaths.applications(project)).stream()
+                .filter(application ->
+                        application.at("/spec/shared").findValuesAsText("name").contains(name))
+                .map(application ->
+                        "application/" + application.at("/metadata/name").asText());
+        Stream<String> pods = api.list(pods()).stream()
+                .filter(pod -> !List.of("Succeeded", "Failed")
+                        .contains(pod.at("/status/phase").asText()))
+                .filter(pod ->
+                        !Collections.disjoint(claims, pod.at("/spec/volumes").findValuesAsText("claimName")))
+                .map(pod -> "pod/" + pod.at("/metadata/name").asText());
+        return Stream.concat(applications, pods).toList();
+    }
+
+    private String pods() {
+        return "/api/v1/namespaces/" + ApiPaths.encode(project) + "/pods";
+    }
+
+    /** Waits until the file system is ready or has failed, and shows its progress. */
+    FileSystemView await(String name, Duration timeout, Console console) {
+        AtomicReference<String> shown = new AtomicReference<>("");
+        return new ObjectStates(api, path(), name)
+                .await(timeout, found -> {
+                    FileSystemView current = found.map(FileSystemView::new).orElseGet(() -> find(name));
+                    if (current.isObserved()
+                            && (current.isReady() || current.status().phase() == FileSystemStatus.Phase.FAILED)) {
+                        return Optional.of(current);
+                    }
+                    String message = current.status().message();
+                    if (current.isObserved() && message != null && !message.equals(shown.getAndSet(message))) {
+                        console.progress("  " + message);
+                    }
+                    return Optional.<FileSystemView>empty();
+                })
+                .orElseThrow(() -> timedOut(name, timeout, String.valueOf(shown.get())));
+    }
+
+    /** Deletes the resource, and waits until its service has exited. */
+    void remove(String name, Duration timeout) {
+        List<JsonNode> replicas = api.list(ApiPaths.replicas(project, FileSystemNames.service(name)));
+        Optional<JsonNode> service = api.find(ApiPaths.application(project, FileSystemNames.service(name)))
+                .filter(application -> application.at("/metadata/labels").has(FileSystemNames.LABEL));
+        api.delete(path(name));
+        if (service.isPresent()) {
+            awaitGone(name, ApiPaths.applications(project), service.get(), timeout);
+            replicas.forEach(pod -> awaitGone(name, pods(), pod, timeout));
+        }
+    }
+
+    private void awaitGone(String name, String collection, JsonNode object, Duration timeout) {
+        var _ = new ObjectStates(api, collection, object.at("/metadata/name").asText())
+                .await(timeout, found -> Optional.of(true).filter(_ -> found.isEmpty()))
+                .orElseThrow(() -> timedOut(name, timeout, "The metadata service is still stopping."));
+    }
+
+    private static StateMeshException timedOut(String name, Duration timeout, String state) {
+        return new StateMeshException(
+                FileSystemErrors.TIMEOUT,
+                "The change of '" + name + "' is not complete after " + timeout.toSeconds()
+                        + " s. It continues in the background.",
+                state.isEmpty() ? List.of() : List.of(state),
+                List.of("statemesh files info " + name, "statemesh explain " + FileSystemNames.service(name)));
+    }
+}

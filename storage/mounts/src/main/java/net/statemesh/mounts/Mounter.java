@@ -1,0 +1,16 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.mounts;
+
+import java.io.IOException;
+import java.nio.file.Path;
+
+/** Starts and ends mounts, each of which is identified by its state folder. */
+interface Mounter {
+    /** Returns once the kernel has the mount, which serves requests as soon as the pod has a network. */
+    void start(Path state, Path cache, Publication publication) throws IOException;
+
+    boolean isRunning(Path state) throws IOException;
+
+    /** Ends a mount without using the network. It does nothing if there is none. */
+    void abort(Path state) throws IOException;
+}

@@ -1,0 +1,89 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.api.files;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.util.List;
+import java.util.UUID;
+import net.statemesh.api.ApiGroup;
+import net.statemesh.api.Hostnames;
+
+/** The names of the objects that a file system consists of. */
+public final class FileSystemNames {
+    /** The CSI driver. */
+    public static final String DRIVER = "files." + ApiGroup.GROUP;
+
+    /** Marks the objects of a file system. The value is its name. */
+    public static final String LABEL = ApiGroup.GROUP + "/file-system";
+
+    /** Annotation of a file system that was created for a claim, whose request is then its quota. The value is the claim's name. */
+    public static final String CLAIM = ApiGroup.GROUP + "/claim";
+
+    /** Leaves space for the prefix in the name of a Bucket. */
+    public static final int MAX_LENGTH = 32;
+
+    /** An entry of {@link #keysSecret}, like the four after it. */
+    public static final String PASSPHRASE = "passphrase";
+
+    public static final String ACCESS_KEY = "AWS_ACCESS_KEY_ID";
+    public static final String SECRET_KEY = "AWS_SECRET_ACCESS_KEY";
+    public static final String SESSION_TOKEN = "AWS_SESSION_TOKEN";
+    public static final String CA_BUNDLE = "ca.crt";
+
+    /** The entry of {@link #mountSecret} with the bucket's URL, its keys and the passphrase. */
+    public static final String ACCESS = "access.json";
+
+    /** The entry of {@link #mountSecret} with the metadata service's {@code HOST:PORT}. It is absent for existing objects. */
+    public static final String SERVICE = "service";
+
+    /** The name of the metadata volume within the service's Application. */
+    public static final String METADATA_VOLUME = "metadata";
+
+    private static final String SHARED_CLAIM = "shared.";
+
+    private FileSystemNames() {}
+
+    /** Returns the name of the metadata service's Application, and of the zone's Bucket. */
+    public static String service(String fileSystem) {
+        return "files-" + fileSystem;
+    }
+
+    public static String metadataClaim(String fileSystem) {
+        return service(fileSystem) + "-" + METADATA_VOLUME;
+    }
+
+    /** Returns the Secret that the owner provides. It outlives the file system. */
+    public static String keysSecret(String fileSystem) {
+        return "files." + fileSystem;
+    }
+
+    /** Returns the Secret that the master derives for the metadata service and for nodes. */
+    public static String mountSecret(String fileSystem) {
+        return keysSecret(fileSystem) + ".mount";
+    }
+
+    /** Returns the claim through which Applications mount a file system. The dot keeps it apart from their volumes. */
+    public static String sharedClaim(String fileSystem) {
+        return SHARED_CLAIM + fileSystem;
+    }
+
+    public static boolean isSharedClaim(String claim) {
+        return claim.startsWith(SHARED_CLAIM);
+    }
+
+    /** Whether a claim with these access modes gets a file system instead of a volume. */
+    public static boolean serves(List<String> accessModes) {
+        return accessModes.contains("ReadWriteMany") || accessModes.contains("ReadOnlyMany");
+    }
+
+    /** Returns the file system that a ReadWriteMany claim gets. */
+    public static String ofClaim(String claim) {
+        String name = isSharedClaim(claim) ? claim.substring(SHARED_CLAIM.length()) : claim;
+        if (name.contains(".")) {
+            // The digest keeps the claims a.b and a-b apart.
+            name = name.replace('.', '-') + "-"
+                    + UUID.nameUUIDFromBytes(name.getBytes(UTF_8)).toString().substring(0, 8);
+        }
+        return Hostnames.shortened(name, MAX_LENGTH);
+    }
+}

@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.api.files;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The layout of the metadata service's pod. */
+public final class ServicePod {
+    public static final String CONTAINER = "service";
+    public static final int PORT = 7420;
+    public static final String VOLUME = "/data";
+    public static final String ACCESS = "/etc/statemesh/access.json";
+
+    /** The exit code with which the service reports a bucket or a passphrase that it cannot use. The termination message has the cause. */
+    public static final int EXIT_REJECTED = 78;
+
+    private ServicePod() {}
+
+    /** Returns a command of the service's image. */
+    public static List<String> command(List<String> arguments) {
+        return Stream.concat(
+                        Stream.of(
+                                "/opt/java/bin/java",
+                                "-XX:+UseSerialGC",
+                                "-XX:+ExitOnOutOfMemoryError",
+                                "-XX:-UsePerfData",
+                                "-Xms16m",
+                                "-Xmx256m",
+                                "--enable-native-access=ALL-UNNAMED",
+                                "-cp",
+                                "/opt/statemesh/lib/*",
+                                "net.statemesh.mounts.ServiceMain"),
+                        arguments.stream())
+                .toList();
+    }
+}

@@ -1,0 +1,237 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.zone.files;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.SecretBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.net.HttpURLConnection;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.HexFormat;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import net.statemesh.api.application.Absent;
+import net.statemesh.api.application.Application;
+import net.statemesh.api.application.ApplicationSpec;
+import net.statemesh.api.bucket.Bucket;
+import net.statemesh.api.bucket.BucketKey;
+import net.statemesh.api.bucket.BucketSecret;
+import net.statemesh.api.bucket.BucketSpec;
+import net.statemesh.api.bucket.BucketStatus;
+import net.statemesh.api.files.FileSystem;
+import net.statemesh.api.files.FileSystemNames;
+import net.statemesh.api.files.FileSystemStatus;
+import net.statemesh.machine.Parts;
+import net.statemesh.zone.cache.ChangeHandler;
+import net.statemesh.zone.cache.ObjectKey;
+import net.statemesh.zone.cache.ZoneCache;
+import net.statemesh.zone.image.ServiceImages;
+import net.statemesh.zone.install.ServicePermissions;
+import net.statemesh.zone.plan.files.FileSystemPlanner;
+import net.statemesh.zone.plan.files.FileSystemStep;
+import net.statemesh.zone.plan.files.MountSecret;
+import net.statemesh.zone.plan.files.ZoneBucket;
+import net.statemesh.zone.queue.WorkQueue;
+import net.statemesh.zone.queue.Workers;
+import org.jspecify.annotations.Nullable;
+
+/** Maintains the Secrets, the Bucket, the Application and the status of each FileSystem. */
+public final class FileSystemController implements AutoCloseable {
+    /** The master cannot watch the Secrets of all projects, so it reads those of a file system again after this time. */
+    private static final Duration SECRET_INTERVAL = Duration.ofSeconds(30);
+
+    private static final int PASSPHRASE_BYTES = 24;
+
+    private final KubernetesClient client;
+    private final ZoneCache cache;
+    private final ServiceImages images;
+    private final WorkQueue<ObjectKey> queue = new WorkQueue<>();
+    private final SecureRandom random = new SecureRandom();
+    private final Parts parts = new Parts();
+
+    public FileSystemController(KubernetesClient client, ZoneCache cache, ServiceImages images) {
+        this.client = client;
+        this.cache = cache;
+        this.images = images;
+        cache.fileSystems().addEventHandler(ChangeHandler.of(changed -> queue.add(ObjectKey.of(changed)), _ -> {}));
+        cache.applications().addEventHandler(ChangeHandler.of(this::partChanged, this::partChanged));
+        cache.buckets().addEventHandler(ChangeHandler.of(this::partChanged, this::partChanged));
+        cache.pods().addEventHandler(ChangeHandler.of(this::podChanged, _ -> {}));
+        parts.keep(Workers.start("file-system", 1, queue, this::reconcile));
+    }
+
+    private void partChanged(HasMetadata part) {
+        String name = Absent.map(part.getMetadata().getLabels()).get(FileSystemNames.LABEL);
+        if (name != null) {
+            queue.add(new ObjectKey(part.getMetadata().getNamespace(), name));
+        }
+    }
+
+    private void podChanged(Pod pod) {
+        Optional.ofNullable(cache.applications().getIndexer().getByKey(ZoneCache.applicationKey(pod)))
+                .ifPresent(this::partChanged);
+    }
+
+    private void reconcile(ObjectKey key) {
+        FileSystem fileSystem = cache.fileSystems().getIndexer().getByKey(key.toString());
+        if (fileSystem == null || fileSystem.isMarkedForDeletion()) {
+            return;
+        }
+        String project = fileSystem.getMetadata().getNamespace();
+        String name = fileSystem.getMetadata().getName();
+        ObjectKey service = new ObjectKey(project, FileSystemNames.service(name));
+        Application application = cache.applications().getIndexer().getByKey(service.toString());
+        Secret keys = secret(project, FileSystemNames.keysSecret(name));
+        Secret mount = secret(project, FileSystemNames.mountSecret(name));
+        FileSystemPlanner planner = new FileSystemPlanner(
+                fileSystem,
+                images.find("files", () -> queue.add(key)),
+                keys == null ? null : entries(keys),
+                zoneBucket(service, name),
+                mount == null || !mount.hasOwnerReferenceFor(fileSystem)
+                        ? null
+                        : new MountSecret(entries(mount), mount.getMetadata().getResourceVersion()),
+                application,
+                cache.podsOfApplication(service));
+        switch (planner.next()) {
+            case FileSystemStep.GeneratePassphrase() -> {
+                byte[] passphrase = new byte[PASSPHRASE_BYTES];
+                random.nextBytes(passphrase);
+                client.resource(secret(
+                                metadata(fileSystem, FileSystemNames.keysSecret(name)),
+                                Map.of(
+                                        FileSystemNames.PASSPHRASE,
+                                        HexFormat.of().formatHex(passphrase))))
+                        .create();
+                queue.add(key);
+            }
+            case FileSystemStep.CreateBucket() -> {
+                Bucket bucket = new Bucket();
+                bucket.setMetadata(metadata(fileSystem, FileSystemNames.service(name)));
+                bucket.setSpec(BucketSpec.of(false));
+                client.resource(bucket).create();
+            }
+            case FileSystemStep.WriteMountSecret(Map<String, String> entries) -> {
+                write(secret(owned(fileSystem, FileSystemNames.mountSecret(name)), entries), mount);
+                queue.add(key);
+            }
+            case FileSystemStep.Apply(ApplicationSpec spec) -> {
+                Application wanted = new Application();
+                wanted.setMetadata(
+                        application == null
+                                ? owned(fileSystem, FileSystemNames.service(name))
+                                : application.getMetadata());
+                wanted.setSpec(spec);
+                write(wanted, application);
+            }
+            case FileSystemStep.Report(FileSystemStatus status) -> report(fileSystem, status);
+        }
+        queue.addAfter(key, SECRET_INTERVAL);
+    }
+
+    private ZoneBucket zoneBucket(ObjectKey key, String fileSystem) {
+        Bucket bucket = cache.buckets().getIndexer().getByKey(key.toString());
+        if (bucket == null) {
+            return new ZoneBucket.Missing();
+        }
+        if (!fileSystem.equals(Absent.map(bucket.getMetadata().getLabels()).get(FileSystemNames.LABEL))) {
+            return new ZoneBucket.Foreign();
+        }
+        BucketStatus status = bucket.getStatus();
+        Secret secret = status != null && status.phase() == BucketStatus.Phase.READY
+                ? secret(key.namespace(), BucketSecret.name(key.name(), BucketKey.DEFAULT.name()))
+                : null;
+        if (secret == null) {
+            return new ZoneBucket.NotReady(status == null ? "" : Absent.or(status.message(), ""));
+        }
+        Map<String, String> entries = entries(secret);
+        return new ZoneBucket.Ready(
+                entries.getOrDefault(BucketSecret.S3_ENDPOINT, "") + "/"
+                        + entries.getOrDefault(BucketSecret.BUCKET_NAME, ""),
+                entries.getOrDefault(BucketSecret.REGION, ""),
+                entries.getOrDefault(BucketSecret.ACCESS_KEY_ID, ""),
+                entries.getOrDefault(BucketSecret.SECRET_ACCESS_KEY, ""));
+    }
+
+    /** The master gets access to a project's Secrets when it first needs it. */
+    private @Nullable Secret secret(String project, String name) {
+        try {
+            return client.secrets().inNamespace(project).withName(name).get();
+        } catch (KubernetesClientException e) {
+            if (e.getCode() != HttpURLConnection.HTTP_FORBIDDEN) {
+                throw e;
+            }
+            ServicePermissions.grant(client, project);
+            return client.secrets().inNamespace(project).withName(name).get();
+        }
+    }
+
+    private static Map<String, String> entries(Secret secret) {
+        return Absent.map(secret.getData()).entrySet().stream()
+                .collect(Collectors.toMap(
+                        Map.Entry::getKey,
+                        entry -> new String(Base64.getDecoder().decode(entry.getValue()), UTF_8)));
+    }
+
+    private static Secret secret(ObjectMeta metadata, Map<String, String> entries) {
+        SecretBuilder secret = new SecretBuilder().withMetadata(metadata);
+        entries.forEach(
+                (key, value) -> secret.addToData(key, Base64.getEncoder().encodeToString(value.getBytes(UTF_8))));
+        return secret.build();
+    }
+
+    /** For the passphrase and the Bucket, which must outlive the resource. */
+    private static ObjectMeta metadata(FileSystem fileSystem, String name) {
+        return new ObjectMetaBuilder()
+                .withNamespace(fileSystem.getMetadata().getNamespace())
+                .withName(name)
+                .addToLabels(FileSystemNames.LABEL, fileSystem.getMetadata().getName())
+                .build();
+    }
+
+    private static ObjectMeta owned(FileSystem fileSystem, String name) {
+        return metadata(fileSystem, name)
+                .edit()
+                .addNewOwnerReference()
+                .withApiVersion(fileSystem.getApiVersion())
+                .withKind(fileSystem.getKind())
+                .withName(fileSystem.getMetadata().getName())
+                .withUid(fileSystem.getMetadata().getUid())
+                .withController(true)
+                .endOwnerReference()
+                .build();
+    }
+
+    private <T extends HasMetadata> void write(T wanted, @Nullable T present) {
+        if (present == null) {
+            client.resource(wanted).create();
+        } else {
+            wanted.getMetadata().setResourceVersion(present.getMetadata().getResourceVersion());
+            client.resource(wanted).update();
+        }
+    }
+
+    private void report(FileSystem fileSystem, FileSystemStatus status) {
+        if (!status.equals(fileSystem.getStatus())) {
+            FileSystem changed = new FileSystem();
+            changed.setMetadata(fileSystem.getMetadata());
+            changed.setSpec(fileSystem.getSpec());
+            changed.setStatus(status);
+            client.resource(changed).updateStatus();
+        }
+    }
+
+    @Override
+    public void close() {
+        parts.close();
+    }
+}
