@@ -49,6 +49,7 @@
     <module>tests/storage-cluster</module>
     <module>storage/volumes</module>
     <module>storage/objects</module>
+    <module>storage/mounts</module>
     <module>storage/files</module>
     <module>node/datapath</module>
     <module>region/mesh</module>
@@ -427,6 +428,11 @@
       <dependency>
         <groupId>net.statemesh</groupId>
         <artifactId>objects</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>net.statemesh</groupId>
+        <artifactId>mounts</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -17,7 +17,9 @@ final class RootHelp {
     private static final int NAME_WIDTH = 14;
 
     private static final List<Topic> TOPICS = List.of(
-            new Topic("Applications", List.of("apps", "logs", "run", "runs", "vms", "volumes", "buckets", "domains")),
+            new Topic(
+                    "Applications",
+                    List.of("apps", "logs", "run", "runs", "vms", "volumes", "buckets", "files", "domains")),
             new Topic(
                     "Projects and access",
                     List.of("login", "logout", "console", "projects", "members", "audit", "users", "tokens")),

@@ -23,6 +23,7 @@ import net.statemesh.launcher.command.DevNodeStart;
 import net.statemesh.launcher.command.DevNodeStopTower;
 import net.statemesh.launcher.command.DoctorCommand;
 import net.statemesh.launcher.command.DownCommand;
+import net.statemesh.launcher.command.FilesMountCommand;
 import net.statemesh.launcher.command.HostCommands;
 import net.statemesh.launcher.command.MeshCommands;
 import net.statemesh.launcher.command.NodeJoinCommand;
@@ -142,6 +143,10 @@ public final class Main {
                                         DevNodeStopTower::new),
                                 CommandEntry.leaf(
                                         "start", "Power on and reconnect a virtual node.", DevNodeStart::new))),
+                CommandEntry.group(
+                        "files",
+                        "",
+                        CommandEntry.leaf("mount", "Mount a file system on this machine.", FilesMountCommand::new)),
                 HostCommands.entry(),
                 MeshCommands.entry(),
                 CommandEntry.group(

@@ -113,19 +113,19 @@ record Binding(ZoneObjects objects) {
                 .build();
     }
 
-    private void setPhase(PersistentVolume volume, String phase) {
+    void setPhase(PersistentVolume volume, String phase) {
         updateStatus(
                 volume,
                 volume.edit().editOrNewStatus().withPhase(phase).endStatus().build());
     }
 
-    private <T extends HasMetadata> T update(T present, T wanted) {
+    <T extends HasMetadata> T update(T present, T wanted) {
         return wanted.equals(present)
                 ? present
                 : objects.client.resource(wanted).update();
     }
 
-    private <T extends HasMetadata> void updateStatus(T present, T wanted) {
+    <T extends HasMetadata> void updateStatus(T present, T wanted) {
         if (!wanted.equals(present)) {
             objects.client.resource(wanted).updateStatus();
         }

@@ -60,6 +60,11 @@ public final class Reason {
     /** An attempt to move a running guest has failed. */
     public static final String MIGRATION_FAILED = "MigrationFailed";
 
+    // why a file system is not ready
+
+    /** The metadata service cannot use the bucket's endpoint, region or keys, or the passphrase. */
+    public static final String BUCKET_REJECTED = "BucketRejected";
+
     // why a replica started or ended
     public static final String REPLICA_CREATED = "ReplicaCreated";
     public static final String REPLICA_NOT_CREATED = "ReplicaNotCreated";

@@ -30,6 +30,7 @@ import net.statemesh.zone.election.NodeSetSource;
 import net.statemesh.zone.election.SeatMarks;
 import net.statemesh.zone.election.Seats;
 import net.statemesh.zone.event.EventRecorder;
+import net.statemesh.zone.files.FileSystemController;
 import net.statemesh.zone.health.HealthController;
 import net.statemesh.zone.ingress.GatewayController;
 import net.statemesh.zone.ingress.IngressController;
@@ -156,6 +157,7 @@ final class Controllers implements AutoCloseable {
         parts.keep(new VmController(guarded, cache, events));
         parts.keep(new BucketController(guarded, cache, view.settings(), config.images(), events));
         parts.keep(new DomainController(guarded, cache, view.settings(), clock));
+        parts.keep(new FileSystemController(guarded, cache, config.images()));
         PublicAuthority authority = new PublicAuthority(guarded);
         parts.keep(Daemon.start("public-ca", Set.of(KubernetesClientException.class), () -> {
             // a rehearsal has none

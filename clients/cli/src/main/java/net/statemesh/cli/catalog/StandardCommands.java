@@ -43,6 +43,7 @@ import net.statemesh.cli.chain.ListTowers;
 import net.statemesh.cli.chain.TowerStatus;
 import net.statemesh.cli.completion.Completion;
 import net.statemesh.cli.domains.DomainCommands;
+import net.statemesh.cli.files.FilesCommands;
 import net.statemesh.cli.members.MemberCommands;
 import net.statemesh.cli.nodes.Cordon;
 import net.statemesh.cli.nodes.Drain;
@@ -137,6 +138,7 @@ public final class StandardCommands implements CommandCatalog {
                 VmCommands.group(),
                 BucketCommands.group(),
                 VolumeCommands.group(),
+                FilesCommands.group(),
                 DomainCommands.group(),
                 BillCommands.group(),
                 PriceCommands.group(),

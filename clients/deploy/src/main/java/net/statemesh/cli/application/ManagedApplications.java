@@ -5,11 +5,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import net.statemesh.api.bucket.ObjectServerNames;
 import net.statemesh.api.error.StateMeshException;
+import net.statemesh.api.files.FileSystemNames;
 import net.statemesh.api.vm.VirtualMachine;
 import net.statemesh.cli.CliErrors;
 import net.statemesh.machines.VmErrors;
 
-/** Protects the applications of virtual machines and object servers. The master would undo a change, but they could restart in between. */
+/** Protects the applications of virtual machines, file systems and object servers. The master would undo a change, after a restart. */
 public final class ManagedApplications {
     private ManagedApplications() {}
 
@@ -21,6 +22,15 @@ public final class ManagedApplications {
                     "'" + application.at("/metadata/name").asText()
                             + "' is a virtual machine, which only the vms commands can change.",
                     "statemesh vms --help");
+        }
+        if (application.at("/metadata/labels").has(FileSystemNames.LABEL)
+                && application.path("metadata").has("ownerReferences")) {
+            throw new StateMeshException(
+                    CliErrors.USAGE,
+                    "'" + application.at("/metadata/name").asText()
+                            + "' is the metadata service of a file system, which only the files commands can change.",
+                    List.of(),
+                    List.of("statemesh files --help"));
         }
         if (application.at("/metadata/labels").has(ObjectServerNames.LABEL)) {
             throw new StateMeshException(

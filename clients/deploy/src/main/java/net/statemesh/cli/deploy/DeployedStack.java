@@ -15,8 +15,10 @@ import net.statemesh.cli.application.ApplicationView;
 import net.statemesh.cli.application.Applications;
 import net.statemesh.cli.application.DeployListener;
 import net.statemesh.cli.application.GivenSecrets;
+import net.statemesh.cli.application.Statuses;
 import net.statemesh.cli.application.VolumeClaims;
 import net.statemesh.cli.client.ApiPaths;
+import net.statemesh.cli.compose.ChangedSharing;
 import net.statemesh.cli.compose.Finding;
 import net.statemesh.cli.compose.Stack;
 import net.statemesh.cli.compose.Workload;
@@ -100,6 +102,10 @@ final class DeployedStack {
             workload.spec()
                     .volumes()
                     .forEach(volume -> moved(stack, workload, volume).ifPresent(obstacles::add));
+            own.stream()
+                    .filter(present -> present.runs() && present.name().equals(workload.name()))
+                    .flatMap(present -> ChangedSharing.of(workload, Statuses.spec(present.object())).stream())
+                    .forEach(obstacles::add);
         }
         return obstacles;
     }

@@ -34,9 +34,11 @@ final class ImageVolumeWarnings {
 
     /** For an image that was built here, so that its volumes are known before anything is written. */
     void ofBuild(String name, List<String> declared, ApplicationSpec spec) {
-        List<String> mounted = Stream.concat(
+        List<String> mounted = Stream.of(
                         spec.volumes().stream().map(Mounts.Volume::path),
+                        spec.shared().stream().map(Mounts.Shared::path),
                         spec.scratch().stream().map(Mounts.Scratch::path))
+                .flatMap(paths -> paths)
                 .toList();
         ImageVolumes.warnings(declared, mounted).forEach(warning -> show(name, warning));
     }

@@ -29,6 +29,7 @@ import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import net.statemesh.api.error.StateMeshException;
+import net.statemesh.api.files.FileSystemNames;
 import net.statemesh.api.volume.VolumeNames;
 import net.statemesh.csi.v1.Csi;
 import net.statemesh.csi.v1.NodeGrpc;
@@ -108,8 +109,18 @@ final class ClaimMounts implements MountRecovery.Mounts {
 
     private static Optional<String> failureOf(Path folder, Path target, MountProbe probe) throws IOException {
         List<String> source = Files.readAllLines(folder.resolve("source"));
+        boolean isShared = isShared(target);
         return probe.failure(source.getFirst(), source.getLast(), target)
-                .or(() -> Files.isDirectory(target) ? Optional.empty() : Optional.of("its file system has shut down"));
+                .or(() -> isShared || Files.isDirectory(target)
+                        ? Optional.empty()
+                        : Optional.of("its file system has shut down"));
+    }
+
+    /** The agent never accesses a mounted FileSystem: that blocks until the pod has a network, and the pod's owner controls the responses. */
+    private static boolean isShared(Path target) throws IOException {
+        return Files.readAllLines(target.resolve("../../../source").normalize())
+                .getFirst()
+                .equals(FileSystemNames.DRIVER);
     }
 
     @Override
@@ -164,7 +175,11 @@ final class ClaimMounts implements MountRecovery.Mounts {
                 .anyMatch(each ->
                         each != null && each.getClaimName().equals(claim) && !Boolean.TRUE.equals(each.getReadOnly()));
         Path done = paths.pod(pod.getMetadata().getUid()).resolve("grouped").resolve(claim);
-        if (security != null && security.getFsGroup() != null && isWritten && Files.notExists(done)) {
+        if (security != null
+                && security.getFsGroup() != null
+                && isWritten
+                && Files.notExists(done)
+                && !isShared(target)) {
             ClaimGroup.apply(security, target);
             PrivateFiles.directory(done);
         }
@@ -208,6 +223,7 @@ final class ClaimMounts implements MountRecovery.Mounts {
                                 : Csi.Capability.AccessMode.Mode.SINGLE_NODE_WRITER);
         String staged = folder.resolve("staged").toString();
         Map<String, String> secrets = secrets(source.getNodeStageSecretRef());
+        Map<String, String> publishSecrets = secrets(source.getNodePublishSecretRef());
         call(folder, (driver, handle) -> {
             driver.nodeStageVolume(Csi.StageRequest.newBuilder()
                     .setVolumeId(handle)
@@ -221,9 +237,15 @@ final class ClaimMounts implements MountRecovery.Mounts {
                     .setStagingTargetPath(staged)
                     .setTargetPath(target.toString())
                     .setVolumeCapability(capability)
+                    .putAllSecrets(publishSecrets)
                     .putAllVolumeContext(source.getVolumeAttributes())
                     .putVolumeContext(
+                            "csi.storage.k8s.io/pod.uid", pod.getMetadata().getUid())
+                    .putVolumeContext(
                             "csi.storage.k8s.io/pod.name", pod.getMetadata().getName())
+                    .putVolumeContext(
+                            "csi.storage.k8s.io/pod.namespace",
+                            pod.getMetadata().getNamespace())
                     .build());
         });
         return target;

@@ -17,6 +17,7 @@ public final class Definitions {
             "histories.yaml",
             "volumes.yaml",
             "runs.yaml",
+            "filesystems.yaml",
             "virtualmachines.yaml",
             "buckets.yaml",
             "customdomains.yaml");

@@ -1458,6 +1458,29 @@ spec:
                   type: "object"
                 maxItems: 32
                 type: "array"
+              shared:
+                description: "File systems that all replicas, and other applications,\
+                  \ can write at once."
+                items:
+                  properties:
+                    name:
+                      description: "Name of the file system. It is created in the\
+                        \ zone's storage if necessary."
+                      maxLength: 63
+                      minLength: 1
+                      type: "string"
+                    path:
+                      maxLength: 1024
+                      type: "string"
+                    readOnly:
+                      description: "If true, the containers cannot change the files."
+                      type: "boolean"
+                  required:
+                  - "name"
+                  - "path"
+                  type: "object"
+                maxItems: 8
+                type: "array"
               stopped:
                 description: "If true, all replicas are stopped and the application\
                   \ is kept."

@@ -25,6 +25,7 @@ import net.statemesh.api.application.Application;
 import net.statemesh.api.application.Release;
 import net.statemesh.api.bucket.Bucket;
 import net.statemesh.api.domain.CustomDomain;
+import net.statemesh.api.files.FileSystem;
 import net.statemesh.api.history.History;
 import net.statemesh.api.project.Project;
 import net.statemesh.api.run.Run;
@@ -78,6 +79,7 @@ final class GeneratedDefinitions {
                         History.class,
                         Volume.class,
                         Run.class,
+                        FileSystem.class,
                         VirtualMachine.class,
                         Bucket.class,
                         CustomDomain.class)

@@ -50,7 +50,9 @@ final class MountWriter {
         Application application = seen.application();
         ApplicationSpec spec = application.getSpec();
         if (!seen.violations().isEmpty()
-                || (spec.volumes().isEmpty() && spec.files().isEmpty())) {
+                || (spec.volumes().isEmpty()
+                        && spec.files().isEmpty()
+                        && spec.shared().isEmpty())) {
             return;
         }
         String node = seen.pods().stream()
@@ -80,6 +82,12 @@ final class MountWriter {
                 }
                 writeClaim(wanted, volume.size(), node)
                         .ifPresent(claim -> made.forEach(pod -> VolumeTopology.steer(client, pod, claim)));
+            }
+            for (Mounts.Shared shared : spec.shared()) {
+                Resource<PersistentVolumeClaim> claim = client.resource(blueprint.claim(shared));
+                if (claim.get() == null) {
+                    claim.create();
+                }
             }
             // on any other node, the replica would wait for the volume until the run has finished
             nodeOfRun(seen)

@@ -29,6 +29,7 @@ import net.statemesh.api.application.Application;
 import net.statemesh.api.application.Release;
 import net.statemesh.api.bucket.Bucket;
 import net.statemesh.api.domain.CustomDomain;
+import net.statemesh.api.files.FileSystem;
 import net.statemesh.api.project.Project;
 import net.statemesh.api.run.Run;
 import net.statemesh.api.vm.VirtualMachine;
@@ -59,6 +60,7 @@ public final class ZoneCache implements AutoCloseable {
     private final SharedIndexInformer<VirtualMachine> machines;
     private final SharedIndexInformer<Bucket> buckets;
     private final SharedIndexInformer<Project> projects;
+    private final SharedIndexInformer<FileSystem> fileSystems;
     private final SharedIndexInformer<Pod> pods;
     private final SharedIndexInformer<Node> nodes;
     private final SharedIndexInformer<Lease> leases;
@@ -88,6 +90,7 @@ public final class ZoneCache implements AutoCloseable {
         runs = prepare(client.resources(Run.class).inAnyNamespace());
         runs.addIndexers(Map.of(BY_APPLICATION, run -> List.of(applicationKey(run))));
         projects = prepare(client.resources(Project.class));
+        fileSystems = prepare(client.resources(FileSystem.class).inAnyNamespace());
         pods = prepare(client.pods().inAnyNamespace());
         pods.addIndexers(Map.of(
                 BY_APPLICATION,
@@ -143,6 +146,10 @@ public final class ZoneCache implements AutoCloseable {
 
     public SharedIndexInformer<Project> projects() {
         return projects;
+    }
+
+    public SharedIndexInformer<FileSystem> fileSystems() {
+        return fileSystems;
     }
 
     public SharedIndexInformer<Pod> pods() {
@@ -273,6 +280,7 @@ public final class ZoneCache implements AutoCloseable {
                 machines,
                 buckets,
                 projects,
+                fileSystems,
                 pods,
                 nodes,
                 leases,

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import net.statemesh.api.ZoneSettings;
+import net.statemesh.api.files.FileSystemNames;
 import net.statemesh.api.volume.VolumeNames;
 
 /** What a zone needs whose nodes run StateMesh's own storage service. */
@@ -40,6 +41,7 @@ public final class VolumeManifests {
     public static List<HasMetadata> onControlMachines(String machinesConfigMap) {
         List<HasMetadata> all = new ArrayList<>(all());
         all.addAll(HostStorageRoles.all(machinesConfigMap));
+        all.add(filesDriver());
         all.add(withPodInfo(driver()));
         return List.copyOf(all);
     }
@@ -60,6 +62,20 @@ public final class VolumeManifests {
                 .endMetadata()
                 .withNewSpec()
                 .withAttachRequired(false)
+                .endSpec()
+                .build();
+    }
+
+    /** A mount belongs to one pod, and cannot serve requests before that pod's sandbox exists. The kubelet must not change its files. */
+    private static HasMetadata filesDriver() {
+        return new CSIDriverBuilder()
+                .withNewMetadata()
+                .withName(FileSystemNames.DRIVER)
+                .endMetadata()
+                .withNewSpec()
+                .withAttachRequired(false)
+                .withPodInfoOnMount(true)
+                .withFsGroupPolicy("None")
                 .endSpec()
                 .build();
     }

@@ -33,6 +33,7 @@ final class ProjectRemoval {
 
     /** Does what can be done now; gives what is left, for people: empty when nothing is. Comes again with every change. */
     String nextStep(String project) {
+        deleteAll(cache.fileSystems(), project);
         deleteAll(cache.machines(), project);
         deleteAll(cache.buckets(), project);
         List<Application> applications = deleteAll(cache.applications(), project);
