@@ -83,8 +83,10 @@ final class FileLocks {
                 throw Errno.EAGAIN.exception();
             }
         }
-        if (!cache.claimPages(inode)) {
+        if (!cache.arePagesCurrent(inode)) {
+            Runnable confirm = cache.beforeDroppingPages(inode);
             invalidator.dropPages(inode);
+            confirm.run();
         }
     }
 

@@ -87,6 +87,10 @@ final class Invalidator implements AutoCloseable {
         }
     }
 
+    void dropAttributes(long inode) {
+        kernel.dropAttributes(inode);
+    }
+
     void dropPages(long inode) {
         kernel.dropPages(inode);
     }

@@ -64,22 +64,29 @@ final class Leases {
 
     /** Returns when the cache is current, or when the service is unreachable, so that the cache is the best that there is. */
     void awaitCache() {
-        if (!await(() -> isUnreachable || cacheDeadline() - System.nanoTime() > 0, PATIENCE)) {
+        if (!await(() -> isUnreachable || isCurrent(), PATIENCE)) {
             markUnreachable();
         }
     }
 
-    /** Holds back a write while the session may have expired. The client stops a third of the lease before the service does. */
-    void awaitSession(Duration timeout) {
-        BooleanSupplier isAlive = () -> {
-            Grant current = requireNonNull(grant);
-            return System.nanoTime() - current.sentNanos()
-                    < TimeUnit.MILLISECONDS.toNanos(current.lease().sessionMillis()) / 3 * 2;
-        };
-        if (!await(isAlive, timeout)) {
+    /** Returns whether reads are being served from a cache that may be out of date. */
+    boolean isDegraded() {
+        return isUnreachable && !isCurrent();
+    }
+
+    /**
+     * Holds back a write until the cache is current, because an append at an outdated size would overwrite data. The cache lease is much shorter
+     * than the session's, so a client also stops writing long before the service can give its locks away.
+     */
+    void awaitCurrent(Duration timeout) {
+        if (!await(this::isCurrent, timeout)) {
             throw Errno.EIO.because(
-                    "the metadata service did not renew the session within " + timeout.toSeconds() + " s");
+                    "the metadata service did not renew the lease within " + timeout.toSeconds() + " s");
         }
+    }
+
+    private boolean isCurrent() {
+        return cacheDeadline() - System.nanoTime() > 0;
     }
 
     private boolean await(BooleanSupplier condition, Duration timeout) {

@@ -20,7 +20,7 @@ final class MetadataCache {
     private static final int ENTRY_BYTES = 200;
     private static final int PAGE = 64;
 
-    private static final class Node {
+    private final class Node {
         @Nullable
         Inode inode;
 
@@ -35,6 +35,15 @@ final class MetadataCache {
         /** Whether the kernel has dropped its pages since another mount last changed the content. */
         boolean arePagesCurrent;
 
+        /** Changes whenever the content is forgotten, and is never used again. */
+        long epoch = ++lastEpoch;
+
+        void forgetContent() {
+            extents = new ExtentMap();
+            arePagesCurrent = false;
+            epoch = ++lastEpoch;
+        }
+
         long weight() {
             long xattrs = inode == null
                     ? 0
@@ -48,6 +57,7 @@ final class MetadataCache {
     }
 
     private final LruCache<Long, Node> nodes;
+    private long lastEpoch;
 
     MetadataCache(long maxBytes) {
         nodes = new LruCache<>(maxBytes);
@@ -74,8 +84,7 @@ final class MetadataCache {
     private static void apply(Node node, Fact fact, boolean isForeign) {
         if (fact instanceof Fact.Attributes(Inode inode)) {
             if (isForeign && (node.inode == null || node.inode.dataVersion() != inode.dataVersion())) {
-                node.extents = new ExtentMap();
-                node.arePagesCurrent = false;
+                node.forgetContent();
             }
             node.inode = inode;
         } else if (fact instanceof Fact.Named named) {
@@ -100,8 +109,7 @@ final class MetadataCache {
     synchronized void dropContent(long inode) {
         Node node = nodes.get(inode);
         if (node != null) {
-            node.extents = new ExtentMap();
-            node.arePagesCurrent = false;
+            node.forgetContent();
         }
     }
 
@@ -147,13 +155,20 @@ final class MetadataCache {
         return node != null && node.arePagesCurrent;
     }
 
-    /** Returns whether the kernel's pages are current. If they are not, the caller must make the kernel drop them. */
-    synchronized boolean claimPages(long inode) {
-        boolean wereCurrent = arePagesCurrent(inode);
+    /**
+     * Returns what to run after the kernel has dropped the file's pages. It records that they are current, unless the content has changed again
+     * since this call.
+     */
+    synchronized Runnable beforeDroppingPages(long inode) {
         Node node = nodes.get(inode);
-        if (node != null) {
+        long seen = node == null ? 0 : node.epoch;
+        return () -> confirmPages(inode, seen);
+    }
+
+    private synchronized void confirmPages(long inode, long seen) {
+        Node node = nodes.get(inode);
+        if (node != null && node.epoch == seen) {
             node.arePagesCurrent = true;
         }
-        return wereCurrent;
     }
 }

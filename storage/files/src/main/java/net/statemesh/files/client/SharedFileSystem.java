@@ -8,7 +8,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import net.statemesh.files.cache.BlockCache;
@@ -46,6 +48,9 @@ public final class SharedFileSystem implements Operations, AutoCloseable {
     private final WriteBack writes;
     private final FileLocks locks;
     private final Duration timeout;
+
+    /** By handle. The kernel drops pages some time after the response to OPEN, so until the release, every other OPEN must drop them too. */
+    private final Map<Long, Runnable> pageConfirmations = new ConcurrentHashMap<>();
 
     public SharedFileSystem(ServiceLink.Settings service, Blocks blocks, Resources local) throws IOException {
         timeout = service.timeout();
@@ -139,11 +144,25 @@ public final class SharedFileSystem implements Operations, AutoCloseable {
     }
 
     @Override
+    public void requireCurrentPath() {
+        if (link.leases.isDegraded()) {
+            link.leases.awaitCurrent(timeout);
+            throw Errno.ESTALE.exception();
+        }
+    }
+
+    @Override
     public boolean open(long inode, long handle, boolean forWriting) {
         invalidator.requireCurrentName(inode);
         metadata.inode(inode);
         handles.open(handle, inode, forWriting);
-        return metadata.cache().claimPages(inode);
+        if (metadata.cache().arePagesCurrent(inode)) {
+            return true;
+        }
+        pageConfirmations.put(handle, metadata.cache().beforeDroppingPages(inode));
+        // A notification misses an inode whose lookup is still in flight, so the kernel may have an old size.
+        invalidator.dropAttributes(inode);
+        return false;
     }
 
     @Override
@@ -202,6 +221,7 @@ public final class SharedFileSystem implements Operations, AutoCloseable {
 
     @Override
     public void release(long inode, long handle) {
+        Optional.ofNullable(pageConfirmations.remove(handle)).ifPresent(Runnable::run);
         try {
             if (handles.has(handle, Handles.LOCKED)) {
                 locks.release(inode, new Request.ReleaseLocks(inode, handle));
@@ -251,7 +271,7 @@ public final class SharedFileSystem implements Operations, AutoCloseable {
 
     /** Returns the generation under which a change is accepted. It is read first, so a session that is lost later refuses the change. */
     private long admit(long handle) {
-        link.leases.awaitSession(timeout);
+        link.leases.awaitCurrent(timeout);
         long generation = link.generation();
         handles.requireIntact(handle);
         handles.requireUnfenced();

@@ -59,7 +59,7 @@ final class Dispatcher {
             case Opcode.REMOVEXATTR -> fs.change(in.unique(), new Request.SetXattr(in.node(), in.name(0), null, 0));
             case Opcode.GETXATTR -> names.getXattr();
             case Opcode.LISTXATTR -> names.listXattrs();
-            case Opcode.OPEN -> files.open(in.node());
+            case Opcode.OPEN -> files.openExisting();
             case Opcode.READ -> out.skip(fs.read(in.node(), in.u64(0), in.u64(8), out.space(in.u32(16))));
             case Opcode.WRITE -> files.write();
             case Opcode.FALLOCATE -> files.allocate();

@@ -20,6 +20,13 @@ record FileRequests(Operations fs, Incoming in, Outgoing out) {
     private static final List<RangeLock.Mode> LOCK_TYPES =
             List.of(RangeLock.Mode.SHARED, RangeLock.Mode.EXCLUSIVE, RangeLock.Mode.UNLOCKED);
 
+    void openExisting() {
+        if ((in.u32(0) & O_ACCMODE) != 0) {
+            fs.requireCurrentPath();
+        }
+        open(in.node());
+    }
+
     void open(long inode) {
         boolean keepPages = fs.open(inode, in.unique(), (in.u32(0) & O_ACCMODE) != 0);
         out.u64(in.unique()).u32(keepPages ? FOPEN_KEEP_CACHE : 0).u32(0);

@@ -8,6 +8,8 @@ import java.lang.foreign.ValueLayout;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.BitSet;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -32,7 +34,7 @@ public final class FuseServer {
     private static final int SLOT_BYTES = 4608;
     private static final int BUFFER_BYTES = FuseDevice.MAX_IO_BYTES + 8192;
     private static final int REMEMBERED_INTERRUPTS = 1024;
-    private static final Duration QUIET = Duration.ofMillis(200);
+    private static final Duration DRAIN_POLL = Duration.ofMillis(5);
     private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(5);
     private static final Duration LOG_INTERVAL = Duration.ofSeconds(1);
 
@@ -43,12 +45,12 @@ public final class FuseServer {
     private final Dispatcher dispatcher;
     private final MemorySegment slots;
     private final BitSet running = new BitSet();
+    private final Map<Integer, Long> nativeThreads = new HashMap<>();
     private final AtomicInteger reading = new AtomicInteger();
-    private final AtomicInteger executing = new AtomicInteger();
+    private final AtomicInteger waitingForLocks = new AtomicInteger();
     private final LruCache<Long, Boolean> interrupted = new LruCache<>(REMEMBERED_INTERRUPTS);
     private final CountDownLatch unmounted = new CountDownLatch(1);
     private volatile boolean isDraining;
-    private volatile boolean isStopped;
     private volatile long lastLogged = System.nanoTime() - LOG_INTERVAL.toNanos();
 
     /** Until {@code operations} is complete, requests wait for it for at most {@code timeout}. */
@@ -70,16 +72,21 @@ public final class FuseServer {
         unmounted.await();
     }
 
-    /** Finishes the requests in progress, as far as they do not block, and leaves all further ones to the next daemon. */
+    /** Stops reading, and finishes the requests in progress. The next daemon repeats those that wait for a lock or take too long. */
     public void drain() throws InterruptedException {
         isDraining = true;
         long deadline = System.nanoTime() + DRAIN_TIMEOUT.toNanos();
-        int readers;
-        do {
-            readers = reading.get();
-            Thread.sleep(QUIET);
-        } while ((executing.get() > 0 || reading.get() != readers) && System.nanoTime() - deadline < 0);
-        isStopped = true;
+        while (wakeWorkers() > waitingForLocks.get() && System.nanoTime() - deadline < 0) {
+            Thread.sleep(DRAIN_POLL);
+        }
+    }
+
+    /** Returns the number of workers. */
+    private synchronized int wakeWorkers() {
+        if (reading.get() > 0) {
+            nativeThreads.values().forEach(Libc::interrupt);
+        }
+        return running.cardinality();
     }
 
     private synchronized void addWorker() {
@@ -94,7 +101,12 @@ public final class FuseServer {
         Thread.ofPlatform().name("fuse-" + index).daemon().start(() -> work(index));
     }
 
+    private synchronized void register(int index) {
+        nativeThreads.put(index, Libc.currentThread());
+    }
+
     private synchronized void retire(int index) {
+        nativeThreads.remove(index);
         running.clear(index);
     }
 
@@ -104,6 +116,7 @@ public final class FuseServer {
 
     private void work(int index) {
         try (Arena arena = Arena.ofConfined()) {
+            register(index);
             MemorySegment slot = slot(index);
             MemorySegment buffer = Libc.allocate(arena, BUFFER_BYTES);
             Outgoing out = new Outgoing(Libc.allocate(arena, BUFFER_BYTES));
@@ -119,7 +132,7 @@ public final class FuseServer {
             } else if (head.length() != 0) {
                 serve(slot, head, out);
             }
-            while (!isDraining && read(vectors) && !isStopped) {
+            while (!isDraining && read(vectors)) {
                 if (head.length() > SLOT_BYTES) {
                     buffer.copyFrom(slot);
                     serve(slot, new Incoming(buffer), out);
@@ -140,12 +153,15 @@ public final class FuseServer {
         long result;
         do {
             result = Libc.readVectors(device.descriptor, vectors, 2);
-        } while (result < 0 && FuseDevice.isRetryable(result));
+        } while (result < 0 && FuseDevice.isRetryable(result) && !isDraining);
+        int readers = reading.decrementAndGet();
         if (result < 0) {
-            unmounted.countDown();
+            if (!FuseDevice.isRetryable(result)) {
+                unmounted.countDown();
+            }
             return false;
         }
-        if (reading.decrementAndGet() == 0) {
+        if (readers == 0) {
             addWorker();
         }
         return true;
@@ -160,7 +176,8 @@ public final class FuseServer {
             slot.set(ValueLayout.JAVA_INT, 0, 0);
             return;
         }
-        executing.incrementAndGet();
+        int waits = opcode == Opcode.SETLKW ? 1 : 0;
+        waitingForLocks.addAndGet(waits);
         try {
             dispatcher.execute(in, out.clear());
             respond(slot, out, 0);
@@ -175,7 +192,7 @@ public final class FuseServer {
             }
             respond(slot, out.clear(), Errno.EIO.number());
         } finally {
-            executing.decrementAndGet();
+            waitingForLocks.addAndGet(-waits);
         }
     }
 

@@ -21,6 +21,9 @@ final class Libc {
     static final int EAGAIN = 11;
     static final int EBUSY = 16;
 
+    /** The default action of this signal is none, and the JVM does not use it. */
+    private static final long SIGURG = 23;
+
     private static final Linker LINKER = Linker.nativeLinker();
     private static final ThreadLocal<MemorySegment> ERRNO =
             ThreadLocal.withInitial(() -> Arena.ofAuto().allocate(Linker.Option.captureStateLayout()));
@@ -33,7 +36,23 @@ final class Libc {
     private static final MethodHandle FREE = function("free", ValueLayout.JAVA_INT, 1);
     private static final MethodHandle STRERROR = function("strerror", ValueLayout.JAVA_LONG, 1);
 
+    private static final MethodHandle SIGNAL = function("signal", ValueLayout.JAVA_LONG, 2);
+    private static final MethodHandle SIGINTERRUPT = function("siginterrupt", ValueLayout.JAVA_INT, 2);
+    private static final MethodHandle PTHREAD_SELF = function("pthread_self", ValueLayout.JAVA_LONG, 0);
+    private static final MethodHandle PTHREAD_KILL = function("pthread_kill", ValueLayout.JAVA_INT, 2);
+
     private Libc() {}
+
+    static long currentThread() {
+        return call(PTHREAD_SELF);
+    }
+
+    /** Makes the blocking system call of a running thread fail with EINTR. That needs a signal handler, and getpid(2) is one that does nothing. */
+    static void interrupt(long thread) {
+        call(SIGNAL, SIGURG, LINKER.defaultLookup().findOrThrow("getpid").address());
+        call(SIGINTERRUPT, SIGURG, 1L);
+        call(PTHREAD_KILL, thread, SIGURG);
+    }
 
     static long read(int descriptor, MemorySegment buffer) {
         return transfer(READ, descriptor, buffer, buffer.byteSize());

@@ -38,6 +38,9 @@ public interface Operations {
     /** Returns the next entries after a position, or none at the end. */
     List<Listed> list(long inode, long after);
 
+    /** Precedes opening an existing file for writing. If its path may have been resolved from an outdated cache, ESTALE makes the kernel start again. */
+    default void requireCurrentPath() {}
+
     /** Returns whether the kernel's cached pages of the file are still valid. */
     boolean open(long inode, long handle, boolean forWriting);
 

@@ -12,13 +12,18 @@ import net.statemesh.files.store.BackupName;
  * @param number the last backup
  * @param lastFull the last full backup; 0 if this database has not written one
  * @param changedBytes the size of the backups since then
+ * @param parts the number of parts of the last full backup and of those since then
  */
-record BackupState(long owner, long number, long lastFull, long fullBytes, long changedBytes) {
+record BackupState(long owner, long number, long lastFull, long fullBytes, long changedBytes, long parts) {
     private static final int MAX_CHAIN = 720;
     private static final long MIN_CHANGED_BYTES = 1 << 20;
 
     static BackupState of(Records records) {
         return records.find(RecordKeys.BACKUP_STATE, BackupState.class).orElseThrow();
+    }
+
+    static BackupState initial(long owner, long number) {
+        return new BackupState(owner, number, 0, 0, 0, 0);
     }
 
     /** Full backups cost at most as much as the changes, and a rebuild reads a bounded chain. */
@@ -29,9 +34,9 @@ record BackupState(long owner, long number, long lastFull, long fullBytes, long 
         return new BackupName(number + 1, owner, full);
     }
 
-    BackupState after(BackupName backup, long bytes) {
+    BackupState after(BackupName backup, long bytes, long newParts) {
         return backup.full()
-                ? new BackupState(owner, backup.number(), backup.number(), bytes, 0)
-                : new BackupState(owner, backup.number(), lastFull, fullBytes, changedBytes + bytes);
+                ? new BackupState(owner, backup.number(), backup.number(), bytes, 0, newParts)
+                : new BackupState(owner, backup.number(), lastFull, fullBytes, changedBytes + bytes, parts + newParts);
     }
 }

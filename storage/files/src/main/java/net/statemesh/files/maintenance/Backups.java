@@ -41,15 +41,7 @@ final class Backups {
         }
         List<BackupName> existing = BackupName.list(files.store());
         requireOwnership(state, existing);
-        // A lifecycle rule or a person may have deleted a backup that the next one would build on.
-        boolean isBroken = existing.stream()
-                        .filter(name -> name.owner() == state.owner()
-                                && name.number() >= state.lastFull()
-                                && name.number() <= state.number())
-                        .map(BackupName::number)
-                        .distinct()
-                        .count()
-                != state.number() - state.lastFull() + 1;
+        boolean isBroken = !isComplete(state, existing);
         if (!hasChanges && !isBroken) {
             return;
         }
@@ -70,11 +62,25 @@ final class Backups {
             other.delete(files.store());
         }
         files.write(name.index(), new BackupFiles.Index(writer.parts));
-        engine.run(tx -> tx.records().put(RecordKeys.BACKUP_STATE, state.after(name, writer.totalBytes)));
+        engine.run(tx ->
+                tx.records().put(RecordKeys.BACKUP_STATE, state.after(name, writer.totalBytes, writer.parts.size())));
         records.trimJournal(journalEnd);
         if (name.full() && !isBroken) {
             prune(existing, state.lastFull());
         }
+    }
+
+    /** A lifecycle rule or a person may have deleted an object that the next backup would build on. */
+    private boolean isComplete(BackupState state, List<BackupName> existing) throws IOException {
+        long indexes = existing.stream()
+                .filter(name -> name.owner() == state.owner()
+                        && name.number() >= state.lastFull()
+                        && name.number() <= state.number())
+                .map(BackupName::number)
+                .distinct()
+                .count();
+        return indexes == state.number() - state.lastFull() + 1
+                && BackupName.countParts(files.store(), state.lastFull(), state.number()) >= state.parts();
     }
 
     /** Another service has rebuilt the file system, or this database is an old copy. It must then never delete anything. */

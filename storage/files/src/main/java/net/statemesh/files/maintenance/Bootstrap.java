@@ -48,7 +48,7 @@ public final class Bootstrap {
             records.update(batch -> {
                 Transaction tx = new Transaction(batch, Inode.nanos(clock.instant()));
                 Rules.initialize(tx);
-                tx.records().put(RecordKeys.BACKUP_STATE, new BackupState(owner, 0, 0, 0, 0));
+                tx.records().put(RecordKeys.BACKUP_STATE, BackupState.initial(owner, 0));
                 tx.commit();
             });
         } else if (mayRebuild) {
@@ -100,8 +100,8 @@ public final class Bootstrap {
                                         .skipInodes(SKIPPED_INODES))),
                         new Row(
                                 RecordKeys.BACKUP_STATE,
-                                Cbor.encode(new BackupState(
-                                        owner, backups.getLast().number() + SKIPPED_BACKUP_NUMBERS, 0, 0, 0)))));
+                                Cbor.encode(BackupState.initial(
+                                        owner, backups.getLast().number() + SKIPPED_BACKUP_NUMBERS)))));
             });
         } catch (UncheckedIOException e) {
             throw e.getCause();

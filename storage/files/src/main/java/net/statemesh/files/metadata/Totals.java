@@ -11,6 +11,9 @@ import net.statemesh.files.model.Quota;
  * @param deletedBytes the used bytes of deleted files that may still be open
  */
 public record Totals(long nextInode, long usedBytes, long inodes, long deletedBytes, long stagedBytes, Quota quota) {
+    /** More than a client writes and deletes in the seconds that a closed file takes to go. */
+    private static final long MIN_DELETED_ALLOWANCE_BYTES = 4L << 30;
+
     public static Totals of(Records records) {
         return records.find(RecordKeys.TOTALS, Totals.class).orElseThrow();
     }
@@ -28,9 +31,11 @@ public record Totals(long nextInode, long usedBytes, long inodes, long deletedBy
         return new Totals(nextInode, usedBytes, inodes, deletedBytes, stagedBytes, newQuota);
     }
 
-    /** Deleting a file frees its quota at once. Deleted files that stay open may take as much again as the quota. */
+    /** Deleting a file frees its quota at once. Deleted files have an allowance of their own, because they stay until no client has them open. */
     boolean exceedsByteQuota() {
         return quota.bytes() > 0
-                && (usedBytes > quota.bytes() || usedBytes + deletedBytes - quota.bytes() > quota.bytes());
+                && (usedBytes > quota.bytes()
+                        || usedBytes + deletedBytes - quota.bytes()
+                                > Math.max(quota.bytes(), MIN_DELETED_ALLOWANCE_BYTES));
     }
 }

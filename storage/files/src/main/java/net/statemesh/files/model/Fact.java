@@ -37,15 +37,8 @@ public sealed interface Fact {
     /** The lock that prevented a request, if any, and the handles through which the session now holds locks on the inode. */
     record LockState(@Nullable RangeLock conflict, List<Long> handles) implements Fact {}
 
-    /** The leases that a request has granted, counted from when it was sent. */
-    record Lease(
-            long session,
-            long cacheMillis,
-            long sessionMillis,
-            long serviceTimeMillis,
-            long usedBytes,
-            long inodes,
-            Quota quota)
+    /** The cache lease that a request has granted, counted from when it was sent. */
+    record Lease(long session, long cacheMillis, long serviceTimeMillis, long usedBytes, long inodes, Quota quota)
             implements Fact {}
 
     record Reported(Status status) implements Fact {}

@@ -159,7 +159,6 @@ final class Sessions {
         Fact lease = new Fact.Lease(
                 session.id,
                 terms.cache().toMillis(),
-                terms.session().toMillis(),
                 TimeUnit.NANOSECONDS.toMillis(tx.now()),
                 totals.usedBytes(),
                 totals.inodes(),

@@ -43,6 +43,16 @@ public record BackupName(long number, long owner, boolean full) {
         }
     }
 
+    /** Counts the parts of the backups with numbers from {@code first} to {@code last}. */
+    public static long countParts(ObjectStore store, long first, long last) throws IOException {
+        return store.names(PARTS).stream()
+                .map(PART::matcher)
+                .filter(Matcher::matches)
+                .mapToLong(part -> HexFormat.fromHexDigitsToLong(part.group(1)))
+                .filter(number -> number >= first && number <= last)
+                .count();
+    }
+
     public String index() {
         return INDEXES + HexFormat.of().toHexDigits(number) + "-"
                 + HexFormat.of().toHexDigits(owner) + (full ? "-full" : "-changes");
