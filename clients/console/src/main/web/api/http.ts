@@ -2,13 +2,13 @@
 import { LineSplitter } from "../core/lines";
 import { parseWithAmounts } from "../core/money";
 import { Problem, problemFrom } from "../core/problem";
-import { login, loseSession, setOnline } from "./state";
+import { login, loseSession, online, suspected } from "./state";
 
 /** A Kubernetes object, and so a line of a watch, has at most about 1.5 MiB. */
 const MAX_EVENT_CHARACTERS = 4_000_000;
 
-function unreachable(method: string): Problem {
-  setOnline(false);
+function unreachable(method: string, path: string): Problem {
+  if (online.value && path !== "/session") suspected.set({});
   const next = method === "GET" ? [] : ["check whether the change took effect before you repeat it"];
   return new Problem("The connection to the zone was lost.", { next, transient: true });
 }
@@ -23,11 +23,10 @@ export async function send(method: string, path: string, body?: object, signal?:
     headers: body && { "Content-Type": type },
     body: JSON.stringify(body),
   }).catch((thrown) => {
-    throw signal?.aborted && signal.reason?.name !== "TimeoutError" ? thrown : unreachable(method);
+    throw signal?.aborted && signal.reason?.name !== "TimeoutError" ? thrown : unreachable(method, path);
   });
   // Only the router responds without JSON, when the console's server is down.
-  if (response.status >= 502 && !response.headers.get("Content-Type")?.includes("json")) throw unreachable(method);
-  setOnline(true);
+  if (response.status >= 502 && !response.headers.get("Content-Type")?.includes("json")) throw unreachable(method, path);
   if (response.ok) return response;
   if (response.status === 401 && login.value === sentAs && !path.startsWith("/login/")) loseSession();
   throw problemFrom(await response.json().catch(() => undefined), response.status);

@@ -18,10 +18,14 @@ export const withName = (path: string, name: string) => `${path}?${new URLSearch
 export const create = (project: string, kind: string, name: string, spec: object) =>
   request("POST", kubePath(project, `${kind.toLowerCase()}s`), { apiVersion: "statemesh.net/v1alpha1", kind, metadata: { name }, spec });
 
+export const list = async <T>(project: string, plural: string) => (await request<{ items: T[] }>("GET", kubePath(project, plural))).items;
+
+export const patch = (path: string, fields: object) => request("PATCH", path, fields);
+
 /** Merges fields into a spec. Lists are replaced whole, so a change of a list fails if the object has changed since it was read. */
 export function change(plural: string, { metadata }: Resource, spec: object) {
   const precondition = Object.values(spec).some(Array.isArray) ? { resourceVersion: metadata.resourceVersion } : { uid: metadata.uid };
-  return request("PATCH", kubePath(metadata.namespace, plural, metadata.name), { metadata: precondition, spec });
+  return patch(kubePath(metadata.namespace, plural, metadata.name), { metadata: precondition, spec });
 }
 
 /** Deletes this object, and never a newer one of the same name. */
@@ -36,10 +40,10 @@ export async function readSecret(project: string, name: string): Promise<[key: s
 
 /** Lists a collection and follows its changes until the server ends the watch. `update` gets the same map each time. */
 export async function watch<T extends Resource>(path: string, update: (items: Map<string, T>) => void, signal: AbortSignal): Promise<void> {
-  const list = await request<{ metadata: { resourceVersion: string }; items: T[] }>("GET", path, undefined, signal);
-  const items = new Map(list.items.map((item) => [item.metadata.name, item]));
+  const first = await request<{ metadata: { resourceVersion: string }; items: T[] }>("GET", path, undefined, signal);
+  const items = new Map(first.items.map((item) => [item.metadata.name, item]));
   update(items);
-  const query = new URLSearchParams({ watch: "true", resourceVersion: list.metadata.resourceVersion });
+  const query = new URLSearchParams({ watch: "true", resourceVersion: first.metadata.resourceVersion });
   await readLines(await send("GET", `${path}${path.includes("?") ? "&" : "?"}${query}`, undefined, signal), (lines) => {
     for (const line of lines.filter(Boolean)) {
       const { type, object } = JSON.parse(line) as { type: string; object: T & { code: number } };

@@ -98,7 +98,7 @@ export type Pod = Resource<
 
 export type Domain = Resource<{ application?: string }, Phase & { missing: string[]; certificateUntil: string }>;
 
-export type Claim = Resource<{ volumeName?: string; resources: { requests: { storage: string } } }, Phase>;
+export type Claim = Resource<{ volumeName?: string; accessModes?: string[]; resources: { requests: { storage: string } } }, Phase>;
 
 export type Volume = Resource<
   { snapshots?: string[] } | undefined,
@@ -116,13 +116,19 @@ export type Volume = Resource<
 
 export type Bucket = Resource<
   { quota?: string; publicRead?: boolean; versioning?: boolean } | undefined,
-  Phase & { endpoint: string; sizeBytes: number; objects: number; keys: { name: string; permission: string; secret: string }[] }
+  Phase & { url: string; empty: boolean; sizeBytes: number; objects: number; keys: { name: string; permission: string; secret: string }[] }
 >;
 
 export type FileSystem = Resource<{ size?: string; bucket?: { url: string } } | undefined, Phase>;
 
 export type VirtualMachine = Resource<
-  { cpus?: number; memory?: string; stopped?: boolean; image?: { source: string }; disks: { name: string; size: string }[] },
+  {
+    cpus?: number;
+    memory?: string;
+    stopped?: boolean;
+    image?: { source: string };
+    disks: { name: string; size: string; volume?: string }[];
+  },
   Phase & { node: string; pod: string; emulated: boolean; urls: string[] }
 >;
 

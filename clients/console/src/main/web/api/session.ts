@@ -2,7 +2,7 @@
 import { Problem } from "../core/problem";
 import { request } from "./http";
 import { repeat } from "./repeat";
-import { login, setSession } from "./state";
+import { login, setOnline, setSession, suspected } from "./state";
 import type { Session } from "./types";
 
 const HEARTBEAT_MILLIS = 5000;
@@ -18,8 +18,9 @@ export function watchSession(): void {
     } catch (thrown) {
       if (!(thrown instanceof Problem && thrown.status === 401)) throw thrown;
     }
+    setOnline(true);
   };
-  repeat(check, { pauseMillis: HEARTBEAT_MILLIS, failed: () => {} });
+  repeat(check, { pauseMillis: HEARTBEAT_MILLIS, failed: () => setOnline(false), restartOn: suspected });
 }
 
 export async function signIn(method: "token" | "link" | "wallet", body: object, beforeRender?: () => void): Promise<void> {

@@ -6,7 +6,10 @@ import type { Session } from "./types";
 export type Login = { state: "unknown" | "anonymous"; session?: undefined } | { state: "active" | "expired"; session: Session };
 
 export const login = new Store<Login>({ state: "unknown" });
+/** Only the heartbeat decides this, so that one failing request cannot make it flap. */
 export const online = new Store(true);
+/** Changes when a request has not reached the server, which sends a heartbeat at once. */
+export const suspected = new Store({});
 /** Changes when the connection or the login has come back, which restarts all streams. */
 export const recovered = new Store({});
 /** Changes after the user has changed something, which refreshes what is polled. */

@@ -13,6 +13,8 @@ export interface Command {
   pod: string;
   container: string;
   words: string[];
+  /** Input that makes the command exit, because not every container runtime ends it with its connection. */
+  farewell?: string;
 }
 
 interface Listener {
@@ -22,7 +24,7 @@ interface Listener {
   ended(reason: string, exited: boolean): void;
 }
 
-export function exec({ project, pod, container, words }: Command, listener: Listener) {
+export function exec({ project, pod, container, words, farewell }: Command, listener: Listener) {
   const query = new URLSearchParams({ container, stdin: "true", stdout: "true", tty: "true" });
   for (const word of words) query.append("command", word);
   const url = `${location.origin.replace("http", "ws")}/api${kubePath(project, "pods", pod, "exec")}?${query}`;
@@ -49,6 +51,7 @@ export function exec({ project, pod, container, words }: Command, listener: List
     resize: (columns: number, rows: number) => send(RESIZE, JSON.stringify({ Width: columns, Height: rows })),
     close() {
       socket.onclose = socket.onmessage = null;
+      if (farewell) send(STDIN, farewell);
       socket.close();
     },
   };

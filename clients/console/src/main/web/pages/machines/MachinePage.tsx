@@ -17,7 +17,7 @@ import { FundsNotice } from "../money/FundsNotice";
 import { sizeOf } from "./Machines";
 
 /** The container and the socket are those of net.statemesh.api.vm.RunnerPod. */
-const SERIAL_CONSOLE = { container: "vm", words: ["/usr/bin/socat", "UNIX:/scratch/console", "STDIO,rawer"] };
+const SERIAL_CONSOLE = { container: "vm", words: ["/usr/bin/socat", "UNIX:/scratch/console", "STDIO,rawer,escape=29"], farewell: "\x1d" };
 
 export function MachinePage({ scope, name }: { scope: Scope; name: string }) {
   const found = useWatch<VirtualMachine>(withName(kubePath(scope.name, "virtualmachines"), name));

@@ -13,7 +13,6 @@ interface Entry {
   verb: string;
   resource: string;
   name: string;
-  count: number;
 }
 
 export function Audit({ scope }: { scope: Scope }) {
@@ -30,7 +29,7 @@ export function Audit({ scope }: { scope: Scope }) {
             columns={[
               { title: "Time", cell: (row) => <Time value={row.time} /> },
               { title: "User", cell: (row) => <Name value={row.user} /> },
-              { title: "Action", cell: (row) => (row.count > 1 ? `${row.verb} (${row.count} times)` : row.verb) },
+              { title: "Action", cell: (row) => row.verb },
               { title: "Object", cell: (row) => <code>{[row.resource, row.name].filter(Boolean).join("/")}</code> },
             ]}
             empty={

@@ -3,7 +3,7 @@ import { useEffect, useState } from "preact/hooks";
 import { change, create, kubePath, readSecret, remove } from "../../api/kube";
 import type { Bucket } from "../../api/resources";
 import type { Fields } from "../../core/deploy";
-import { bytes, count, quantity } from "../../core/format";
+import { bytes, quantity } from "../../core/format";
 import { Problem } from "../../core/problem";
 import type { Scope } from "../../shell/scope";
 import { DeleteButton, DialogButton, FormButton } from "../../ui/actions";
@@ -28,8 +28,7 @@ function Credentials({ project, secret }: { project: string; secret: string }) {
 }
 
 async function deleteBucket(bucket: Bucket, { objects }: Fields) {
-  if (!objects && bucket.status?.objects)
-    throw new Problem(`Nothing was deleted, because the bucket has ${count(bucket.status.objects, "object")}.`);
+  if (!objects && bucket.status?.empty === false) throw new Problem("Nothing was deleted, because the bucket is not empty.");
   if (objects) await change("buckets", bucket, { deleteObjects: true });
   await remove("buckets", bucket);
 }
@@ -74,7 +73,9 @@ export function Buckets({ scope }: { scope: Scope }) {
       <p class="muted">The project's first bucket starts an S3 server with a volume. Both are charged like any application.</p>
     </FormButton>
   );
-  const size = ({ spec, status }: Bucket) => `${bytes(status?.sizeBytes ?? 0)}${spec?.quota ? ` of ${bytes(quantity(spec.quota))}` : ""}`;
+  // An external S3 cluster reports no usage.
+  const size = ({ spec, status }: Bucket) =>
+    `${status?.sizeBytes === undefined ? "–" : bytes(status.sizeBytes)}${spec?.quota ? ` of ${bytes(quantity(spec.quota))}` : ""}`;
   const isOwn = ({ metadata }: Bucket) => !metadata.ownerReferences?.length;
   return (
     <Page title="Buckets" about="Object storage with the S3 API." actions={scope.canEdit && button}>
@@ -86,10 +87,18 @@ export function Buckets({ scope }: { scope: Scope }) {
             id={(row) => row.metadata.uid}
             text={(row) => row.metadata.name}
             columns={[
-              { title: "Name", cell: (row) => <strong>{row.metadata.name}</strong> },
+              {
+                title: "Name",
+                cell: ({ metadata, status }) => [
+                  <strong key="name">{metadata.name}</strong>,
+                  <p key="url" class="muted wide">
+                    {status?.url}
+                  </p>,
+                ],
+              },
               { title: "Status", cell: (row) => <Phase of={row} /> },
               { title: "Access", kind: "wide", cell: (row) => (row.spec?.publicRead ? "Public" : "Private") },
-              { title: "Objects", kind: "wide number", cell: (row) => (row.status?.objects ?? 0).toLocaleString("en-US") },
+              { title: "Objects", kind: "wide number", cell: (row) => row.status?.objects?.toLocaleString("en-US") },
               { title: "Size", kind: "wide number", cell: size },
               { title: "Actions", kind: "actions", cell: (row) => scope.canEdit && isOwn(row) && <Actions bucket={row} /> },
             ]}

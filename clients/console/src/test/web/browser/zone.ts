@@ -1,0 +1,42 @@
+// SPDX-License-Identifier: Apache-2.0
+import { execFile } from "node:child_process";
+import { readFileSync, writeFileSync } from "node:fs";
+import { promisify } from "node:util";
+
+const folder = process.env.STATEMESH_DATA;
+const run = promisify(execFile);
+
+/** Runs the CLI as the zone's administrator. */
+export const statemesh = async (...words: string[]) => (await run(`${process.env.STATEMESH}`, words)).stdout;
+
+export const kubectl = async (...words: string[]) =>
+  (await run("kubectl", [`--kubeconfig=${folder}/kubeconfig`, ...words], { maxBuffer: 1 << 26 })).stdout;
+
+export const zoneFile = (name: string) => JSON.parse(readFileSync(`${folder}/${name}`, "utf8"));
+
+const settings = zoneFile("zone.json");
+export const CONSOLE = `https://console.${settings.name}.${settings.domain}:${settings.httpsPort}`;
+
+/** The image of the zone's example, which has BusyBox and serves a page on port 8080. */
+export const exampleImage = () => kubectl("get", "application", "hello", "-n", "default", "-o", "jsonpath={.spec.containers[0].image}");
+
+export const shareExampleWith = (project: string) =>
+  kubectl(
+    "create",
+    "rolebinding",
+    project,
+    "-n",
+    "default",
+    "--clusterrole=statemesh-image-puller",
+    `--group=system:serviceaccounts:${project}`,
+  );
+
+/** What the first scenario leaves for the others. */
+export interface Customer {
+  key: string;
+  project: string;
+}
+
+const customerFile = `${process.env.HOME}/console-customer.json`;
+export const saveCustomer = (customer: Customer) => writeFileSync(customerFile, JSON.stringify(customer));
+export const savedCustomer = (): Customer => JSON.parse(readFileSync(customerFile, "utf8"));

@@ -1,0 +1,70 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.acceptance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+
+/** The console in headless Chromium. The scenarios are in {@code clients/console/src/test/web/browser}, and build on the first one. */
+@Tag("acceptance")
+@Order(2)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class ConsoleBrowserTest extends ZoneSubjects<EmbeddedZone> {
+    @Override
+    EmbeddedZone start() {
+        return EmbeddedZone.startWith("--billing", "--bridge", "--nodes=1");
+    }
+
+    @Test
+    @Order(1)
+    void customerGoesFromAWalletToARunningApplication() {
+        zone().admin().ok("users", "settings", "selfService=true");
+        browse("customer");
+    }
+
+    @Test
+    @Order(2)
+    void customersAreIsolatedFromEachOtherAndFromTheirApplications() {
+        browse("isolation");
+    }
+
+    @Test
+    @Order(3)
+    void lostConnectionAndEndedLoginRecover() {
+        zone().expectExits("ingress"::equals);
+        browse("recovery");
+    }
+
+    @Test
+    @Order(4)
+    void customerIsBilledAndOperatorClaimsTheEarnings() {
+        browse("money");
+    }
+
+    @Test
+    @Order(5)
+    void customerManagesDomainsStorageAndVirtualMachines() {
+        browse("resources");
+    }
+
+    @Test
+    @Order(6)
+    @Tag("long")
+    void pagesStaySmallWithMuchData() {
+        browse("speed").lines().filter(line -> line.contains("console-")).forEach(System.out::println);
+    }
+
+    private String browse(String scenario) {
+        Path script = Path.of(Shell.statemesh()).resolveSibling("clients/console/src/test/web/browse");
+        // npm needs the user's own settings, so the tools are installed before HOME changes.
+        new Shell().run(script.resolveSibling("install").toString()).succeeded();
+        Shell.Result result = zone().admin().shell().run(script.toString(), scenario);
+        assertThat(result.exitCode()).as(result.all()).isZero();
+        return result.out();
+    }
+}
