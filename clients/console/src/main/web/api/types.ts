@@ -28,7 +28,9 @@ export interface Project extends Resource<{ displayName?: string; owner?: string
 export interface Plan {
   applications: { name: string; change: string; changes?: string[]; url?: string }[];
   objects?: { kind: string; name: string; change: string }[];
+  /** Absent in a zone without billing, and if any application is unpriced. */
   maxHourlyMicros?: bigint | null;
+  unpriced?: string[];
   notes?: string[];
 }
 

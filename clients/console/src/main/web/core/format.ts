@@ -24,7 +24,7 @@ export function bytes(count: number): string {
   return `${significant(count / 1024 ** power)} ${["B", "KiB", "MiB", "GiB", "TiB", "PiB"][power]}`;
 }
 
-export const cores = (count: number) => `${significant(count)} vCPU`;
+export const cores = (count: number) => `${significant(count > 0 && count < 0.01 ? Number(count.toPrecision(1)) : count)} vCPU`;
 
 export const rate = (perSecond: number) => `${significant(perSecond)}/s`;
 
@@ -39,7 +39,13 @@ export function quantity(text: string | number | undefined): number {
 }
 
 /** Shortens an address or a hash, and leaves other names as they are. */
-export const short = (text: string) => (/^0x[0-9a-f]{40,}$/i.test(text) ? `${text.slice(0, 8)}…${text.slice(-6)}` : text);
+export const short = (text: string) => (/^0x[0-9a-f]{40,}$/i.test(text) ? `${text.slice(0, 8)}…${text.slice(-4)}` : text);
+
+/** Cuts image digests to the 12 digits that container tools show. */
+export const shortDigests = (text = "") => text.replace(/(sha256:[0-9a-f]{12})[0-9a-f]{52}/g, "$1");
+
+/** An image without its registry and its digest. */
+export const shortImage = (image = "") => image.replace(/@.*/, "").replace(/^[^/]*[.:][^/]*\//, "");
 
 /** `RollingOut` becomes `Rolling out`. */
 export const words = (name: string) =>

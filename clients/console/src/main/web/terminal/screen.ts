@@ -3,6 +3,8 @@
 import { Terminal } from "xterm";
 
 const FONT = { fontFamily: "ui-monospace, Menlo, Consolas, 'DejaVu Sans Mono', monospace", fontSize: 13 };
+/** A shell that redraws its prompt in a few columns erases the lines above it. */
+const MIN_WIDTH_PIXELS = 150;
 
 // xterm.js assigns this one constant to innerHTML for screen readers. The policy refuses all other markup.
 type PolicyFactory = { createPolicy(name: string, rules: { createHTML(html: string): string | null }): unknown };
@@ -19,6 +21,8 @@ export function openScreen(element: HTMLElement, leave: () => void) {
     theme: { background: "#101118", foreground: "#e4e5ee" },
   });
   terminal.open(element);
+  // xterm.js marks its rows for screen readers as list items, without a list around them.
+  element.querySelector(".xterm-accessibility-tree")?.setAttribute("role", "list");
   terminal.attachCustomKeyEventHandler((event) => {
     if (!(event.ctrlKey && event.key === "]")) return true;
     leave();
@@ -26,10 +30,10 @@ export function openScreen(element: HTMLElement, leave: () => void) {
   });
   const observer = new ResizeObserver(() => {
     const screen = element.querySelector(".xterm-screen")?.getBoundingClientRect();
-    if (!screen?.width) return;
+    if (!screen?.width || element.clientWidth < MIN_WIDTH_PIXELS) return;
     const scrollbarPixels = 16;
     const columns = Math.floor(((element.clientWidth - scrollbarPixels) * terminal.cols) / screen.width);
-    terminal.resize(Math.max(2, columns), Math.max(1, Math.floor((element.clientHeight * terminal.rows) / screen.height)));
+    terminal.resize(columns, Math.max(1, Math.floor((element.clientHeight * terminal.rows) / screen.height)));
   });
   observer.observe(element);
   return {

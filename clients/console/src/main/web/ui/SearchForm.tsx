@@ -1,7 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 import { fieldsOf } from "./fields";
 
-export function SearchForm({ label, value, search }: { label: string; value?: string; search: (text: string) => void }) {
+interface Props {
+  label: string;
+  /** The accepted text, and the words in which the browser asks for it. */
+  accepts: [pattern: string, description: string];
+  value?: string;
+  search: (text: string) => void;
+}
+
+export function SearchForm({ label, accepts: [pattern, description], value, search }: Props) {
   function onSubmit(event: SubmitEvent) {
     event.preventDefault();
     search(fieldsOf(event.currentTarget as HTMLFormElement).text?.trim() ?? "");
@@ -13,6 +21,8 @@ export function SearchForm({ label, value, search }: { label: string; value?: st
         type="search"
         name="text"
         required
+        pattern={`\\s*(${pattern})\\s*`}
+        title={description}
         aria-label={label}
         placeholder={label}
         defaultValue={value}

@@ -20,18 +20,19 @@ interface Props<T> {
   /** The text that the filter searches. Without it, there is no filter. */
   text?: (row: T) => string;
   empty?: ComponentChildren;
+  pageRows?: number;
 }
 
 /** Renders one page of rows at a time, so its cost does not depend on their number. */
-export function Table<T>({ label, rows, columns, id, text, empty }: Props<T>) {
+export function Table<T>({ label, rows, columns, id, text, empty, pageRows = PAGE_ROWS }: Props<T>) {
   const [filter, setFilter] = useState("");
   const [wantedPage, setPage] = useState(0);
   if (rows.length === 0) return <>{empty}</>;
   const search = filter.trim().toLowerCase();
   const matches = text && search ? rows.filter((row) => text(row).toLowerCase().includes(search)) : rows;
-  const lastPage = Math.max(0, Math.ceil(matches.length / PAGE_ROWS) - 1);
+  const lastPage = Math.max(0, Math.ceil(matches.length / pageRows) - 1);
   const page = Math.min(wantedPage, lastPage);
-  const shown = matches.slice(page * PAGE_ROWS, (page + 1) * PAGE_ROWS);
+  const shown = matches.slice(page * pageRows, (page + 1) * pageRows);
   return (
     <div class="table">
       {text && (rows.length >= MIN_ROWS_TO_FILTER || filter) && (
@@ -72,7 +73,7 @@ export function Table<T>({ label, rows, columns, id, text, empty }: Props<T>) {
       {lastPage > 0 && (
         <div class="table-foot row">
           <span class="muted grow">
-            {page * PAGE_ROWS + 1} to {page * PAGE_ROWS + shown.length} of {matches.length.toLocaleString("en-US")}
+            {page * pageRows + 1} to {page * pageRows + shown.length} of {matches.length.toLocaleString("en-US")}
           </span>
           <button type="button" disabled={page === 0} onClick={() => setPage(page - 1)}>
             Previous

@@ -37,12 +37,22 @@ export function Page({ title, about, parent, status, actions, children }: PagePr
   );
 }
 
-export function Card({ title, actions, children }: { title: string; actions?: ComponentChildren; children: ComponentChildren }) {
+interface CardProps {
+  title: string;
+  about?: string;
+  actions?: ComponentChildren;
+  children: ComponentChildren;
+}
+
+export function Card({ title, about, actions, children }: CardProps) {
   const id = useId();
   return (
     <section class="card" aria-labelledby={id}>
       <div class="card-head">
-        <h2 id={id}>{title}</h2>
+        <div>
+          <h2 id={id}>{title}</h2>
+          {about && <p class="muted">{about}</p>}
+        </div>
         <div class="row">{actions}</div>
       </div>
       {children}

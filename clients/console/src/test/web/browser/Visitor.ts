@@ -116,6 +116,7 @@ export class Visitor {
     ] as const) {
       await page.setViewportSize(viewport);
       await page.emulateMedia({ colorScheme });
+      await page.evaluate("scrollTo(0, 0)");
       await screenshot(page, name + suffix);
       const violations = await page.evaluate<axe.Result[]>(
         "axe.run({ resultTypes: ['violations'], preload: false }).then((all) => all.violations)",

@@ -71,6 +71,7 @@ scenario("the customer is billed, and an operator claims the earnings", async (s
   await step("everyone sees prices, blocks and transactions", async () => {
     await operator.link("Zones and prices").click();
     match(await operator.row("vCPU-hour").innerText(), /\$0\.0035/);
+    await operator.sees("This zone is not part of a region.");
     await operator.inspect("zones");
     await operator.link("Chain").click();
     await operator.row(/ago|now/).waitFor();

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 import { test } from "uvu";
 import { equal, is } from "uvu/assert";
-import { bytes, domainName, isWebUrl, quantity, relativeTime, short, words } from "../../../main/web/core/format";
+import { bytes, domainName, isWebUrl, quantity, relativeTime, short, shortDigests, shortImage, words } from "../../../main/web/core/format";
 import { asProblem, problemFrom } from "../../../main/web/core/problem";
 import { link, parseRoute, pathOf } from "../../../main/web/core/route";
 
@@ -27,7 +27,13 @@ test("sizes, times and names are readable", () => {
     ["just now", "59 s ago", "119 min ago", "2 h ago", "2 d ago", "in 10 min"],
   );
   is(words("SpendLimitReached"), "Spend limit reached");
-  equal([`0x${"ab".repeat(20)}`, "alice"].map(short), ["0xababab…ababab", "alice"]);
+  equal([`0x${"ab".repeat(20)}`, "alice"].map(short), ["0xababab…abab", "alice"]);
+});
+
+test("images lose only their registry and digest", () => {
+  const pinned = `10.64.0.1:5000/shop/web@sha256:${"0123456789abcdef".repeat(4)}`;
+  equal([pinned, "ghcr.io/a/b:1", "team/shop:2", "nginx:1.27"].map(shortImage), ["shop/web", "a/b:1", "team/shop:2", "nginx:1.27"]);
+  is(shortDigests(`image ${pinned} failed`), "image 10.64.0.1:5000/shop/web@sha256:0123456789ab failed");
 });
 
 test("only web addresses become links", () => {

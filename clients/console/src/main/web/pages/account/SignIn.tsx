@@ -79,6 +79,7 @@ export function SignInMethods({ zone, done }: { zone: Zone; done?: () => void })
             <button
               key={wallet.info.uuid}
               type="button"
+              class="primary"
               aria-disabled={busy}
               onClick={() => busy || run(() => byWallet(wallet).then(done))}
             >
@@ -102,7 +103,11 @@ export function SignInMethods({ zone, done }: { zone: Zone; done?: () => void })
       {zone.signIn.token && (
         <>
           {(zone.signIn.wallet || zone.signIn.oidc) && <hr />}
-          <Form submit="Sign in with token" work={({ token }) => signIn("token", { token: token?.trim() }).then(done)}>
+          <Form
+            submit="Sign in with token"
+            tone={found.length > 0 && zone.signIn.wallet ? "" : "primary"}
+            work={({ token }) => signIn("token", { token: token?.trim() }).then(done)}
+          >
             <Field
               label="Token"
               name="token"

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 import { kubePath } from "../../api/kube";
 import type { Application } from "../../api/resources";
+import { shortImage } from "../../core/format";
 import { link } from "../../core/route";
 import type { Scope } from "../../shell/scope";
 import { Empty, Loaded } from "../../ui/feedback";
@@ -9,7 +10,8 @@ import { Icon } from "../../ui/Icon";
 import { Page } from "../../ui/layout";
 import { Table } from "../../ui/Table";
 import { Status, Time, WebLink } from "../../ui/values";
-import { FundsNotice } from "../money/FundsNotice";
+import { FundsWarning, useAccount } from "../money/FundsNotice";
+import { ProjectSummary } from "./ProjectSummary";
 
 /** The zone runs virtual machines, buckets and file systems as applications, which have their own pages. */
 export const isManaged = ({ metadata }: Application) => Boolean(metadata.ownerReferences?.length) || metadata.name === "statemesh-objects";
@@ -20,6 +22,7 @@ export const replicasOf = ({ status }: Application) => `${status?.readyReplicas 
 
 export function Applications({ scope }: { scope: Scope }) {
   const applications = useWatch<Application>(kubePath(scope.name, "applications"));
+  const account = useAccount(scope).data;
   const deploy = scope.canEdit && (
     <a class="button primary" href={link("projects", scope.name, "deploy")}>
       <Icon name="plus" /> Deploy
@@ -27,7 +30,8 @@ export function Applications({ scope }: { scope: Scope }) {
   );
   return (
     <Page title="Applications" actions={deploy}>
-      <FundsNotice scope={scope} />
+      <FundsWarning scope={scope} account={account} />
+      <ProjectSummary project={scope.project} account={account} />
       <Loaded from={applications}>
         {(items) => (
           <Table
@@ -36,7 +40,15 @@ export function Applications({ scope }: { scope: Scope }) {
             id={(row) => row.metadata.name}
             text={(row) => `${row.metadata.name} ${phaseOf(row)} ${row.spec.containers[0]?.image}`}
             columns={[
-              { title: "Name", cell: ({ metadata }) => <a href={link("projects", scope.name, "apps", metadata.name)}>{metadata.name}</a> },
+              {
+                title: "Name",
+                cell: ({ metadata, spec }) => (
+                  <>
+                    <a href={link("projects", scope.name, "apps", metadata.name)}>{metadata.name}</a>
+                    <p class="muted wide">{shortImage(spec.containers[0]?.image)}</p>
+                  </>
+                ),
+              },
               { title: "Status", cell: (row) => <Status value={phaseOf(row)} /> },
               { title: "Ready", cell: replicasOf },
               { title: "Address", kind: "wide", cell: ({ status }) => status?.urls?.[0] && <WebLink url={status.urls[0]} /> },

@@ -35,7 +35,7 @@ export function SettingsFields({ application }: { application?: Application }) {
   const requests = spec?.containers[0]?.resources?.requests;
   return (
     <>
-      <Card title="Resources">
+      <Card title="Resources" about="CPU and memory are reserved for each replica.">
         <div class="columns compact">
           <Field
             label="Port"
@@ -44,12 +44,12 @@ export function SettingsFields({ application }: { application?: Application }) {
             min={1}
             max={65535}
             placeholder={`${spec?.entrypoints?.[0]?.port ?? ""}`}
-            hint="It is published over HTTPS."
+            hint="Published over HTTPS"
           />
           <Field label="Replicas" name="replicas" type="number" min={0} max={1000} placeholder={`${spec?.replicas ?? 1}`} />
-          <Field label="CPU" name="cpu" placeholder={requests?.cpu} hint="For each replica: 0.5 or 500m." />
-          <SizeField label="Memory" name="memory" placeholder={requests?.memory} hint="For each replica: 256Mi or 2Gi." />
-          {!application && <Field label="Volume path" name="volumePath" hint="Keeps the data in this folder." />}
+          <Field label="CPU" name="cpu" placeholder={requests?.cpu} hint="Such as 0.5 or 500m" />
+          <SizeField label="Memory" name="memory" placeholder={requests?.memory} hint="Such as 256Mi or 2Gi" />
+          {!application && <Field label="Volume path" name="volumePath" hint="A folder that persists" />}
           {!application && <SizeField label="Volume size" name="volumeSize" placeholder="1Gi" />}
         </div>
       </Card>

@@ -66,7 +66,7 @@ export function DeployForm({ scope, application }: { scope: Scope; application?:
       </fieldset>
       <div class="stack sticky">
         <Card title="Review">
-          <PlanView plan={plan} />
+          <PlanView plan={plan} billing={scope.zone.billing} />
           <button type="submit" class="primary" aria-disabled={!plan.data || busy}>
             {busy ? "Deploying…" : "Deploy"}
           </button>

@@ -19,28 +19,37 @@ const RANGES: [string, string][] = [
   ["604800", "Last 7 days"],
 ];
 
-export function Metrics({ scope, application }: TabProps) {
+const usePoints = ({ scope, application }: TabProps, seconds: string) =>
+  usePoll<Samples>(pathOf("history", scope.name, application.metadata.name, seconds), 15_000);
+
+function Charts({ samples, small }: { samples: Samples; small?: boolean }) {
+  const frame = { from: samples.from, to: samples.to, maxGap: 1.5 * samples.stepSeconds };
+  return (
+    <div class={small ? "columns small" : "columns"}>
+      <Chart title="CPU" points={samples.cpuCores ?? []} frame={frame} format={cores} />
+      <Chart title="Memory" points={samples.memoryBytes ?? []} frame={frame} format={bytes} unit={2 ** 20} />
+      <Chart title="Requests" points={samples.requestsPerSecond ?? []} frame={frame} format={rate} />
+      {!small && <Chart title="Errors" points={samples.errorsPerSecond ?? []} frame={frame} format={rate} />}
+    </div>
+  );
+}
+
+/** The last minutes, or nothing if the zone keeps no history. The Metrics tab explains why. */
+export function RecentMetrics(props: TabProps) {
+  const { data } = usePoints(props, "300");
+  return data ? <Charts samples={data} small /> : null;
+}
+
+export function Metrics(props: TabProps) {
   const [seconds, setSeconds] = useState("900");
-  const history = usePoll<Samples>(pathOf("history", scope.name, application.metadata.name, seconds), 15_000);
+  const history = usePoints(props, seconds);
   return (
     <>
       <div class="row">
         <p class="muted grow">Values are sums over all replicas. Errors are responses with a 5xx status.</p>
         <Select aria-label="Time range" options={RANGES} value={seconds} onChange={(event) => setSeconds(event.currentTarget.value)} />
       </div>
-      <Loaded from={history}>
-        {(samples) => {
-          const frame = { from: samples.from, to: samples.to, maxGap: 1.5 * samples.stepSeconds };
-          return (
-            <div class="columns">
-              <Chart title="CPU" points={samples.cpuCores ?? []} frame={frame} format={cores} />
-              <Chart title="Memory" points={samples.memoryBytes ?? []} frame={frame} format={bytes} unit={2 ** 20} />
-              <Chart title="Requests" points={samples.requestsPerSecond ?? []} frame={frame} format={rate} />
-              <Chart title="Errors" points={samples.errorsPerSecond ?? []} frame={frame} format={rate} />
-            </div>
-          );
-        }}
-      </Loaded>
+      <Loaded from={history}>{(samples) => <Charts samples={samples} />}</Loaded>
     </>
   );
 }

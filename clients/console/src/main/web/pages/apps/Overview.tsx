@@ -1,15 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 import { kubePath, withName } from "../../api/kube";
 import type { Application, Failure, History } from "../../api/resources";
-import { bytes, cores, quantity, words } from "../../core/format";
+import { bytes, cores, quantity, shortDigests, words } from "../../core/format";
 import { Problem } from "../../core/problem";
 import type { Scope } from "../../shell/scope";
 import { Loaded, Notice, ProblemView } from "../../ui/feedback";
 import { useWatch } from "../../ui/hooks";
 import { Card, Facts, Stats } from "../../ui/layout";
 import { Table } from "../../ui/Table";
-import { Name, Status, Time, WebLink } from "../../ui/values";
+import { Copyable, Name, Status, Time, WebLink } from "../../ui/values";
 import { replicasOf } from "./Applications";
+import { RecentMetrics } from "./Metrics";
+
+const EVENT_ROWS = 10;
 
 export interface TabProps {
   scope: Scope;
@@ -41,6 +44,7 @@ export function Overview({ scope, application }: TabProps) {
           ["Memory per replica", reserved("memory") ? bytes(reserved("memory")) : "Default"],
         ]}
       />
+      <RecentMetrics scope={scope} application={application} />
       <Card title="Replicas">
         <Table
           label="replicas"
@@ -59,7 +63,16 @@ export function Overview({ scope, application }: TabProps) {
       <Card title="Configuration">
         <Facts
           items={[
-            ["Image", list(spec.containers.map(({ name, image }) => <code key={name}>{image}</code>))],
+            [
+              "Image",
+              list(
+                spec.containers.map(({ name, image }) => (
+                  <Copyable key={name} text={image} label={`image of ${name}`}>
+                    {shortDigests(image)}
+                  </Copyable>
+                )),
+              ),
+            ],
             ["Addresses", list(status?.urls?.map((url) => <WebLink key={url} url={url} />))],
             ["Mounts", list([...(spec.volumes ?? []), ...(spec.shared ?? [])].map(({ name, path }) => `${name} at ${path}`))],
             [
@@ -82,6 +95,7 @@ export function Events({ project, application }: { project: string; application:
         {([found]) => (
           <Table
             label="events"
+            pageRows={EVENT_ROWS}
             rows={(found?.spec.entries ?? []).map((entry, index) => ({ ...entry, index })).reverse()}
             id={(row) => row.index}
             text={(row) => `${words(row.reason)} ${row.message} ${row.actor}`}
@@ -92,7 +106,10 @@ export function Events({ project, application }: { project: string; application:
                 kind: "wide",
                 cell: (row) => <span class={row.warning ? "status warn" : "status"}>{words(row.reason)}</span>,
               },
-              { title: "Message", cell: (row) => `${row.message ?? row.reason}${(row.count ?? 1) > 1 ? ` (${row.count} times)` : ""}` },
+              {
+                title: "Message",
+                cell: (row) => `${shortDigests(row.message ?? row.reason)}${(row.count ?? 1) > 1 ? ` (${row.count} times)` : ""}`,
+              },
               { title: "By", kind: "wide number", cell: (row) => <Name value={row.actor} /> },
             ]}
             empty={<p class="muted">No events are recorded for the last 30 days.</p>}

@@ -5,8 +5,8 @@ import { recovered } from "../../api/state";
 import type { Plan } from "../../api/types";
 import { dollars } from "../../core/money";
 import { asProblem } from "../../core/problem";
-import { pathOf } from "../../core/route";
-import { ProblemView } from "../../ui/feedback";
+import { link, pathOf } from "../../core/route";
+import { Notice, ProblemView } from "../../ui/feedback";
 import { type Remote, useStore } from "../../ui/hooks";
 
 const TYPING_PAUSE_MILLIS = 500;
@@ -42,14 +42,27 @@ export function usePlan(project: string, build: () => object | undefined): Plann
   return { ...(result.key === key ? result : {}), request: input.request };
 }
 
-export function PlanView({ plan: { data, problem, request } }: { plan: Planned }) {
+function NoPrice({ billing, unpriced = [] }: { billing: boolean; unpriced?: string[] }) {
+  if (!billing) return <p class="muted">No price applies, because this zone does not bill.</p>;
+  const cause =
+    unpriced.length > 0 ? `${unpriced.join(", ")} cannot be priced before the other objects exist` : "the plan has no application";
+  return (
+    <Notice tone="warn">
+      <p>
+        There is no total, because {cause}. The <a href={link("zones")}>zone's prices</a> apply.
+      </p>
+    </Notice>
+  );
+}
+
+export function PlanView({ plan: { data, problem, request }, billing }: { plan: Planned; billing: boolean }) {
   const hourly = data?.maxHourlyMicros ?? undefined;
   const objects = [...(data?.applications ?? []), ...(data?.objects ?? [])];
   return (
     <div class="stack" aria-live="polite">
       <ProblemView problem={problem} />
       {!data && !problem && <p class="muted">{request ? "Checking…" : "Choose what to deploy to see its price."}</p>}
-      {data && hourly === undefined && <p class="muted">No price applies, because this zone does not bill.</p>}
+      {data && hourly === undefined && <NoPrice billing={billing} unpriced={data.unpriced} />}
       {hourly !== undefined && (
         <div>
           <p>

@@ -4,6 +4,7 @@ import { rollOut } from "../../api/deploy";
 import { kubePath, withLabel } from "../../api/kube";
 import type { Release } from "../../api/resources";
 import { changesBetween } from "../../core/changes";
+import { shortDigests } from "../../core/format";
 import { FormButton } from "../../ui/actions";
 import { Loaded } from "../../ui/feedback";
 import { useWatch } from "../../ui/hooks";
@@ -14,7 +15,7 @@ import type { TabProps } from "./Overview";
 const MAX_LISTED_CHANGES = 5;
 
 function Changes({ before, after }: { before: object; after: object }) {
-  const changes = changesBetween(before, after);
+  const changes = changesBetween(before, after).map(shortDigests);
   const more = changes.length - MAX_LISTED_CHANGES;
   return <pre class="plain">{[...changes.slice(0, MAX_LISTED_CHANGES), ...(more > 0 ? [`and ${more} more`] : [])].join("\n")}</pre>;
 }
@@ -46,7 +47,11 @@ export function Releases({ scope, application }: TabProps) {
           const before = sorted.find((other) => other.spec.number < spec.number);
           return (
             <>
-              {before ? <Changes before={before.spec.template} after={spec.template} /> : <code>{spec.template.containers[0]?.image}</code>}
+              {before ? (
+                <Changes before={before.spec.template} after={spec.template} />
+              ) : (
+                <code>{shortDigests(spec.template.containers[0]?.image)}</code>
+              )}
               {status?.failure && <p class="muted">{status.failure.message}</p>}
             </>
           );
@@ -62,7 +67,7 @@ export function Releases({ scope, application }: TabProps) {
               { title: "State", cell: (row) => <Status value={row.status?.state} /> },
               { title: "Changes", kind: "wide", cell: changes },
               { title: "By", kind: "wide", cell: (row) => <Name value={row.spec.changedBy} /> },
-              { title: "Created", cell: (row) => <Time value={row.metadata.creationTimestamp} /> },
+              { title: "Created", kind: "wide", cell: (row) => <Time value={row.metadata.creationTimestamp} /> },
               {
                 title: "Actions",
                 kind: "actions",

@@ -6,13 +6,12 @@ import type { Scope } from "../../shell/scope";
 import { FormButton } from "../../ui/actions";
 import { Loaded, Notice } from "../../ui/feedback";
 import { Field } from "../../ui/fields";
-import { usePoll } from "../../ui/hooks";
 import { Card, Facts, Page, Stats } from "../../ui/layout";
 import { Copyable, Status } from "../../ui/values";
 import { connect } from "../../wallet/choice";
 import { accountPath, amountOf, linkWallet } from "../../wallet/payments";
 import { DepositButton } from "./Deposit";
-import { balanceOf, NoBilling, warningOf } from "./FundsNotice";
+import { balanceOf, NoBilling, useAccount, warningOf } from "./FundsNotice";
 import { Statement } from "./Statement";
 import { WalletChoice } from "./WalletChoice";
 
@@ -42,7 +41,7 @@ function Settings({ project }: { project: string }) {
 }
 
 export function Billing({ scope }: { scope: Scope }) {
-  const account = usePoll<Account>(scope.zone.billing ? accountPath(scope.name) : undefined);
+  const account = useAccount(scope);
   const { data } = account;
   const payer = data?.wallet && !data.sponsored ? data.wallet : undefined;
   const deposit = data && scope.isOwner && <DepositButton wallet={payer} linkTo={payer ? undefined : scope.name} />;

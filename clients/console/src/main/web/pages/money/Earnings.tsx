@@ -45,7 +45,12 @@ export function Earnings({ zone, owner }: { zone: Zone; owner?: string }) {
   return (
     <Page title="Earnings" about={about} actions={summary.data && <Actions {...summary.data} />}>
       {zone.billing ? (
-        <SearchForm label="Address of the owner" value={owner} search={(address) => go(link("earnings", address))} />
+        <SearchForm
+          label="Address of the owner"
+          accepts={["0x[0-9a-fA-F]{40}", "0x and 40 hexadecimal digits"]}
+          value={owner}
+          search={(address) => go(link("earnings", address))}
+        />
       ) : (
         <NoBilling />
       )}

@@ -10,7 +10,9 @@ import { accountPath } from "../../wallet/payments";
 export const balanceOf = (account: Account) => account.availableMicros + account.heldMicros + account.creditMicros;
 
 export function warningOf(account: Account): string | undefined {
-  if (!account.wallet && balanceOf(account) === 0n) return "This project has no funds yet, so it cannot start anything.";
+  if (balanceOf(account) === 0n && account.requiredMicros <= 1n) return "This project has no funds yet, so it cannot start anything.";
+  if (account.state === "OutOfFunds" && balanceOf(account) >= account.requiredMicros)
+    return "The funds have arrived. The project resumes shortly.";
   return {
     FundsLow: "The project's funds or its spend limit last less than 7 days.",
     PausePending: "The project will be paused shortly, because its funds or its spend limit are almost used up.",
@@ -19,9 +21,12 @@ export function warningOf(account: Account): string | undefined {
   }[account.state];
 }
 
-export function FundsNotice({ scope }: { scope: Scope }) {
-  const { data } = usePoll<Account>(scope.zone.billing ? accountPath(scope.name) : undefined, 10_000);
-  const warning = data && warningOf(data);
+export const useAccount = (scope: Scope) => usePoll<Account>(scope.zone.billing ? accountPath(scope.name) : undefined);
+
+export const FundsNotice = ({ scope }: { scope: Scope }) => <FundsWarning scope={scope} account={useAccount(scope).data} />;
+
+export function FundsWarning({ scope, account }: { scope: Scope; account?: Account }) {
+  const warning = account && warningOf(account);
   if (!warning) return null;
   return (
     <Notice tone="warn">

@@ -37,7 +37,11 @@ export function Blocks({ zone }: { zone: Zone }) {
   return (
     <Page title="Chain" about="The chain elects the zone's nodes and settles its payments.">
       {zone.chain ? (
-        <SearchForm label="Block number, block hash or transaction hash" search={lookUp} />
+        <SearchForm
+          label="Block number, block hash or transaction hash"
+          accepts={["[0-9,]+|0x[0-9a-fA-F]{64}", "A number, or 0x and 64 hexadecimal digits"]}
+          search={lookUp}
+        />
       ) : (
         <Notice>This zone has no chain.</Notice>
       )}

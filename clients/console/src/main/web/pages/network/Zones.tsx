@@ -66,7 +66,7 @@ export function Zones() {
                 id={(row) => row.name}
                 text={(row) => `${row.region} ${row.name}`}
                 columns={[
-                  { title: "Region", cell: (row) => row.region },
+                  { title: "Region", cell: (row) => row.region || "None" },
                   { title: "Zone", cell: (row) => [row.name, row.problem && <p class="muted">{row.problem}</p>] },
                   { title: "Status", cell: (row) => <Status value={row.status.replace(/^./, (letter) => letter.toUpperCase())} /> },
                   { title: "Free CPU", kind: "wide number", cell: ({ capacity }) => capacity && cores(capacity.free.cpuMillis / 1000) },

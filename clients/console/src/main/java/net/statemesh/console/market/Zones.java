@@ -38,6 +38,10 @@ record Zones(ZoneChain zone) {
         ArrayNode zones = result.putArray("zones");
         try {
             for (ZoneView view : registered()) {
+                if (view.name().equals(zone.sources.zone())
+                        && view.entry().region().isEmpty()) {
+                    continue; // Outside a region a zone needs no gateway, so the directory would call it offline.
+                }
                 ObjectNode entry = zones.addObject()
                         .put("name", view.name())
                         .put("region", view.entry().region())

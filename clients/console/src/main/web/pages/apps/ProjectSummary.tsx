@@ -1,0 +1,30 @@
+// SPDX-License-Identifier: Apache-2.0
+import type { Account, Project } from "../../api/types";
+import { bytes, cores, quantity } from "../../core/format";
+import { dollars, lasts } from "../../core/money";
+import { type Fact, Stats } from "../../ui/layout";
+import { Meter } from "../../ui/values";
+import { balanceOf } from "../money/FundsNotice";
+
+function reserved({ spec, status }: Project, label: string, resource: "cpu" | "memory", format: (value: number) => string): Fact {
+  const [used, quota] = [quantity(status?.usage?.[resource]), quantity(spec.quota?.[resource])];
+  return [label, format(used), quota ? [`of ${format(quota)}`, <Meter key="meter" {...{ label, used }} total={quota} />] : "No quota"];
+}
+
+function costs(account: Account): Fact[] {
+  const runway = lasts(balanceOf(account), account.hourlyMicros);
+  return [
+    ["Cost per hour", dollars(account.hourlyMicros), `${dollars(account.monthMicros)} this month`],
+    account.sponsored ? ["Balance", "Sponsored", "The zone pays"] : ["Balance", dollars(balanceOf(account)), runway && `Lasts ${runway}`],
+  ];
+}
+
+export const ProjectSummary = ({ project, account }: { project: Project; account?: Account }) => (
+  <Stats
+    items={[
+      reserved(project, "Reserved CPU", "cpu", cores),
+      reserved(project, "Reserved memory", "memory", bytes),
+      ...(account ? costs(account) : []),
+    ]}
+  />
+);
