@@ -113,6 +113,13 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>net.statemesh</groupId>
+      <artifactId>payments</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>io.fabric8</groupId>
       <artifactId>kubernetes-client</artifactId>
       <scope>test</scope>

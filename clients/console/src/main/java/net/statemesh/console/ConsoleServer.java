@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Set;
 import net.statemesh.console.http.HttpServer;
+import net.statemesh.console.login.OpenRequests;
 import net.statemesh.console.zone.ZoneAccess;
 import net.statemesh.daemon.Daemon;
 import net.statemesh.machine.Parts;
@@ -19,11 +20,17 @@ public final class ConsoleServer implements AutoCloseable {
     private final Parts parts = new Parts();
     private final ZoneAccess zone;
     private final InstantSource clock;
+    private final Duration checkInterval;
     private final ServerSocketChannel listener;
     private @Nullable HttpServer http;
 
     /** Listens at once. The caller closes {@code zone}. */
     public ConsoleServer(ZoneAccess zone, InstantSource clock) throws IOException {
+        this(zone, clock, OpenRequests.CHECK_INTERVAL);
+    }
+
+    ConsoleServer(ZoneAccess zone, InstantSource clock, Duration checkInterval) throws IOException {
+        this.checkInterval = checkInterval;
         this.zone = zone;
         this.clock = clock;
         listener = ServerSocketChannel.open();
@@ -51,7 +58,8 @@ public final class ConsoleServer implements AutoCloseable {
             return;
         }
         if (http == null) {
-            http = parts.keep(new HttpServer(zone.config().tls().get(), parts.keep(new Routes(zone, clock))));
+            http = parts.keep(
+                    new HttpServer(zone.config().tls().get(), parts.keep(new Routes(zone, clock, checkInterval))));
         }
         http.adopt(socket);
     }

@@ -34,6 +34,7 @@ import net.statemesh.console.projects.ProjectRoutes;
 import net.statemesh.console.proxy.ChainRpc;
 import net.statemesh.console.proxy.Forwarder;
 import net.statemesh.console.proxy.KubernetesProxy;
+import net.statemesh.console.proxy.StreamPermission;
 import net.statemesh.console.zone.ZoneAccess;
 import net.statemesh.daemon.Daemon;
 import net.statemesh.machine.Parts;
@@ -60,20 +61,20 @@ final class Routes implements HttpServer.Handler, AutoCloseable {
     private final ChainRpc chain;
     private final Market market;
 
-    Routes(ZoneAccess zone, InstantSource clock) {
+    Routes(ZoneAccess zone, InstantSource clock, Duration checkInterval) {
         this.zone = zone;
         files = new StaticFiles(zone.config()
                 .folder()
                 .map(folder -> folder.resolve("console-web"))
                 .filter(Files::isDirectory));
-        authenticator = new Authenticator(zone);
+        authenticator = new Authenticator(zone, clock);
         open = new OpenRequests(authenticator);
         logins = new LoginRoutes(zone, authenticator, open, clock);
         projects = new ProjectRoutes(zone, clock);
         deploys = new DeployRoutes(zone);
         chain = new ChainRpc(zone);
         market = new Market(parts.keep(new MarketSources(zone)));
-        repeat("console-streams", open::endRevoked, OpenRequests.CHECK_INTERVAL);
+        repeat("console-streams", open::endRevoked, checkInterval);
         repeat("console-cleanup", logins::removeExpired, CLEANUP_INTERVAL);
     }
 
@@ -102,7 +103,7 @@ final class Routes implements HttpServer.Handler, AutoCloseable {
             servePublicBilling(exchange);
         } else if (!logins.serve(exchange)) {
             Caller caller = authenticator.require(exchange);
-            open.enter(exchange, caller);
+            open.enter(exchange, caller, StreamPermission.of(exchange));
             try {
                 serveUser(exchange, caller);
             } finally {

@@ -21,7 +21,7 @@ record StaticFiles(Optional<Path> override) {
 
     private static final String POLICY =
             "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:;"
-                    + "  connect-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none';"
+                    + " connect-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none';"
                     + " require-trusted-types-for 'script'";
     private static final Map<String, String> TYPES = Map.of(
             "js", "text/javascript; charset=utf-8",
@@ -45,7 +45,10 @@ record StaticFiles(Optional<Path> override) {
     }
 
     private void page(Exchange exchange) throws IOException {
-
+        // A local zone gets a new CA whenever it is created again, and HSTS would make its certificate warning final.
+        if (!exchange.header("Host").matches(".*\\.localhost(:\\d+)?")) {
+            exchange.setHeader("Strict-Transport-Security", "max-age=31536000");
+        }
         byte[] page =
                 read("index.html").orElseThrow(() -> ConsoleErrors.notFound("front end in its build of the console"));
         exchange.setHeader("Content-Security-Policy", POLICY).send(200, "text/html; charset=utf-8", page);

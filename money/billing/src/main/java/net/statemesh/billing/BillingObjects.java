@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import net.statemesh.api.ApiGroup;
+import net.statemesh.api.access.AuditHistories;
 import net.statemesh.api.billing.BillingNames;
 import net.statemesh.api.billing.Pause;
 import net.statemesh.api.price.PriceList;
@@ -77,6 +78,10 @@ public final class BillingObjects {
                                                 .toList())
                                         .build(),
                                 rule("", "events", "create").build(),
+                                rule(ApiGroup.GROUP, "histories", "create").build(),
+                                rule(ApiGroup.GROUP, "histories", "get", "update")
+                                        .withResourceNames(AuditHistories.name(AuditHistories.BILLING))
+                                        .build(),
                                 rule("authentication.k8s.io", "tokenreviews", "create")
                                         .build(),
                                 rule("authorization.k8s.io", "subjectaccessreviews", "create")

@@ -35,9 +35,11 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
+import net.statemesh.api.access.ConsoleNames;
 import net.statemesh.api.billing.BillingNames;
 import net.statemesh.api.billing.Pause;
 import net.statemesh.api.crd.Definitions;
+import net.statemesh.api.history.History;
 import net.statemesh.api.price.PriceList;
 import net.statemesh.api.price.Prices;
 import net.statemesh.api.project.Project;
@@ -230,6 +232,50 @@ class BillingServiceTest {
     }
 
     @Test
+    void selfServiceProjectIsPausedUntilItHasFundsAndItsChangesAreAudited() throws Exception {
+        createProject("own", Map.of(ConsoleNames.SELF_SERVICE_LABEL, "true"));
+        until(() -> !api.resourceQuotas().inNamespace("own").list().getItems().isEmpty());
+        assertThat(account("own").path("sponsored").asBoolean(true)).isFalse();
+
+        post("own/limit", Map.of("amount", "much"));
+        post("own/webhook", Map.of("url", "http://127.0.0.1:" + port + "/secret"));
+        post("own/webhook", Map.of("url", "none"));
+        post("own/credits", Map.of("id", "own", "amount", "2", "reason", "trial"));
+
+        until(() -> api.resourceQuotas().inNamespace("own").list().getItems().isEmpty());
+        assertThat(api.resources(History.class)
+                        .inNamespace("own")
+                        .withName("audit.billing")
+                        .require()
+                        .getSpec()
+                        .entries())
+                .extracting(entry -> entry.actor() + " " + entry.message() + " " + entry.about())
+                .containsExactly("admin billing/webhook ", "admin billing/webhook none", "admin billing/credits 2");
+    }
+
+    @Test
+    void memberWhoIsNotAnOwnerReadsTheAccountAndChangesNothing() throws Exception {
+        createProject("team");
+        api.resourceList("""
+                ---
+                {apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRole, metadata: {name: team},
+                 rules: [{apiGroups: [statemesh.net], resources: [projects], resourceNames: [team], verbs: [get]},
+                         {apiGroups: [statemesh.net], resources: [applications], verbs: [create]}]}
+                ---
+                {apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRoleBinding, metadata: {name: team},
+                 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: team},
+                 subjects: [{apiGroup: rbac.authorization.k8s.io, kind: User, name: eve}]}
+                """).create();
+
+        until(() -> send(stranger, request("team/statement")).statusCode() == 200);
+        for (String part : List.of("wallet", "limit", "webhook", "credits")) {
+            assertThat(send(stranger, request("team/" + part).POST(HttpRequest.BodyPublishers.ofString("{}")))
+                            .statusCode())
+                    .isEqualTo(403);
+        }
+    }
+
+    @Test
     void onlyAuthorizedCallersSeeAProject() throws Exception {
         assertThat(send(stranger, request("blog/statement")).statusCode()).isEqualTo(403);
         assertThat(send(admin, request("blog").header("Authorization", "Bearer wrong"))
@@ -282,7 +328,12 @@ class BillingServiceTest {
     }
 
     private void createProject(String name) {
+        createProject(name, Map.of());
+    }
+
+    private void createProject(String name, Map<String, String> labels) {
         Project project = new Project();
+        project.getMetadata().setLabels(labels);
         project.getMetadata().setName(name);
         project.setSpec(ProjectSpec.ownedBy("ada"));
         api.resource(new NamespaceBuilder().withMetadata(project.getMetadata()).build())

@@ -19,6 +19,7 @@ import net.statemesh.billing.escrow.EscrowLedger;
 import net.statemesh.billing.escrow.LeavesFolder;
 import net.statemesh.billing.ledger.Account;
 import net.statemesh.billing.ledger.Account.Kind;
+import net.statemesh.billing.ledger.BilledProject;
 import net.statemesh.billing.ledger.Credits;
 import net.statemesh.billing.ledger.FundingState;
 import net.statemesh.billing.ledger.Ledger;
@@ -228,6 +229,24 @@ class LedgerTest {
         assertThatThrownBy(() -> ledger.write(sql -> sql.update(statement)))
                 .cause()
                 .hasMessageContaining(refusal);
+    }
+
+    @Test
+    void projectOfSchemaVersion2StaysSponsoredAndASelfServiceProjectIsNot() {
+        ledger.write(sql ->
+                sql.update("alter table project drop self_service; delete from schema_version where version >= 3"));
+        Ledger.SCHEMA.open(store.database, store.folder.resolve("absent"));
+        ledger.write(sql -> {
+            new Projects(sql).link("uid", "");
+            new Projects(sql).register(List.of(new Projects.Identity("own", "blog", "eve", 1, true)));
+        });
+        ZoneWallet sponsor = new ZoneWallet("zone", true);
+
+        List<BilledProject> projects = ledger.read(sql -> new Projects(sql).all(NOW));
+        assertThat(projects).extracting(sponsor::payerOf).containsExactly("zone", "");
+        assertThat(projects)
+                .extracting(BilledProject::state)
+                .containsExactly(FundingState.FUNDED, FundingState.OUT_OF_FUNDS);
     }
 
     @Test

@@ -15,7 +15,6 @@ import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.handler.timeout.IdleStateEvent;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.util.concurrent.Semaphore;
 import net.statemesh.api.error.StateMeshException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -31,7 +30,7 @@ final class Connection extends SimpleChannelInboundHandler<HttpObject> {
     private static final Logger LOG = LoggerFactory.getLogger(Connection.class);
 
     private final HttpServer.Handler handler;
-    private final Semaphore budget;
+    private final Uploads uploads;
     private final Runnable closed;
     private @Nullable HttpRequest head;
     private ByteArrayOutputStream body = new ByteArrayOutputStream();
@@ -40,9 +39,9 @@ final class Connection extends SimpleChannelInboundHandler<HttpObject> {
     private @Nullable Exchange current;
     private @Nullable Thread worker;
 
-    Connection(HttpServer.Handler handler, Semaphore budget, Runnable closed) {
+    Connection(HttpServer.Handler handler, Uploads uploads, Runnable closed) {
         this.handler = handler;
-        this.budget = budget;
+        this.uploads = uploads;
         this.closed = closed;
     }
 
@@ -55,6 +54,7 @@ final class Connection extends SimpleChannelInboundHandler<HttpObject> {
         }
         if (message instanceof HttpRequest request) {
             head = request;
+            uploads.begin(context.channel());
             if (HttpUtil.is100ContinueExpected(request)) {
                 var _ = context.writeAndFlush(
                         new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.CONTINUE));
@@ -64,6 +64,7 @@ final class Connection extends SimpleChannelInboundHandler<HttpObject> {
             collect(content);
         }
         if (message instanceof LastHttpContent && head != null) {
+            uploads.end(context.channel());
             dispatch(new Exchange(context.channel(), head, body.toByteArray()));
         }
     }
@@ -74,7 +75,7 @@ final class Connection extends SimpleChannelInboundHandler<HttpObject> {
         int needed = Math.max(0, size - FREE_BODY_BYTES - reservedBytes);
         if (size > MAX_BODY_BYTES) {
             refusal = ConsoleErrors.tooLarge(MAX_BODY_BYTES);
-        } else if (budget.tryAcquire(needed)) {
+        } else if (uploads.reserve(needed)) {
             reservedBytes += needed;
             body.writeBytes(ByteBufUtil.getBytes(content.content()));
         } else {
@@ -94,7 +95,7 @@ final class Connection extends SimpleChannelInboundHandler<HttpObject> {
             try {
                 serve(refused == null ? handler : each -> each.refuse(refused), exchange);
             } finally {
-                budget.release(reserved);
+                uploads.release(reserved);
                 if (!exchange.isFinished()) {
                     exchange.abort();
                 }
@@ -128,7 +129,8 @@ final class Connection extends SimpleChannelInboundHandler<HttpObject> {
 
     @Override
     public void channelUnregistered(ChannelHandlerContext context) {
-        budget.release(reservedBytes);
+        uploads.end(context.channel());
+        uploads.release(reservedBytes);
         closed.run();
         if (worker != null && isBusy()) {
             worker.interrupt();

@@ -20,13 +20,12 @@ import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.handler.codec.http.QueryStringDecoder;
-import io.netty.handler.codec.http.cookie.Cookie;
-import io.netty.handler.codec.http.cookie.ServerCookieDecoder;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import net.statemesh.api.access.LoginErrors;
 import net.statemesh.api.error.StateMeshException;
 
@@ -86,12 +85,15 @@ public final class Exchange {
         return String.join(",", head.headers().getAll(name));
     }
 
-    /** Returns empty also if the name appears twice, because one of the values cannot be the console's. */
+    /**
+     * Returns empty also if the name appears twice, because one of the values cannot be the console's. The name must match exactly: a lenient
+     * parser reads {@code ,__Host-x}, which any host of the domain can set, as {@code __Host-x}.
+     */
     public Optional<String> cookie(String name) {
         List<String> values = head.headers().getAll("Cookie").stream()
-                .flatMap(line -> ServerCookieDecoder.LAX.decodeAll(line).stream())
-                .filter(cookie -> cookie.name().equals(name))
-                .map(Cookie::value)
+                .flatMap(line -> Stream.of(line.split("; ?", -1)))
+                .filter(cookie -> cookie.startsWith(name + "="))
+                .map(cookie -> cookie.substring(name.length() + 1))
                 .toList();
         return values.size() == 1 ? Optional.of(values.getFirst()) : Optional.empty();
     }
@@ -104,7 +106,7 @@ public final class Exchange {
         return Json.parse(body);
     }
 
-    /** For anonymous requests, whose parsed bodies no other limit covers. */
+    /** For requests that need only a few fields. A parsed body takes many times its size in memory. */
     public JsonNode smallJson() {
         if (body.length > Connection.FREE_BODY_BYTES) {
             throw ConsoleErrors.tooLarge(Connection.FREE_BODY_BYTES);

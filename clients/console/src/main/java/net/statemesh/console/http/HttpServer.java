@@ -24,9 +24,6 @@ public final class HttpServer implements AutoCloseable {
     private static final int MAX_CONNECTIONS = 768;
     private static final int MAX_HEAD_BYTES = 32 << 10;
 
-    /** Shared by the bodies of all requests, beyond {@link Connection#FREE_BODY_BYTES} of each. */
-    private static final int MAX_HELD_BODY_BYTES = 32 << 20;
-
     /** Longer than the router keeps an idle connection, so that it never reuses one that is being closed. */
     private static final int IDLE_SECONDS = 60;
 
@@ -39,7 +36,7 @@ public final class HttpServer implements AutoCloseable {
     private final EventLoopGroup loop =
             new MultiThreadIoEventLoopGroup(1, new DefaultThreadFactory("console", true), NioIoHandler.newFactory());
     private final Semaphore connections = new Semaphore(MAX_CONNECTIONS);
-    private final Semaphore bodyBytes = new Semaphore(MAX_HELD_BODY_BYTES);
+    private final Uploads uploads = new Uploads();
     private final Optional<SSLContext> tls;
     private final Handler handler;
 
@@ -65,7 +62,7 @@ public final class HttpServer implements AutoCloseable {
                         new HttpServerCodec(new HttpDecoderConfig()
                                 .setMaxInitialLineLength(MAX_HEAD_BYTES)
                                 .setMaxHeaderSize(MAX_HEAD_BYTES)),
-                        new Connection(handler, bodyBytes, connections::release));
+                        new Connection(handler, uploads, connections::release));
         var _ = loop.register(channel);
     }
 

@@ -24,7 +24,9 @@ import net.statemesh.cli.access.Logins;
 import net.statemesh.cli.access.UserObjects;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.client.ApiPaths;
+import net.statemesh.cli.client.ClientErrors;
 import net.statemesh.cli.client.TokenAccounts;
+import net.statemesh.console.zone.Changes;
 import net.statemesh.console.zone.ZoneAccess;
 
 /** Registers the users who sign in with a wallet or at the OIDC provider, if the zone admits them. */
@@ -50,20 +52,35 @@ record Accounts(ZoneAccess zone, InstantSource clock) {
         if (settings.names(SignInSetting.BLOCKED).stream().anyMatch(blocked -> blocked.endsWith(person.subject))) {
             throw notAdmitted(name, "The zone administrator has blocked the user '" + name + "'.");
         }
-        if (!settings.isOn(SignInSetting.SELF_SERVICE) && !usersWithProjects().contains(name)) {
+        if (!settings.isOn(SignInSetting.SELF_SERVICE) && !hasProject(name)) {
             throw notAdmitted(
                     name, "The user '" + name + "' has no project, and this zone has no self-service projects.");
         }
         if (registered.isEmpty() && api.find(UserObjects.ACCOUNTS + "/" + name).isEmpty()) {
-            // Strangers who fill the zone do not keep out a person whom an owner has invited.
-            if (registered(ConsoleNames.SUBJECT_LABEL).size() >= settings.number(SignInSetting.MAX_USERS)
-                    && !usersWithProjects().contains(name)) {
-                throw LoginErrors.error(
-                        LoginErrors.LIMIT, "This zone accepts no more users.", "ask the zone administrator");
-            }
-            UserObjects.create(api, UserObjects.ACCOUNTS, account(person));
+            register(person, settings.number(SignInSetting.MAX_USERS));
         }
         return name;
+    }
+
+    /** People whom an owner has invited get as many places again, so that strangers who fill the zone do not keep them out. */
+    private void register(Person person, int maxUsers) {
+        int limit = hasProject(person.name) ? 2 * maxUsers : maxUsers;
+        try {
+            Changes.complete(() ->
+                    Changes.createWithinLimit(zone.own(), UserObjects.ACCOUNTS, account(person), more -> {
+                        if (registered(ConsoleNames.SUBJECT_LABEL).size() + more > limit) {
+                            throw LoginErrors.error(
+                                    LoginErrors.LIMIT,
+                                    "This zone accepts no more users.",
+                                    "ask the zone administrator");
+                        }
+                    }));
+        } catch (StateMeshException e) {
+            // A conflict means that another request of the same person has just registered them.
+            if (!e.code().equals(ClientErrors.CONFLICT)) {
+                throw e;
+            }
+        }
     }
 
     String displayName(Caller caller) {
@@ -85,7 +102,7 @@ record Accounts(ZoneAccess zone, InstantSource clock) {
                 .map(Accounts::nameOf)
                 .toList();
         if (!candidates.isEmpty()) {
-            Set<String> used = new HashSet<>(usersWithProjects());
+            Set<String> used = new HashSet<>(usersWithProjects(ProjectRole.MEMBER_LABEL));
             Logins.ofUsers(zone.own()).all().forEach(login -> used.add(login.user()));
             candidates.stream()
                     .filter(name -> !used.contains(name))
@@ -93,13 +110,17 @@ record Accounts(ZoneAccess zone, InstantSource clock) {
         }
     }
 
-    private Set<String> usersWithProjects() {
+    private boolean hasProject(String name) {
+        return usersWithProjects(ProjectRole.MEMBER_LABEL + "=" + name).contains(name);
+    }
+
+    /** Returns all primary owners, and the members that a label selector matches. */
+    private Set<String> usersWithProjects(String selector) {
         ApiClient api = zone.own();
         Stream<String> owners = api.list(ApiPaths.projects()).stream()
                 .map(project -> UserNames.canonical(project.at("/spec/owner").asText()));
         Stream<String> members = api
-                .list("/apis/rbac.authorization.k8s.io/v1/rolebindings?labelSelector="
-                        + ApiPaths.encode(ProjectRole.MEMBER_LABEL))
+                .list("/apis/rbac.authorization.k8s.io/v1/rolebindings?labelSelector=" + ApiPaths.encode(selector))
                 .stream()
                 .map(binding -> binding.at("/metadata/labels")
                         .path(ProjectRole.MEMBER_LABEL)

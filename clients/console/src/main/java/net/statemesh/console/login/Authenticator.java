@@ -3,6 +3,7 @@ package net.statemesh.console.login;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.time.InstantSource;
 import java.util.Optional;
 import net.statemesh.api.access.LoginErrors;
 import net.statemesh.console.http.Exchange;
@@ -19,8 +20,10 @@ public final class Authenticator {
 
     private final Permits reviews = new Permits(MAX_REVIEWS, "logins");
     private final ZoneAccess zone;
+    private final InstantSource clock;
 
-    public Authenticator(ZoneAccess zone) {
+    public Authenticator(ZoneAccess zone, InstantSource clock) {
+        this.clock = clock;
         this.zone = zone;
     }
 
@@ -45,6 +48,10 @@ public final class Authenticator {
     }
 
     boolean isValid(Caller caller) {
+        // An API server accepts a token for up to a minute after its expiry.
+        if (!caller.expires().isAfter(clock.instant())) {
+            return false;
+        }
         ObjectNode review =
                 Json.object().put("apiVersion", "authentication.k8s.io/v1").put("kind", "TokenReview");
         review.putObject("spec").put("token", caller.token());
@@ -52,5 +59,21 @@ public final class Authenticator {
                 .path("status");
         return status.path("authenticated").asBoolean()
                 && status.at("/user/username").asText().equals(caller.username());
+    }
+
+    /** Whether the caller has the permission that these resource attributes describe. */
+    boolean may(Caller caller, JsonNode attributes) {
+        ObjectNode review =
+                Json.object().put("apiVersion", "authorization.k8s.io/v1").put("kind", "SubjectAccessReview");
+        ObjectNode spec =
+                review.putObject("spec").put("user", caller.username()).set("resourceAttributes", attributes);
+        spec.putArray("groups")
+                .add("system:authenticated")
+                .add("system:serviceaccounts")
+                .add("system:serviceaccounts:" + caller.namespace());
+        return zone.own()
+                .create("/apis/authorization.k8s.io/v1/subjectaccessreviews", review)
+                .at("/status/allowed")
+                .asBoolean();
     }
 }

@@ -38,7 +38,7 @@ record Handovers(ZoneAccess zone, Authenticator authenticator, Issuer issuer, Si
 
     /** Any page can send a browser to a link, so a link does not silently replace another user's login. */
     Caller followLink(Exchange exchange) {
-        JsonNode request = exchange.json();
+        JsonNode request = exchange.smallJson();
         String key = linkKey(Json.text(request, "code"));
         Caller login = singleUse.peek(key).filter(authenticator::isValid).orElseThrow(Handovers::invalidLink);
         Optional<Caller> other = authenticator
@@ -57,25 +57,27 @@ record Handovers(ZoneAccess zone, Authenticator authenticator, Issuer issuer, Si
 
     void approveCli(Exchange exchange) {
         Caller caller = authenticator.require(exchange);
-        JsonNode body = exchange.json();
+        JsonNode body = exchange.smallJson();
         LoginRequest request = new LoginRequest(Json.text(body, "request"));
         if (!request.hasCode(Json.text(body, "code"))) {
             throw LoginErrors.error(
                     ConsoleErrors.INVALID, "This is not the code that statemesh login shows for this request.");
         }
-        if (!singleUse.useUp(cliKey(request))) {
+        Caller login = issuer.derive(caller, Issuer.CLI, "browser");
+        if (!singleUse.deposit(cliKey(request), login)) {
+            issuer.revoke(login);
             throw LoginErrors.error(
                     ClientErrors.CONFLICT, "This request was already approved.", "run statemesh login again");
         }
-        singleUse.deposit(cliKey(request), issuer.derive(caller, Issuer.CLI, "browser"));
         exchange.sendNoContent();
     }
 
     /** Responds with 202 until the request is approved. Nothing is stored before that. */
     void redeemCli(Exchange exchange) {
-        String key = cliKey(LoginRequest.ofVerifier(Json.text(exchange.json(), "verifier")));
+        String key = cliKey(LoginRequest.ofVerifier(Json.text(exchange.smallJson(), "verifier")));
         singleUse
                 .peek(key)
+                .filter(authenticator::isValid)
                 .filter(_ -> singleUse.claim(key))
                 .ifPresentOrElse(login -> exchange.send(credentials(login)), () -> exchange.send(202, Json.object()));
     }

@@ -36,6 +36,10 @@ record Issuer(ZoneAccess zone, InstantSource clock) {
         return withLogins(from, logins -> issue(logins, from.account(), kind, method, limit(logins, from)));
     }
 
+    void revoke(Caller caller) {
+        withLogins(caller, logins -> logins.revoke(caller.login()));
+    }
+
     /** The console manages the logins of users. Those of the administrator need the administrator's own token. */
     <T> T withLogins(Caller caller, Function<Logins, T> work) {
         if (!caller.administrator()) {

@@ -61,10 +61,11 @@ public final class LoginRoutes {
             case "DELETE /api/session" -> signOut(exchange);
             case "GET /api/logins" -> exchange.send(list(authenticator.require(exchange)));
             case "DELETE " + LOGINS -> revoke(exchange, path.substring(LOGINS.length()));
-            case "POST /api/login/token" -> signIn(exchange, () -> byToken(Json.text(exchange.json(), "token")));
+            case "POST /api/login/token" -> signIn(exchange, () -> byToken(Json.text(exchange.smallJson(), "token")));
             case "POST /api/login/link" -> signIn(exchange, () -> handovers.followLink(exchange));
-            case "POST /api/login/wallet" -> signIn(exchange, () -> byWallet(exchange.json()));
-            case "POST /api/login/wallet/challenge" -> exchange.send(signIns.call(() -> challenge(exchange.json())));
+            case "POST /api/login/wallet" -> signIn(exchange, () -> byWallet(exchange.smallJson()));
+            case "POST /api/login/wallet/challenge" ->
+                exchange.send(signIns.call(() -> challenge(exchange.smallJson())));
             case "GET /api/login/oidc" -> navigate(exchange, () -> new OidcSignIn(zone).begin(exchange, settings()));
             case "GET " + OidcSignIn.CALLBACK -> navigate(exchange, () -> byOidc(exchange));
             case "POST /api/login/links" ->

@@ -1,44 +1,63 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.console.login;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import net.statemesh.console.http.ConsoleErrors;
 import net.statemesh.console.http.Exchange;
 
-/** Limits the requests that users have open, and ends those whose login has expired or was revoked. */
+/** Limits the requests that users have open, and ends those whose login or permission has gone. API servers check both only at the start. */
 public final class OpenRequests {
     /** How often {@link #endRevoked} should run. */
-    public static final Duration CHECK_INTERVAL = Duration.ofSeconds(15);
+    public static final Duration CHECK_INTERVAL = Duration.ofSeconds(10);
 
     /** Each needs a connection to the API server, which has a limit for each address. */
-    private static final int MAX_TOTAL = 512;
+    public static final int MAX_TOTAL = 512;
 
-    private static final int MAX_PER_USER = 64;
+    public static final int MAX_PER_USER = 64;
 
-    private final Map<Exchange, Caller> open = new HashMap<>();
+    private record Access(Caller caller, Optional<JsonNode> permission) {}
+
+    private final Map<Exchange, Access> open = new LinkedHashMap<>();
     private final Authenticator authenticator;
 
     public OpenRequests(Authenticator authenticator) {
         this.authenticator = authenticator;
     }
 
-    /** Administrators are exempt from the total, so that customers cannot lock them out. */
-    public synchronized void enter(Exchange exchange, Caller caller) {
-        if (open.values().stream()
-                        .filter(other -> other.username().equals(caller.username()))
-                        .count()
-                >= MAX_PER_USER) {
+    /**
+     * If the console is full, the user with the most requests loses the oldest one, so that a few users cannot lock out the others.
+     *
+     * @param permission the resource attributes that the caller needs for as long as the request is open
+     */
+    public synchronized void enter(Exchange exchange, Caller caller, Optional<JsonNode> permission) {
+        Map<String, List<Exchange>> byUser = new HashMap<>();
+        open.forEach((each, access) -> byUser.computeIfAbsent(access.caller.username(), _ -> new ArrayList<>())
+                .add(each));
+        int own = byUser.getOrDefault(caller.username(), List.of()).size();
+        if (own >= MAX_PER_USER) {
             throw ConsoleErrors.busy(
                     "You have " + MAX_PER_USER + " open requests, which is the limit. Close some tabs.");
         }
-        if (open.size() >= MAX_TOTAL && !caller.administrator()) {
-            throw ConsoleErrors.busy("The console has " + MAX_TOTAL + " open requests, which is the limit.");
+        if (open.size() >= MAX_TOTAL) {
+            List<Exchange> most = Collections.max(byUser.values(), Comparator.comparingInt(List::size));
+            if (most.size() <= own + 1 && !caller.administrator()) {
+                throw ConsoleErrors.busy("The console has " + MAX_TOTAL + " open requests, which is the limit.");
+            }
+            open.remove(most.getFirst());
+            most.getFirst().abort();
         }
-        open.put(exchange, caller);
+        open.put(exchange, new Access(caller, permission));
     }
 
     public synchronized void leave(Exchange exchange) {
@@ -46,27 +65,31 @@ public final class OpenRequests {
     }
 
     public void endRevoked() {
-        for (Caller caller : callers()) {
-            if (!authenticator.isValid(caller)) {
-                end(caller::equals);
+        Map<Caller, Boolean> valid = new HashMap<>();
+        for (Access access : accesses()) {
+            if (!valid.computeIfAbsent(access.caller, authenticator::isValid)
+                    || !access.permission
+                            .map(wanted -> authenticator.may(access.caller, wanted))
+                            .orElse(true)) {
+                end(access::equals);
             }
         }
     }
 
     /** Ends the requests of one login at once. */
     void end(String login) {
-        end(caller -> caller.login().equals(login));
+        end(access -> access.caller.login().equals(login));
     }
 
-    private synchronized void end(Predicate<Caller> ended) {
-        open.forEach((exchange, caller) -> {
-            if (ended.test(caller)) {
+    private synchronized void end(Predicate<Access> ended) {
+        open.forEach((exchange, access) -> {
+            if (ended.test(access)) {
                 exchange.abort();
             }
         });
     }
 
-    private synchronized Set<Caller> callers() {
+    private synchronized Set<Access> accesses() {
         return Set.copyOf(open.values());
     }
 }

@@ -30,7 +30,7 @@ public final class ProjectRoutes {
     public static final String PREFIX = "/api/projects";
 
     private static final Pattern PATH =
-            Pattern.compile(PREFIX + "(?:/([a-z0-9-]{1,63})(/[a-z]+)?(?:/([\\w-]{1,63}))?)?");
+            Pattern.compile(PREFIX + "(?:/([a-z0-9-]{1,63})(/[a-z]+)?(?:/([^/]{1,253}))?)?");
     private static final int DEFAULT_AUDIT_ENTRIES = 200;
     private static final int MAX_CONCURRENT = 32;
 
@@ -66,8 +66,8 @@ public final class ProjectRoutes {
             switch (route) {
                 case "GET " -> exchange.send(list(api, caller));
                 case "POST " ->
-                    exchange.send(
-                            withRole(api, caller, selfService.create(caller, api, Json.text(exchange.json(), "name"))));
+                    exchange.send(withRole(
+                            api, caller, selfService.create(caller, api, Json.text(exchange.smallJson(), "name"))));
                 case "GET /PROJECT/members" ->
                     exchange.send(
                             Json.items(new Members(api, project).all().stream().map(Members.Member::document)));
@@ -76,7 +76,7 @@ public final class ProjectRoutes {
                             .read().stream().limit(limit(exchange)).map(AuditTrail.Entry::document)));
                 case "DELETE /PROJECT" -> change(exchange, () -> selfService.delete(caller, api, project));
                 case "PUT /PROJECT/members/USER" ->
-                    change(exchange, () -> new Members(api, project).set(member, role(exchange.json())));
+                    change(exchange, () -> new Members(api, project).set(member, role(exchange.smallJson())));
                 case "DELETE /PROJECT/members/USER" -> change(exchange, () -> new Members(api, project).remove(member));
                 default -> throw ConsoleErrors.notFound("such path");
             }

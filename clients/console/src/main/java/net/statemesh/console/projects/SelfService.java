@@ -28,6 +28,8 @@ import net.statemesh.console.http.ConsoleErrors;
 import net.statemesh.console.http.Json;
 import net.statemesh.console.http.Permits;
 import net.statemesh.console.login.Caller;
+import net.statemesh.console.proxy.Fetcher;
+import net.statemesh.console.zone.Changes;
 import net.statemesh.console.zone.ZoneAccess;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -40,7 +42,7 @@ final class SelfService {
     private static final Duration POLL = Duration.ofMillis(100);
     private static final Logger LOG = LoggerFactory.getLogger(SelfService.class);
 
-    /** Counting and creating must not interleave. */
+    /** Creations that run at the same time near a limit could all be refused. */
     private final Permits creations = new Permits(1, "new projects");
 
     private final ZoneAccess zone;
@@ -91,11 +93,12 @@ final class SelfService {
                 .put("displayName", wanted)
                 .put("owner", caller.name())
                 .set("quota", quota(settings));
-        creations.run(() -> {
-            requireBelowLimits(caller, settings);
-            zone.own().create(ApiPaths.projects(), project);
-        });
-        audit(caller, "create", name);
+        requireBilling();
+        creations.run(() -> Changes.complete(() -> {
+            Changes.createWithinLimit(
+                    zone.own(), ApiPaths.projects(), project, more -> requireWithinLimits(caller, settings, more));
+            audit(caller, "create", name);
+        }));
         return awaitUsable(asCaller, name);
     }
 
@@ -112,24 +115,42 @@ final class SelfService {
                     "Only the primary owner of a self-service project can delete it.",
                     "ask the zone administrator to run: statemesh projects delete " + name);
         }
-        zone.own().delete(ApiPaths.project(name));
-        audit(caller, "delete", name);
+        Changes.complete(() -> {
+            zone.own().delete(ApiPaths.project(name));
+            audit(caller, "delete", name);
+        });
     }
 
-    private void requireBelowLimits(Caller caller, SignInSettings settings) {
+    /** The billing service pauses a new project until it has funds. While that service is down, the project would run for free. */
+    private void requireBilling() {
+        zone.billing().ifPresent(url -> {
+            if (new Fetcher(zone)
+                            .get("billing service", url.resolve("/v1/zone"))
+                            .statusCode()
+                    != 200) {
+                throw LoginErrors.error(
+                        ConsoleErrors.UNAVAILABLE,
+                        "No project can be created while the zone's billing service is unavailable.",
+                        "try again later");
+            }
+        });
+    }
+
+    private void requireWithinLimits(Caller caller, SignInSettings settings, int more) {
         List<JsonNode> all = zone.own()
                 .list(ApiPaths.projects() + "?labelSelector=" + ApiPaths.encode(ConsoleNames.SELF_SERVICE_LABEL));
         int perUser = settings.number(SignInSetting.PROJECTS_PER_USER);
         if (all.stream()
-                        .filter(project -> Members.isPrimaryOwner(caller.name(), project))
-                        .count()
-                >= perUser) {
+                                .filter(project -> Members.isPrimaryOwner(caller.name(), project))
+                                .count()
+                        + more
+                > perUser) {
             throw LoginErrors.error(
                     LoginErrors.LIMIT,
                     "You have reached this zone's limit of self-service projects, which is " + perUser + ".",
                     "delete one of them");
         }
-        if (all.size() >= settings.number(SignInSetting.MAX_PROJECTS)) {
+        if (all.size() + more > settings.number(SignInSetting.MAX_PROJECTS)) {
             throw LoginErrors.error(
                     LoginErrors.LIMIT,
                     "This zone accepts no more self-service projects.",

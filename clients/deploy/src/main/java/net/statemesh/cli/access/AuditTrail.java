@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 import net.statemesh.api.ApiGroup;
+import net.statemesh.api.access.AuditHistories;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.client.ApiPaths;
 import net.statemesh.cli.client.TokenAccounts;
@@ -23,14 +24,11 @@ import net.statemesh.cli.client.TokenAccounts;
  * from which the master removes entries after 30 days. New entries go to {@code audit.current}, which is copied when it is full.
  */
 public record AuditTrail(ApiClient api, String namespace) {
-    /** The master merges the entries of a longer History. */
-    private static final int SEGMENT_ENTRIES = 100;
-
+    private static final int SEGMENT_ENTRIES = AuditHistories.MAX_ENTRIES;
     private static final int MAX_SEGMENTS = 50;
 
     public static final int MAX_ENTRIES = SEGMENT_ENTRIES * MAX_SEGMENTS;
 
-    private static final String LABEL = ApiGroup.GROUP + "/audit";
     private static final String CURRENT = "current";
 
     /** One change. Its ID is the same if it is appended twice. */
@@ -109,16 +107,19 @@ public record AuditTrail(ApiClient api, String namespace) {
     private void trim() {
         segments().stream()
                 .map(segment -> segment.at("/spec/name").asText())
+                .filter(name -> !name.equals(AuditHistories.BILLING))
                 .sorted(Comparator.reverseOrder())
                 .skip(MAX_SEGMENTS)
                 .forEach(name -> UserObjects.delete(api, path(name)));
     }
 
     private static ObjectNode segment(String name, List<Entry> entries) {
-        ObjectNode history = TokenAccounts.object(ApiGroup.API_VERSION, "History", "audit." + name);
-        history.withObject("/metadata/labels").put(LABEL, "true");
-        ArrayNode stored =
-                history.putObject("spec").put("kind", "Audit").put("name", name).putArray("entries");
+        ObjectNode history = TokenAccounts.object(ApiGroup.API_VERSION, "History", AuditHistories.name(name));
+        history.withObject("/metadata/labels").put(AuditHistories.LABEL, "true");
+        ArrayNode stored = history.putObject("spec")
+                .put("kind", AuditHistories.KIND)
+                .put("name", name)
+                .putArray("entries");
         entries.forEach(entry -> stored.add(entry.stored()));
         return history;
     }
@@ -128,7 +129,7 @@ public record AuditTrail(ApiClient api, String namespace) {
     }
 
     private List<JsonNode> segments() {
-        return api.list(collection() + "?labelSelector=" + ApiPaths.encode(LABEL));
+        return api.list(collection() + "?labelSelector=" + ApiPaths.encode(AuditHistories.LABEL));
     }
 
     private String collection() {
@@ -136,6 +137,6 @@ public record AuditTrail(ApiClient api, String namespace) {
     }
 
     private String path(String segment) {
-        return collection() + "/audit." + segment;
+        return collection() + "/" + AuditHistories.name(segment);
     }
 }

@@ -97,8 +97,9 @@ public record Logins(ApiClient api, String namespace) {
                 .map(Logins::login);
     }
 
-    public void revoke(String id) {
-        UserObjects.delete(api, path(id));
+    /** Returns false if the login was gone already. */
+    public boolean revoke(String id) {
+        return UserObjects.delete(api, path(id));
     }
 
     private List<Login> select(String selector) {

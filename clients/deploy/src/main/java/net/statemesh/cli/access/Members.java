@@ -111,11 +111,13 @@ public record Members(ApiClient api, String project) {
 
     private String changeable(String name) {
         String user = UserNames.canonical(name);
-        if (!Hostnames.isDnsLabel(user) || (user.startsWith("0x") && !UserNames.isWallet(user))) {
+        if (!Hostnames.isDnsLabel(user)
+                || user.equals("admin")
+                || (user.startsWith("0x") && !UserNames.isWallet(user))) {
             throw LoginErrors.error(
                     ClientErrors.INVALID,
                     "The user is '" + name
-                            + "', but must be a user name (a-z, 0-9 and -) or a wallet address (0x and 40 hexadecimal digits).",
+                            + "', but must be a user name (a-z, 0-9 and -, but not admin) or a wallet address (0x and 40 hexadecimal digits).",
                     "ask the person for the name that the console shows them");
         }
         if (all().stream().anyMatch(member -> member.primary && member.user.equals(user))) {

@@ -36,12 +36,14 @@ public final class Routes {
     private final Accounting accounting;
     private final ProjectAccounts accounts;
     private final Statements statements;
+    private final BillingAudit audit;
 
     public Routes(KubernetesClient client, Accounting accounting, ProjectAccounts accounts) {
         this.client = client;
         this.accounting = accounting;
         this.accounts = accounts;
         this.statements = new Statements(accounts.ledger());
+        this.audit = new BillingAudit(client, accounts.clock());
     }
 
     Response respond(Request request) {
@@ -57,11 +59,26 @@ public final class Routes {
         }
         Caller caller = limited(authentications, () -> Caller.of(request, client));
         caller.requireMemberOf(project.group(1));
-        if (!request.method().equals("GET")) {
+        boolean changes = !request.method().equals("GET");
+        if (changes) {
             caller.requireOwnerOf(project.group(1));
         }
-        return limited(
-                owners, () -> ok(ofProject(request, caller, accounts.named(project.group(1)), project.group(2))));
+        JsonNode result =
+                limited(owners, () -> ofProject(request, caller, accounts.named(project.group(1)), project.group(2)));
+        if (changes && !result.path("repeated").asBoolean()) {
+            String setting = project.group(2).substring(1);
+            audit.record(caller, project.group(1), setting, auditedValue(request, setting));
+        }
+        return ok(result);
+    }
+
+    /** The URL of a webhook is left out, because it often contains a secret. */
+    private static String auditedValue(Request request, String setting) {
+        return switch (setting) {
+            case "wallet" -> request.text("wallet").isEmpty() ? "none" : request.text("wallet");
+            case "webhook" -> request.text("url").equals("none") ? "none" : "";
+            default -> request.text("amount").strip();
+        };
     }
 
     private Response open(Request request) {

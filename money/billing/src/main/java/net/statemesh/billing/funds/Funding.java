@@ -33,7 +33,7 @@ record Funding(BilledProject project, long hourlyMicros, long fundsMicros, long 
     /** @param graceIsOver whether the last warning is at least {@link #grace} old */
     FundingState next(boolean graceIsOver) {
         if (Math.min(fundsMicros, limitLeft()) < requiredMicros()) {
-            if (isPaused() || hourlyMicros == 0 || graceIsOver) {
+            if (isPaused() || hourlyMicros == 0 || graceIsOver || !getsGrace()) {
                 return limitLeft() < requiredMicros() ? FundingState.SPEND_LIMIT : FundingState.OUT_OF_FUNDS;
             }
             return FundingState.PAUSE_PENDING;
@@ -63,6 +63,15 @@ record Funding(BilledProject project, long hourlyMicros, long fundsMicros, long 
                     case PAUSE_PENDING -> "will be paused in " + grace().toSeconds() + " seconds: " + shortfall();
                     case OUT_OF_FUNDS, SPEND_LIMIT -> "is paused: " + shortfall() + " Its volumes and names are kept.";
                 });
+    }
+
+    /** Anyone can create self-service projects again and again, so they get no grace period that they cannot pay for. */
+    private boolean getsGrace() {
+        return !project.selfService()
+                || fundsMicros
+                        >= hourlyMicros
+                                * grace().toSeconds()
+                                / Duration.ofHours(1).toSeconds();
     }
 
     private String forecast(String time) {

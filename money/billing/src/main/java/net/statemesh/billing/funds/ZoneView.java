@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import net.statemesh.api.ConsistentIndex;
 import net.statemesh.api.StatusConditions;
+import net.statemesh.api.access.ConsoleNames;
 import net.statemesh.api.billing.Pause;
 import net.statemesh.api.price.PriceList;
 import net.statemesh.api.price.Reservation;
@@ -77,7 +78,8 @@ public final class ZoneView implements AutoCloseable {
                 metadata.getUid(),
                 metadata.getName(),
                 Optional.ofNullable(project.getSpec()).map(ProjectSpec::owner).orElse(""),
-                Instant.parse(metadata.getCreationTimestamp()).getEpochSecond());
+                Instant.parse(metadata.getCreationTimestamp()).getEpochSecond(),
+                metadata.getLabels().containsKey(ConsoleNames.SELF_SERVICE_LABEL));
     }
 
     /** Counts only pods and volume replicas that have a node, so that a request that can never be met pauses nothing. */

@@ -11,6 +11,7 @@ import java.util.OptionalLong;
  * @param links counts the changes of the wallet
  * @param monthMicros what it has paid in the month for which it was read
  * @param requiredMicros what it needs to keep running, or to be resumed
+ * @param selfService whether a user has created it without an administrator
  */
 public record BilledProject(
         String uid,
@@ -24,7 +25,38 @@ public record BilledProject(
         boolean hasWebhook,
         long hourlyMicros,
         FundingState state,
-        long requiredMicros) {
+        long requiredMicros,
+        boolean selfService) {
+    /** A project that an administrator has created. */
+    public BilledProject(
+            String uid,
+            String name,
+            long created,
+            long deleted,
+            String wallet,
+            long links,
+            OptionalLong limitMicros,
+            long monthMicros,
+            boolean hasWebhook,
+            long hourlyMicros,
+            FundingState state,
+            long requiredMicros) {
+        this(
+                uid,
+                name,
+                created,
+                deleted,
+                wallet,
+                links,
+                limitMicros,
+                monthMicros,
+                hasWebhook,
+                hourlyMicros,
+                state,
+                requiredMicros,
+                /* selfService= */ false);
+    }
+
     public String linkChallenge() {
         return uid + "/" + links;
     }

@@ -21,7 +21,11 @@ public record Projects(Sql sql) {
             """;
 
     /** A project as the zone's API has it. */
-    public record Identity(String uid, String name, String owner, long created) {}
+    public record Identity(String uid, String name, String owner, long created, boolean selfService) {
+        public Identity(String uid, String name, String owner, long created) {
+            this(uid, name, owner, created, /* selfService= */ false);
+        }
+    }
 
     /** Returns all projects, including deleted ones, oldest first. */
     public List<BilledProject> all(Instant now) {
@@ -37,19 +41,30 @@ public record Projects(Sql sql) {
                 > 0;
     }
 
-    /** Adds projects. One with a new owner loses the wallet and the webhook of the previous owner. */
+    /**
+     * Adds projects. One with a new owner loses the wallet and the webhook of the previous owner. A self-service project begins paused, so that
+     * it needs funds even while the chain is down and no state gets worse.
+     */
     public void register(List<Identity> projects) {
+        Object selfService =
+                Sql.texts(projects.stream().filter(Identity::selfService).toList(), Identity::uid);
         sql.update(
                 """
-                insert into project (uid, name, owner, created)
-                select * from unnest(?, ?, ?, ?) seen (uid, name, owner, created)
+                insert into project (uid, name, owner, created, state, required)
+                select seen.*, case when own is null then 'FUNDED' else 'OUT_OF_FUNDS' end, (own is not null)::int
+                from unnest(?, ?, ?, ?) seen (uid, name, owner, created) left join unnest(?) own on own = seen.uid
                 where not exists (select from project where uid = seen.uid and owner = seen.owner)
                 on conflict (uid) do update set owner = excluded.owner, wallet = '', webhook = '', links = project.links + 1
                 """,
                 Sql.texts(projects, Identity::uid),
                 Sql.texts(projects, Identity::name),
                 Sql.texts(projects, Identity::owner),
-                Sql.numbers(projects, Identity::created));
+                Sql.numbers(projects, Identity::created),
+                selfService);
+        sql.update("""
+                update project set self_service = not self_service
+                where uid in (select unnest(?)) and self_service <> (uid in (select unnest(?)))
+                """, Sql.texts(projects, Identity::uid), selfService);
     }
 
     /** Registers these projects, and marks all others as deleted. */
@@ -128,7 +143,8 @@ public record Projects(Sql sql) {
                         !row.getString("webhook").isEmpty(),
                         row.getLong("hourly"),
                         FundingState.valueOf(row.getString("state")),
-                        row.getLong("required")),
+                        row.getLong("required"),
+                        row.getBoolean("self_service")),
                 parameters);
     }
 }

@@ -4,7 +4,7 @@ package net.statemesh.billing.ledger;
 /**
  * The wallet of the zone's administrator, which earns the network fee and funds credits.
  *
- * @param sponsorsProjects whether it pays for projects that have no wallet of their own
+ * @param sponsorsProjects whether it pays for projects that have no wallet of their own, except self-service projects
  */
 public record ZoneWallet(String address, boolean sponsorsProjects) {
     /** Returns the wallet that pays for a project, or the empty string, whose accounts never have money. */
@@ -13,6 +13,6 @@ public record ZoneWallet(String address, boolean sponsorsProjects) {
     }
 
     public boolean sponsors(BilledProject project) {
-        return sponsorsProjects && project.wallet().isEmpty();
+        return sponsorsProjects && !project.selfService() && project.wallet().isEmpty();
     }
 }

@@ -47,4 +47,18 @@ class FundingTest {
         assertThat(funding.announcement(next).isEmpty()).isEqualTo(announcement.isEmpty());
         assertThat(funding.announcement(next).orElse("")).contains(announcement);
     }
+
+    @ParameterizedTest
+    @CsvSource({
+        "false, 1, PAUSE_PENDING",
+        "true, 1, OUT_OF_FUNDS",
+        "true, 999, OUT_OF_FUNDS",
+        "true, 1000, PAUSE_PENDING"
+    })
+    void selfServiceProjectGetsOnlyTheGraceThatItCanPayFor(boolean selfService, long funds, FundingState next) {
+        BilledProject project = new BilledProject(
+                "uid", "shop", 0, 0, "ada", 0, OptionalLong.empty(), 0, false, 0, FundingState.FUNDED, 1, selfService);
+
+        assertThat(new Funding(project, 4000, funds, 4000, 3600).next(false)).isEqualTo(next);
+    }
 }

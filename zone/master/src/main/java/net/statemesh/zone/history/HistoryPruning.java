@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import net.statemesh.api.access.AuditHistories;
 import net.statemesh.api.history.History;
 import net.statemesh.api.history.HistorySpec;
 import net.statemesh.zone.plan.history.Subject;
@@ -35,8 +36,11 @@ final class HistoryPruning {
                 .collect(Collectors.groupingBy(history -> history.getMetadata().getNamespace()));
         for (List<History> inNamespace : byNamespace.values()) {
             inNamespace.forEach(history -> histories.prune(history, now));
+            // An audit trail limits its own length, and must not be displaced by deleting applications.
             List<History> left = inNamespace.stream()
                     .filter(history -> !exists.test(subject(history)))
+                    .filter(history -> !history.getSpec().kind().equals(AuditHistories.KIND)
+                            || history.getSpec().entries().isEmpty())
                     .sorted(Comparator.comparing(HistoryPruning::last))
                     .toList();
             int tooMany = Math.max(0, left.size() - MAX_WITHOUT_SUBJECT);

@@ -23,6 +23,7 @@ public final class ConsoleManifests {
                 Roles.clusterRole(
                         NAME,
                         Roles.rule("authentication.k8s.io", "tokenreviews", "create"),
+                        Roles.rule("authorization.k8s.io", "subjectaccessreviews", "create"),
                         // Self-service projects, and who is admitted.
                         Roles.rule(ApiGroup.GROUP, "projects", "list", "create", "delete"),
                         Roles.rule(Roles.RBAC, "rolebindings", "list"),

@@ -29,6 +29,7 @@ import net.statemesh.api.ApiGroup;
 import net.statemesh.api.Hostnames;
 import net.statemesh.api.Labels;
 import net.statemesh.api.SystemNames;
+import net.statemesh.api.access.ConsoleNames;
 import net.statemesh.api.access.UserNames;
 import net.statemesh.api.project.Project;
 import net.statemesh.api.project.ProjectQuota;
@@ -47,6 +48,7 @@ public final class ProjectObjects {
     private final String name;
     private final ProjectSpec spec;
     private final List<String> members;
+    private final boolean selfService;
 
     public ProjectObjects(Project project) {
         this(project, List.of());
@@ -55,6 +57,7 @@ public final class ProjectObjects {
     /** @param members the users who may read the Project besides its owner */
     public ProjectObjects(Project project, List<String> members) {
         this.members = List.copyOf(members);
+        this.selfService = project.getMetadata().getLabels().containsKey(ConsoleNames.SELF_SERVICE_LABEL);
         this.name = project.getMetadata().getName();
         this.spec = Objects.requireNonNullElseGet(project.getSpec(), () -> ProjectSpec.ownedBy(null));
     }
@@ -110,7 +113,7 @@ public final class ProjectObjects {
     /** Empty when nothing is bounded. */
     public Optional<ResourceQuota> resourceQuota() {
         ProjectQuota quota = spec.quota();
-        Map<String, Quantity> hard = new LinkedHashMap<>();
+        Map<String, Quantity> hard = new LinkedHashMap<>(selfService ? ObjectCounts.limits() : Map.of());
         if (quota != null && quota.cpu() != null) {
             hard.put("requests.cpu", quota.cpu());
         }
