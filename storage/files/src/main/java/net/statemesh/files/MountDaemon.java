@@ -76,7 +76,7 @@ final class MountDaemon {
         try {
             var _ = opened.thenAccept(Operations::syncAll);
             server.drain();
-            var _ = opened.thenAccept(Operations::syncAll);
+            var _ = opened.thenAccept(Operations::handOver);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
@@ -112,12 +112,12 @@ final class MountDaemon {
     }
 
     private Operations openShared(ObjectStore store, DiskCache disk) throws IOException, InterruptedException {
-        // A restarted daemon does not need the bucket to be reachable.
-        Path labelFile = folder.connection().resolve(Label.NAME);
-        if (Files.notExists(labelFile)) {
-            ConfigFiles.write(labelFile, Label.read(store));
+        // A restarted daemon must resume its session soon, so it waits neither for the bucket nor for PBKDF2.
+        Path keyFile = folder.connection().resolve("keys.json");
+        if (Files.notExists(keyFile)) {
+            ConfigFiles.write(keyFile, Label.read(store).unlock(access.passphrase()));
         }
-        Keys keys = ConfigFiles.read(labelFile, Label.class).unlock(access.passphrase());
+        Keys keys = ConfigFiles.read(keyFile, Keys.class);
         SharedFileSystem fs = new SharedFileSystem(
                 new ServiceLink.Settings(
                         Addresses.parse("service", config.service()),

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import javax.net.ssl.SSLContext;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.files.database.Engine;
@@ -94,9 +95,13 @@ final class InProcessService implements AutoCloseable {
 
     /** Lets time pass in steps, because the service takes a jump for its own stall. All clients must be cut off. */
     void expireSessions() {
+        passTimeUntil(() -> admin.status().mounts().isEmpty());
+    }
+
+    void passTimeUntil(BooleanSupplier condition) {
         await().pollInterval(Duration.ofMillis(50)).until(() -> {
             skippedMillis.addAndGet(TERMS.session().toMillis() / 10);
-            return admin.status().mounts().isEmpty();
+            return condition.getAsBoolean();
         });
     }
 

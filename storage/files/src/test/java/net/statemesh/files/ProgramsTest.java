@@ -4,39 +4,37 @@ package net.statemesh.files;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.AfterParameterizedClassInvocation;
-import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
-import org.junit.jupiter.params.Parameter;
-import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** Ordinary programs on a real mount, with encryption and the disk cache on. A second mount reads what they wrote from the bucket. */
 @Tag("acceptance")
-@ParameterizedClass
-@MethodSource("net.statemesh.files.TestStore#installed")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ProgramsTest {
-    private static TestFileSystem fs;
-    private static TestFileSystem.Mounted one;
-    private static TestFileSystem.Mounted two;
-
-    @Parameter
-    TestStore store;
+    private TestFileSystem fs;
+    private TestFileSystem.Mounted one;
+    private TestFileSystem.Mounted two;
 
     @TempDir
     Path local;
 
-    @BeforeParameterizedClassInvocation
-    static void start(TestStore store, @TempDir Path folder) throws Exception {
-        fs = new TestFileSystem(store, folder);
+    TestStore store() {
+        return TestStore.STATEMESH;
+    }
+
+    @BeforeAll
+    void start(@TempDir Path folder) throws Exception {
+        fs = new TestFileSystem(store(), folder);
         one = fs.mount();
         two = fs.mount();
     }
 
-    @AfterParameterizedClassInvocation
-    static void stop() throws Exception {
+    @AfterAll
+    void stop() throws Exception {
         try (TestFileSystem running = fs) {
             running.admin.backUp();
             running.assertClean();

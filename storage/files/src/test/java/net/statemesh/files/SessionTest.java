@@ -152,6 +152,19 @@ class SessionTest {
     }
 
     @Test
+    void sessionThatWasHandedOverOutlastsTheLeaseButNotForever() throws Exception {
+        TestClient restarting = connect("restarting");
+        restarting.fs.handOver();
+        restarting.close();
+        connect("silent").close();
+
+        service.passTimeUntil(() -> !service.admin.status().mounts().contains("silent"));
+
+        assertThat(service.admin.status().mounts()).containsExactly("restarting");
+        service.expireSessions();
+    }
+
+    @Test
     void withoutTheServiceCachedReadsContinueAndWritesWait() throws Exception {
         TestClient client = connect("one");
         client.write("cached", 0, noise(200_000));

@@ -34,7 +34,7 @@ enum TestStore {
                     """.formatted(
                             KEYS.accessKey(), KEYS.secretKey()));
             List<String> command = new ArrayList<>(List.of(
-                    System.getProperty(WEED),
+                    "weed",
                     "server",
                     "-dir=.",
                     "-ip=127.0.0.1",
@@ -72,13 +72,6 @@ enum TestStore {
 
     static final String BUCKET = "files";
     static final S3Access KEYS = new S3Access("us-east-1", "test-access-key", "test-secret-key-0123456789");
-
-    /** The system property with the path of SeaweedFS's executable. */
-    private static final String WEED = "statemesh.weed";
-
-    static List<TestStore> installed() {
-        return System.getProperty(WEED, "").isEmpty() ? List.of(STATEMESH) : List.of(values());
-    }
 
     /** Returns the port. */
     abstract int start(Path folder, Parts parts) throws Exception;

@@ -252,10 +252,10 @@ public final class ServiceLink implements AutoCloseable {
         }
     }
 
-    /** Ends the session if the service is connected. Otherwise the session expires. */
-    void detach() {
+    /** Sends the last request of a daemon if the service is connected, and waits briefly. Otherwise the session expires. */
+    void leave(Request request) {
         if (channel != null) {
-            var _ = send(ownCalls.incrementAndGet(), new Request.Detach(), false, 0)
+            var _ = send(ownCalls.incrementAndGet(), request, false, 0)
                     .response()
                     .completeOnTimeout(
                             Message.response(0, List.of(), 0), CONNECT_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS)

@@ -255,9 +255,15 @@ public final class SharedFileSystem implements Operations, AutoCloseable {
     }
 
     @Override
+    public void handOver() {
+        writes.syncAll();
+        link.leave(new Request.HandOver());
+    }
+
+    @Override
     public void unmounted() {
         writes.syncAll();
-        link.detach();
+        link.leave(new Request.Detach());
         close();
     }
 

@@ -90,6 +90,9 @@ public interface Operations {
     /** Commits all buffered writes. */
     default void syncAll() {}
 
+    /** Commits all buffered writes, and prepares for the next daemon. */
+    default void handOver() {}
+
     /** Releases everything after the unmount. */
     default void unmounted() {}
 }

@@ -46,6 +46,7 @@ public final class Rules {
             case Request.Attach _,
                     Request.Renew _,
                     Request.Acknowledge _,
+                    Request.HandOver _,
                     Request.Detach _,
                     Request.GetStatus _,
                     Request.SetQuota _,

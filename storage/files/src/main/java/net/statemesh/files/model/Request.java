@@ -23,6 +23,9 @@ public sealed interface Request {
     /** Confirms that the client's caches reflect the message with this number. It has no response. */
     record Acknowledge(long sequence) implements Request {}
 
+    /** Keeps the session for longer than its lease, because a new daemon is about to resume it. */
+    record HandOver() implements Request {}
+
     /** Ends the session. */
     record Detach() implements Request {}
 

@@ -27,6 +27,9 @@ final class Session {
     /** When the service last heard from the client, in monotonic milliseconds. */
     long heard;
 
+    /** Whether the client has announced a new daemon, which has not attached yet. */
+    boolean isHandingOver;
+
     /** When {@link #open} was reported. */
     long reported = Long.MIN_VALUE;
 

@@ -105,6 +105,10 @@ final class Sessions {
                 session.reported = session.heard;
                 return grant(peer, session, call.id(), tx);
             }
+            if (call.request() instanceof Request.HandOver) {
+                session.isHandingOver = true;
+                return () -> peer.send(Message.response(call.id(), List.of(), 0));
+            }
             if (call.request() instanceof Request.Detach) {
                 end(session, tx);
                 return () -> {
@@ -133,6 +137,7 @@ final class Sessions {
             session.peer.close();
         }
         session.peer = peer;
+        session.isHandingOver = false;
         session.heard = millis.getAsLong();
         peer.session = session;
         peer.lease = leases.open(session.id, peer::send);
@@ -214,7 +219,7 @@ final class Sessions {
         for (Session session : List.copyOf(sessions.values())) {
             if (hasStalled) {
                 session.heard = now;
-            } else if (now - session.heard > terms.session().toMillis()) {
+            } else if (now - session.heard > (session.isHandingOver ? terms.handOver() : terms.session()).toMillis()) {
                 LOG.warn(
                         "The session of {} has expired after {} ms of silence, and its locks are released.",
                         session.clientName,

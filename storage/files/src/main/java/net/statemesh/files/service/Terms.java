@@ -11,4 +11,9 @@ import java.time.Duration;
  */
 public record Terms(Duration cache, Duration session) {
     public static final Terms DEFAULT = new Terms(Duration.ofSeconds(3), Duration.ofSeconds(15));
+
+    /** How long a session waits for its next daemon, whose JVM may start slowly on a busy node. */
+    Duration handOver() {
+        return session.multipliedBy(4);
+    }
 }
