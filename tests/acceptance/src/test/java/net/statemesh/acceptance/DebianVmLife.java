@@ -3,7 +3,9 @@ package net.statemesh.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.SplittableRandom;
@@ -12,7 +14,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
-/** A Debian cloud image. The system property {@code statemesh.cloudImage} names the folder in which it is built and kept. */
+/** A Debian cloud image with a UEFI boot loader. The system property {@code statemesh.cloudImage} names the folder in which it is built and kept. */
 abstract class DebianVmLife extends VmGuarantees {
     private static final String PAGE = "Hello from Debian";
     private static final String USER_DATA = """
@@ -24,6 +26,12 @@ abstract class DebianVmLife extends VmGuarantees {
             content: |
               #!/bin/sh
               systemd-run busybox httpd -f -h /srv
+              systemd-run busybox nc -ll -p 7000 -e cat
+              systemd-run python3 -c "
+              import socket
+              s = socket.socket(type=socket.SOCK_DGRAM)
+              s.bind(('', 7001))
+              while True: s.sendto(*s.recvfrom(100))"
         """;
 
     DebianVmLife(EmbeddedZone zone) {
@@ -46,7 +54,10 @@ abstract class DebianVmLife extends VmGuarantees {
                         "--user-data=" + userData,
                         "--memory=512Mi",
                         "--disk=1Gi",
-                        "--port=80")
+                        "--uefi",
+                        "--port=80",
+                        "--port=7000/tcp",
+                        "--port=7001/udp")
                 .succeeded();
         guest.awaitPage(PAGE);
     }
@@ -54,6 +65,18 @@ abstract class DebianVmLife extends VmGuarantees {
     @AfterAll
     void remove() {
         guest.run("delete", "--yes").succeeded();
+    }
+
+    @Test
+    @Order(2)
+    void tcpAndUdpEntrypointsReachTheGuest() {
+        JsonNode urls = guest.status().path("urls");
+        GuestMachine.await().ignoreExceptionsInstanceOf(IOException.class).untilAsserted(() -> {
+            assertThat(Echo.overTls(zone, URI.create(urls.get(1).asText()), "stream"))
+                    .isEqualTo("stream");
+            assertThat(Echo.overUdp(URI.create(urls.get(2).asText()), "datagram"))
+                    .isEqualTo("datagram");
+        });
     }
 
     @Test

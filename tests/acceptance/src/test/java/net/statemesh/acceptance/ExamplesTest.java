@@ -4,20 +4,13 @@ package net.statemesh.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.net.DatagramPacket;
-import java.net.DatagramSocket;
-import java.net.InetAddress;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
-import javax.net.ssl.SNIHostName;
-import javax.net.ssl.SSLParameters;
-import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -30,7 +23,6 @@ import org.junit.jupiter.api.io.TempDir;
 class ExamplesTest extends ZoneSubjects<EmbeddedZone> {
     private static final Path ROOT = Path.of(System.getProperty("statemesh.root", "."));
     private static final String STAND_IN = "localhost/stand-in/examples";
-    private static final int REPLY_TIMEOUT_MILLIS = 10_000;
 
     @TempDir
     static Path folder;
@@ -118,8 +110,8 @@ class ExamplesTest extends ZoneSubjects<EmbeddedZone> {
 
         assertThat(urls).extracting(URI::getScheme).containsExactly("tls", "udp");
         ZoneSubject.await().ignoreExceptionsInstanceOf(IOException.class).untilAsserted(() -> {
-            assertThat(echoOverTls(urls.getFirst(), "stream")).isEqualTo("stream");
-            assertThat(echoOverUdp(urls.getLast(), "datagram")).isEqualTo("datagram");
+            assertThat(Echo.overTls(zone(), urls.getFirst(), "stream")).isEqualTo("stream");
+            assertThat(Echo.overUdp(urls.getLast(), "datagram")).isEqualTo("datagram");
         });
         ok("apps", "delete", "echo-tcp", "echo-udp", "--yes");
     }
@@ -152,28 +144,5 @@ class ExamplesTest extends ZoneSubjects<EmbeddedZone> {
             }
         }
         return folder.resolve(name);
-    }
-
-    private String echoOverTls(URI url, String text) throws IOException {
-        try (SSLSocket socket = (SSLSocket)
-                zone().trust().getSocketFactory().createSocket(InetAddress.getLoopbackAddress(), url.getPort())) {
-            SSLParameters parameters = socket.getSSLParameters();
-            parameters.setServerNames(List.of(new SNIHostName(url.getHost())));
-            socket.setSSLParameters(parameters);
-            socket.setSoTimeout(REPLY_TIMEOUT_MILLIS);
-            socket.getOutputStream().write(text.getBytes(StandardCharsets.UTF_8));
-            return new String(socket.getInputStream().readNBytes(text.length()), StandardCharsets.UTF_8);
-        }
-    }
-
-    private static String echoOverUdp(URI url, String text) throws IOException {
-        byte[] sent = text.getBytes(StandardCharsets.UTF_8);
-        try (DatagramSocket socket = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
-            socket.setSoTimeout(REPLY_TIMEOUT_MILLIS);
-            socket.send(new DatagramPacket(sent, sent.length, InetAddress.getLoopbackAddress(), url.getPort()));
-            DatagramPacket reply = new DatagramPacket(new byte[sent.length], sent.length);
-            socket.receive(reply);
-            return new String(reply.getData(), 0, reply.getLength(), StandardCharsets.UTF_8);
-        }
     }
 }

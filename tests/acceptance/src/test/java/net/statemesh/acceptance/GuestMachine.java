@@ -14,10 +14,10 @@ import org.awaitility.core.ConditionFactory;
 /** A virtual machine as the owner of its project uses it. */
 record GuestMachine(Zone zone, String name, String user) {
     /** Emulation on a busy machine is slow. */
-    private static final Duration BOOT_LIMIT = Duration.ofMinutes(15);
+    private static final Duration BOOT_LIMIT = Duration.ofMinutes(Long.getLong("statemesh.bootMinutes", 15));
 
     static ConditionFactory await() {
-        return Awaitility.await().atMost(BOOT_LIMIT).pollDelay(Duration.ZERO).pollInterval(Duration.ofSeconds(5));
+        return Awaitility.await().atMost(BOOT_LIMIT).pollDelay(Duration.ZERO).pollInterval(Duration.ofSeconds(2));
     }
 
     Path key() {
@@ -80,6 +80,22 @@ record GuestMachine(Zone zone, String name, String user) {
     void awaitPage(String text) {
         String url = url();
         await().untilAsserted(() -> assertThat(zone.curl(url, "-f").succeeded()).contains(text));
+    }
+
+    void awaitPhase(String phase) {
+        await().until(this::status, status -> status.path("phase").asText().equals(phase));
+    }
+
+    /** Sends a line to the serial console. */
+    void type(String line) {
+        zone.shell()
+                .run("sh", "-c", "echo \"$2\" | \"$0\" vms console \"$1\"", Shell.statemesh(), name, line)
+                .succeeded();
+    }
+
+    void awaitConsole(String pattern) {
+        await().untilAsserted(
+                        () -> assertThat(run("console", "--log").succeeded()).containsPattern("(?s)" + pattern));
     }
 
     void awaitRunningAwayFrom(String node) {

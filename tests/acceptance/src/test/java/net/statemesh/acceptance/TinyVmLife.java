@@ -4,8 +4,11 @@ package net.statemesh.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Base64;
+import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
@@ -15,9 +18,15 @@ import org.junit.jupiter.api.Test;
 abstract class TinyVmLife extends VmGuarantees {
     private static final String PAGE = "Hello from the virtual machine demo.";
 
+    /** A boot sector that waits for a key with interrupt 0x16, and then writes the ACPI sleep command to port 0x604. */
+    private static final byte[] POWER_OFF_AT_A_KEY = HexFormat.of().parseHex("b400cd16ba0406b80020eff4");
+
     TinyVmLife(EmbeddedZone zone) {
         super(zone, "demo", "root", PAGE);
     }
+
+    /** Returns actions that restart a node's storage service, its agent or kubelet, and the master. */
+    abstract List<Runnable> componentRestarts(String node);
 
     @BeforeAll
     void create() {
@@ -28,7 +37,9 @@ abstract class TinyVmLife extends VmGuarantees {
     @Test
     @Order(1)
     void qemuIsUnprivilegedAndTheConsoleHasScrollback() {
-        assertThat(guest.run("console", "--log").succeeded()).contains("The tiny guest demo is ready.");
+        guest.awaitConsole("The tiny guest demo is ready.");
+        assertThat(ok("vms", "list")).containsPattern("demo +Running");
+        assertThat(guest.run("info").succeeded()).contains(guest.url(), "demo-root");
         assertThat(ok("exec", "demo", "--", "/bin/busybox", "sh", "-c", "cat /proc/$(pidof qemu-system-x86_64)/status"))
                 .contains("Uid:\t65532", "CapBnd:\t0000000000000000", "NoNewPrivs:\t1")
                 .containsPattern("Seccomp_filters:\t[2-9]");
@@ -39,9 +50,8 @@ abstract class TinyVmLife extends VmGuarantees {
     @Order(2)
     void guestSurvivesRestartsOfTheAgentTheMasterAndStorage() {
         String boot = guest.bootId();
-        String node = guest.node();
-        for (String component : List.of("storage-" + node, "agent-" + node, "master")) {
-            zone.kill(component);
+        for (Runnable restart : componentRestarts(guest.node())) {
+            restart.run();
             GuestMachine.await().untilAsserted(() -> guest.ssh("date >/root/probe && sync"));
         }
         assertThat(guest.bootId()).isEqualTo(boot);
@@ -63,7 +73,7 @@ abstract class TinyVmLife extends VmGuarantees {
         guest.ssh("echo before >/root/state; sync");
         guest.run("snapshot", "first").succeeded();
         guest.ssh("echo after >/root/state; poweroff -d 3 >/dev/null 2>&1 &");
-        GuestMachine.await().until(() -> guest.status().path("phase").asText().equals("Stopped"));
+        guest.awaitPhase("Stopped");
         assertThat(guest.status().path("reason").asText()).isEqualTo("GuestPoweredOff");
         assertThat(Replicas.names(zone, "demo")).isEmpty();
 
@@ -76,14 +86,20 @@ abstract class TinyVmLife extends VmGuarantees {
 
     @Test
     @Order(5)
-    void drainShutsTheGuestDownAndStartsItElsewhere() {
+    void guestThatCannotMigrateShutsDownCleanlyAndBootsElsewhere() {
         String node = guest.node();
+        List<String> others =
+                zone.nodes().stream().filter(other -> !other.equals(node)).toList();
+        others.forEach(other -> zone.admin().ok("node", "cordon", other));
         guest.ssh("echo 0 >/proc/sys/vm/dirty_writeback_centisecs; echo unsynced >/root/drained");
         zone.admin().ok("node", "drain", node, "--no-wait");
+        guest.awaitPhase("Starting");
+        others.forEach(other -> zone.admin().ok("node", "uncordon", other));
         guest.awaitRunningAwayFrom(node);
         zone.admin().ok("node", "uncordon", node);
         guest.awaitPage(PAGE);
         assertThat(guest.ssh("cat /root/drained")).isEqualTo("unsynced");
+        assertThat(ok("history", "demo")).contains("restarts instead of migrating live");
     }
 
     /** The old guest keeps writing to its second disk while its node is cut off. */
@@ -125,6 +141,60 @@ abstract class TinyVmLife extends VmGuarantees {
                         zone.kubectl("get", "virtualmachines,applications,pods,secrets,configmaps,pvc,volumes")
                                 .succeeded())
                 .doesNotContainPattern("\\bbad\\b"));
+    }
+
+    @Test
+    @Order(8)
+    void imageFromAUrlBootsAndReadsTheConsole() {
+        byte[] image = ByteBuffer.allocate(512)
+                .put(POWER_OFF_AT_A_KEY)
+                .putShort(510, (short) 0x55aa)
+                .array();
+        String sum = guest.ssh(
+                "echo " + Base64.getEncoder().encodeToString(image) + " | base64 -d | tee /var/www/image | sha256sum");
+        GuestMachine own = new GuestMachine(zone, "own", "root");
+
+        own.create(
+                        "--image=http://demo/image",
+                        "--checksum=sha256:" + sum.substring(0, 64),
+                        "--disk=64Mi",
+                        "--memory=128Mi")
+                .succeeded();
+        own.awaitConsole("Booting from Hard Disk");
+        own.type("x");
+
+        own.awaitPhase("Stopped");
+        own.run("delete", "--yes").succeeded();
+    }
+
+    /** This guest has migrated, so its pod differs from one that has booted it. */
+    @Test
+    @Order(20)
+    void rebootKeepsThePodAndRestartReplacesIt() {
+        String boot = guest.bootId();
+        String pod = guest.status().path("pod").asText();
+
+        guest.type("reboot");
+        guest.awaitConsole("Restarting system.*demo is ready");
+        assertThat(guest.bootId()).isNotEqualTo(boot);
+        assertThat(Replicas.names(zone, "demo")).containsExactly(pod);
+
+        guest.run("restart").succeeded();
+        guest.awaitPage(PAGE);
+        assertThat(Replicas.names(zone, "demo")).hasSize(1).doesNotContain(pod);
+    }
+
+    @Test
+    @Order(29)
+    void stoppedMachineHasNoPodAndItsSnapshotBootsAsAnotherMachine() {
+        guest.run("stop").succeeded();
+        assertThat(Replicas.names(zone, "demo")).isEmpty();
+        GuestMachine copy = new GuestMachine(zone, "copy", "root");
+
+        guest.run("restore", "first", "--as=copy").succeeded();
+
+        assertThat(copy.ssh("hostname; cat /root/state")).isEqualTo("copy\nbefore");
+        copy.run("delete", "--yes").succeeded();
     }
 
     @Test

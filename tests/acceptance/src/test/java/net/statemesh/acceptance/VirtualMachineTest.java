@@ -3,6 +3,8 @@ package net.statemesh.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
@@ -30,6 +32,13 @@ class VirtualMachineTest extends ZoneSubjects<EmbeddedZone> {
     class Tiny extends TinyVmLife {
         Tiny() {
             super(zone());
+        }
+
+        @Override
+        List<Runnable> componentRestarts(String node) {
+            return Stream.of("storage-" + node, "agent-" + node, "master")
+                    .<Runnable>map(component -> () -> zone.kill(component))
+                    .toList();
         }
     }
 

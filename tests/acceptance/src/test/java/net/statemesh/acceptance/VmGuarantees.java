@@ -44,9 +44,33 @@ abstract class VmGuarantees extends ZoneSubject<EmbeddedZone> {
         this.page = page;
     }
 
+    @Test
+    @Order(19)
+    void drainMigratesTheRunningGuestWithoutLosingAWrite() {
+        String boot = guest.bootId();
+        String node = guest.node();
+        guest.ssh("""
+            (n=0; until [ -e stop ]; do n=$((n+1)); echo $n >>counter; sync; sleep 0.5; done; echo $n >last) >/dev/null 2>&1 &
+            """);
+
+        zone.admin().ok("node", "drain", node, "--no-wait");
+        guest.awaitRunningAwayFrom(node);
+        zone.admin().ok("node", "uncordon", node);
+        guest.awaitPage(page);
+
+        assertThat(guest.ssh("""
+            touch stop; until [ -s last ]; do sleep 1; done
+            sync; echo 3 | $(command -v sudo) tee /proc/sys/vm/drop_caches >/dev/null
+            seq $(cat last) | cmp - counter && cat /proc/sys/kernel/random/boot_id
+            """)).isEqualTo(boot);
+        await().untilAsserted(
+                        () -> assertThat(Replicas.names(zone, guest.name())).hasSize(1));
+        assertThat(ok("history", guest.name())).contains("MigrationStarted", "Migrated");
+    }
+
     /** The echo server shows the source address that it sees, which must be the pod's whatever address the guest takes. */
     @Test
-    @Order(20)
+    @Order(21)
     void guestReachesOnlyItsProjectAndOnlyWithItsOwnAddress() throws IOException {
         String stranger = "not-" + guest.name();
         zone.createProject(stranger);
@@ -67,7 +91,7 @@ abstract class VmGuarantees extends ZoneSubject<EmbeddedZone> {
     }
 
     @Test
-    @Order(21)
+    @Order(22)
     void powerLossKeepsSyncedWritesTheNameAndTheHostKey() {
         String identity = "hostname; sha256sum synced";
         String before = guest.ssh("sync; dd if=/dev/urandom of=synced bs=64k count=16 conv=fsync; " + identity);

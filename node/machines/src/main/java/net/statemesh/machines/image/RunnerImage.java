@@ -8,11 +8,13 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.api.vm.RunnerConfig;
@@ -21,6 +23,7 @@ import net.statemesh.images.ImageBuilder;
 import net.statemesh.images.SharedLibraries;
 import net.statemesh.machine.AtomicFile;
 import net.statemesh.machines.ImagePaths;
+import net.statemesh.machines.runner.Rehearsal;
 import net.statemesh.machines.runner.Runner;
 import org.yaml.snakeyaml.Yaml;
 
@@ -54,6 +57,8 @@ public final class RunnerImage {
             JsonProperty.class,
             Yaml.class);
 
+    private static final Path RUNNER = Path.of("/opt/runner");
+    private static final String ARCHIVE = "classes.jsa";
     private static final int MODE = 0755;
 
     private RunnerImage() {}
@@ -70,18 +75,55 @@ public final class RunnerImage {
         }
         addFolder(image.nextLayer(), java, "/opt/java");
         addFolder(image.nextLayer(), work.resolve("tiny"), ImagePaths.TINY);
-        image.nextLayer();
-        for (Class<?> type : JARS) {
-            Path jar = Path.of(URI.create(
-                    type.getProtectionDomain().getCodeSource().getLocation().toString()));
-            image.file("/opt/runner/" + jar.getFileName(), jar, MODE);
-        }
-        List<String> command = new ArrayList<>(List.of("/opt/java/bin/java", "-cp", "/opt/runner/*"));
+        Path runner = work.resolve("runner");
+        List<Path> jars = copyJars(runner);
+        archiveClasses(java, runner, classPath(runner, jars), work.resolve("rehearsal"));
+        addFolder(image.nextLayer(), runner, RUNNER.toString());
+        List<String> command = new ArrayList<>(List.of(
+                "/opt/java/bin/java",
+                "-XX:SharedArchiveFile=" + RUNNER.resolve(ARCHIVE),
+                "-cp",
+                classPath(RUNNER, jars)));
         command.addAll(JVM_OPTIONS);
         command.addAll(List.of(Runner.class.getName(), "/"));
         return image.entrypoint(command.toArray(String[]::new))
                 .env("MALLOC_ARENA_MAX", "2")
                 .user("65532:65532");
+    }
+
+    /** Returns the file names. The JVM uses the archive only with jars of the same date, and the files of an image have none. */
+    private static List<Path> copyJars(Path folder) throws IOException {
+        List<Path> names = new ArrayList<>();
+        for (Class<?> type : JARS) {
+            Path jar = Path.of(URI.create(
+                    type.getProtectionDomain().getCodeSource().getLocation().toString()));
+            Path copy = Files.copy(jar, Files.createDirectories(folder).resolve(jar.getFileName()));
+            Files.setLastModifiedTime(copy, FileTime.fromMillis(0));
+            names.add(jar.getFileName());
+        }
+        return names;
+    }
+
+    private static String classPath(Path folder, List<Path> jars) {
+        return jars.stream().map(jar -> folder.resolve(jar).toString()).collect(Collectors.joining(":"));
+    }
+
+    /** Unlike an AOT cache, a class data archive has no machine code, so it works on every node's CPU. */
+    private static void archiveClasses(Path java, Path runner, String classPath, Path work)
+            throws IOException, InterruptedException {
+        Path classes = Files.createDirectories(work).resolve("classes");
+        for (List<String> step : List.of(
+                List.of("-XX:DumpLoadedClassList=" + classes, Rehearsal.class.getName(), work.toString()),
+                List.of(
+                        "-Xshare:dump",
+                        "-XX:SharedClassListFile=" + classes,
+                        "-XX:SharedArchiveFile=" + runner.resolve(ARCHIVE)))) {
+            HostPackages.run(
+                    "Archiving the runner's classes",
+                    Stream.of(List.of(java.resolve("bin/java").toString(), "-cp", classPath), JVM_OPTIONS, step)
+                            .flatMap(List::stream)
+                            .toArray(String[]::new));
+        }
     }
 
     private static Set<Path> hostFiles(Path java) {

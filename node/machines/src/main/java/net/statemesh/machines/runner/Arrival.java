@@ -75,9 +75,10 @@ record Arrival(String sourceAddress, Disks disks, Volumes volumes) {
             guest.qmp.call("blockdev-reopen", Map.of("options", List.of(drive.rawNodeOver(drive.fileNode()))));
         }
         guest.qmp.call("cont");
+        long takeOverMillis = Duration.ofNanos(System.nanoTime() - sentNanos).toMillis();
         disks.log()
-                .accept("took over the disks in "
-                        + Duration.ofNanos(System.nanoTime() - sentNanos).toMillis() + " ms");
+                .accept("the guest was paused for " + (sent.pausedMillis() + takeOverMillis)
+                        + " ms, of which its disks took " + takeOverMillis + " ms");
     }
 
     static void requireSameCpu(List<String> source, List<String> own) throws UnsuitableException {

@@ -43,15 +43,15 @@ record Departure(Guest guest, Disks disks, Volumes volumes) {
             int port = target.receive(MigrationChannel.Listening.class, MigrationChannel.RESPONSE_LIMIT)
                     .port();
             volumes.writeTickets(offer.ticket());
-            Duration lastCopy = stream.send(offer.streamKey(), target.peerAddress(), port, disks.log());
+            Duration paused = stream.send(offer.streamKey(), target.peerAddress(), port, disks.log());
             long sentNanos = System.nanoTime();
             ByteArrayOutputStream scrollback = new ByteArrayOutputStream();
             guest.scrollback.copyTo(scrollback, 0);
-            target.send(new MigrationChannel.Sent(Base64.getEncoder().encodeToString(scrollback.toByteArray())));
+            target.send(new MigrationChannel.Sent(
+                    Base64.getEncoder().encodeToString(scrollback.toByteArray()),
+                    paused.plusNanos(System.nanoTime() - sentNanos).toMillis()));
             target.receive(MigrationChannel.Resumed.class, Volumes.MOUNT_LIMIT.plusSeconds(5));
-            disks.log()
-                    .accept("the guest has migrated, with a pause of "
-                            + lastCopy.plusNanos(System.nanoTime() - sentNanos).toMillis() + " ms");
+            disks.log().accept("the guest has migrated");
             guest.depart();
         } catch (IOException e) {
             disks.log().accept("the migration failed: " + e.getMessage());

@@ -48,8 +48,13 @@ final class MigrationChannel implements Closeable {
     /** From the target, once its QEMU accepts the stream. */
     record Listening(int port) {}
 
-    /** From the source, once its guest is paused and completely sent. The console's scrollback is in Base64. */
-    record Sent(String scrollback) {}
+    /**
+     * From the source, once its guest is paused and completely sent.
+     *
+     * @param scrollback the console's recent output, in Base64
+     * @param pausedMillis how long the guest has been paused so far
+     */
+    record Sent(String scrollback, long pausedMillis) {}
 
     /** From the target, once the guest executes there. */
     record Resumed() {}

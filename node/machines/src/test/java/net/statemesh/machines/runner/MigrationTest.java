@@ -77,10 +77,9 @@ class MigrationTest {
                 awaitTakeOver(target);
                 mount(copyVolume(source, target), target);
                 assertThat(source.exitCode()).isEqualTo(RunnerPod.EXIT_MIGRATED);
-                target.type(
-                        "echo 3 >/proc/sys/vm/drop_caches; echo $memory $(cat /root/file) | tee /root/file; reboot");
-                target.awaitConsole("kept after the failure.*kept synced.*demo is ready.*# ");
-                target.type("echo again $(cat /root/file)");
+                target.type("echo 3 >/proc/sys/vm/drop_caches; echo $memory $(cat /root/file) >/root/new; reboot");
+                target.awaitConsole("kept after the failure.*demo is ready.*# ");
+                target.type("echo again $(cat /root/new)");
                 target.awaitConsole("again kept synced");
             }
         }
