@@ -14,7 +14,7 @@ import org.awaitility.core.ConditionFactory;
 /** A virtual machine as the owner of its project uses it. */
 record GuestMachine(Zone zone, String name, String user) {
     /** Emulation on a busy machine is slow. */
-    private static final Duration BOOT_LIMIT = Duration.ofMinutes(Long.getLong("statemesh.bootMinutes", 15));
+    private static final Duration BOOT_LIMIT = Duration.ofMinutes(15);
 
     static ConditionFactory await() {
         return Awaitility.await().atMost(BOOT_LIMIT).pollDelay(Duration.ZERO).pollInterval(Duration.ofSeconds(2));

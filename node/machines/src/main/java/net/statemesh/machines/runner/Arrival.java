@@ -47,8 +47,9 @@ record Arrival(String sourceAddress, Disks disks, Volumes volumes) {
             try (MigrationStream stream = new MigrationStream(guest.qmp, disks.files())) {
                 load(source, offer, guest, stream);
             } catch (IOException e) {
+                boolean hasExited = guest.hasExited();
                 guest.kill();
-                throw e;
+                throw hasExited ? new IOException("QEMU exited on the target: " + e.getMessage(), e) : e;
             }
             try {
                 source.send(new MigrationChannel.Resumed());

@@ -99,6 +99,10 @@ final class Guest {
         kill();
     }
 
+    boolean hasExited() {
+        return !qemu.isAlive();
+    }
+
     void kill() {
         qemu.destroyForcibly();
     }
