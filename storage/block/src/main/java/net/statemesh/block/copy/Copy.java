@@ -75,6 +75,11 @@ public final class Copy {
         return store == null ? 0 : store.usedBytes();
     }
 
+    /** For the thread that calls {@link #answer}. */
+    public long snapshotBytes() {
+        return store == null ? 0 : store.snapshotBytes();
+    }
+
     private Answer admit(Call call, CopyStore open) {
         if (call.epoch() == 0) {
             return readsSnapshot(call.request()) ? perform(call.request(), open) : Plain.FENCED;

@@ -39,6 +39,12 @@ public record Blocks(byte[] seals, byte[] data) {
         return Arrays.equals(seals, index * SEAL_BYTES, (index + 1) * SEAL_BYTES, HOLE, 0, SEAL_BYTES);
     }
 
+    /** Whether {@code others} has the same seal at this index, and therefore the same block. */
+    boolean hasSeal(int index, byte[] others) {
+        int from = index * SEAL_BYTES;
+        return Arrays.equals(seals, from, from + SEAL_BYTES, others, from, from + SEAL_BYTES);
+    }
+
     /** Completes a seal. With the checksum, copies find damage although they have no key. */
     public void setChecksum(int index) {
         ByteBuffer.wrap(seals).putInt(index * SEAL_BYTES + CHECKSUM_AT, checksum(index));

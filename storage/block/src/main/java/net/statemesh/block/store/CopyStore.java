@@ -2,19 +2,20 @@
 package net.statemesh.block.store;
 
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongSupplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import net.statemesh.block.store.ExtentMaps.Extent;
 
 /**
- * One copy of a volume. A view is the volume as it is now, or a snapshot; views share the slots of extents in which they do not differ. Small writes go
- * through the journal; a whole extent goes to a fresh slot, and is written once. Changes last from {@link #commit} on. One thread at a time.
+ * Stores one replica of a volume. A view is the live volume or a snapshot. Views share the slots of equal extents, and snapshots borrow the unchanged
+ * blocks of other extents ({@link SparseSlots}). Small writes go through the journal, and a whole extent is written once, to a new slot. Changes are
+ * durable after {@link #commit}. This class is not thread-safe.
  */
 public final class CopyStore {
     /** The view that is written; snapshots count from 1. */
@@ -25,27 +26,35 @@ public final class CopyStore {
 
     private static final int MAX_UNCOMMITTED_BYTES = 1 << 20;
 
-    private final Disk disk;
     private final Geometry geometry;
     private final Journal journal;
     private final ExtentMaps maps;
     private final Slots slots = new Slots();
-    private final Map<Integer, byte[]> uncommittedSeals = new HashMap<>();
+    private final SlotFiles files;
+    private final Locations locations;
+    private final SparseSlots sparse;
     private Label label;
-    private boolean hasUnsyncedSlots;
+    private int liveExtents;
 
     /** Opens what the disk holds, or begins an empty copy. */
     public CopyStore(Disk disk, Geometry geometry, LongSupplier random) {
         Label.requireVersion(disk);
-        this.disk = disk;
         this.geometry = geometry;
         journal = new Journal(disk, geometry, random);
         maps = new ExtentMaps(disk, journal);
+        files = new SlotFiles(disk, geometry, journal);
+        locations = new Locations(disk, geometry, journal);
+        sparse = new SparseSlots(geometry, slots, files, locations);
         label = Label.read(disk).orElseGet(() -> {
             disk.delete(Disk.FIRST_MAP + LIVE); // of a copy that was half removed
-            return new Label(random.getAsLong(), 0, List.of());
+            return new Label(Label.FIRST_VERSION, random.getAsLong(), 0, List.of());
         });
-        views().forEach(view -> maps.forEachSlot(view, slots::use));
+        maps.forEachSlot(LIVE, slot -> {
+            slots.use(slot);
+            slots.addBlocks(slot, geometry.extentBlocks());
+            liveExtents++;
+        });
+        label.snapshots().forEach(snapshot -> maps.forEachSlot(snapshot, sparse::load));
     }
 
     public long identity() {
@@ -62,9 +71,14 @@ public final class CopyStore {
         }
     }
 
-    /** In whole extents, those of snapshots included. */
+    /** Counts whole extents for the live volume, plus {@link #snapshotBytes}. */
     public long usedBytes() {
-        return (long) slots.count() * geometry.extentBytes();
+        return slots.totalBlocks() * geometry.blockBytes();
+    }
+
+    /** The data that only snapshots need. */
+    public long snapshotBytes() {
+        return Math.max(0, usedBytes() - (long) liveExtents * geometry.extentBytes());
     }
 
     public boolean has(int view) {
@@ -82,19 +96,19 @@ public final class CopyStore {
         if (entry.slot() == 0 || entry.isDamaged()) {
             return entry.isDamaged() ? Optional.empty() : Optional.of(Blocks.holes(count));
         }
-        if (uncommittedSeals.containsKey(entry.slot())) {
+        if (files.isUncommitted(entry.slot()) || sparse.isSparse(entry.slot())) {
             commit();
         }
         int within = (int) (firstBlock - geometry.firstBlockOf(extent));
-        byte[] seals = seals(entry.slot());
-        Blocks blocks = new Blocks(
-                Arrays.copyOfRange(seals, within * Blocks.SEAL_BYTES, (within + count) * Blocks.SEAL_BYTES),
-                disk.read(Disk.DATA, dataAt(entry.slot(), within), count * geometry.blockBytes()));
-        if (Blocks.digest(seals) == entry.digest() && blocks.isIntact()) {
-            return Optional.of(blocks);
+        byte[] seals = files.seals(entry.slot());
+        byte[] wanted = Arrays.copyOfRange(seals, within * Blocks.SEAL_BYTES, (within + count) * Blocks.SEAL_BYTES);
+        Optional<Blocks> intact = sparse.data(entry.slot(), within, count)
+                .map(data -> new Blocks(wanted, data))
+                .filter(blocks -> Blocks.digest(seals) == entry.digest() && blocks.isIntact());
+        if (intact.isEmpty()) {
+            markDamaged(view, extent);
         }
-        markDamaged(view, extent);
-        return Optional.empty();
+        return intact;
     }
 
     /** Within one extent. Only a whole one mends damage. */
@@ -103,44 +117,105 @@ public final class CopyStore {
         Extent old = maps.get(view, extent);
         int within = (int) (firstBlock - geometry.firstBlockOf(extent));
         boolean isWhole = blocks.count() == geometry.extentBlocks();
-        byte[] seals = seals(isWhole ? 0 : old.slot());
+        byte[] seals = files.seals(isWhole ? 0 : old.slot()).clone();
         boolean isSound = isWhole || Blocks.digest(seals) == old.digest();
         System.arraycopy(blocks.seals(), 0, seals, within * Blocks.SEAL_BYTES, blocks.seals().length);
         long digest = isSound ? Blocks.digest(seals) : Blocks.DAMAGED;
-        if (digest == Blocks.EMPTY) {
-            slots.empty(old.slot());
-            maps.set(view, extent, Extent.ABSENT);
-            return;
-        }
         int slot = old.slot();
-        if (isWhole) {
-            slot = freshSlot(slot, seals, blocks.data());
+        if (digest == Blocks.EMPTY) {
+            sparse.empty(slot);
+            slot = 0;
+        } else if (isWhole) {
+            slot = view == LIVE ? fullSlot(blocks) : snapshotSlot(extent, blocks);
+            sparse.replace(old.slot());
         } else {
-            if (!slots.isExclusive(slot)) {
-                slot = freshSlot(
-                        slot,
-                        seals,
-                        slot == 0 ? new byte[0] : disk.read(Disk.DATA, dataAt(slot, 0), geometry.extentBytes()));
+            if (view != LIVE || slot == 0) {
+                slot = privateSlot(slot, seals);
+            } else if (!slots.isExclusive(slot)) {
+                saveForSnapshots(extent, slot, within, blocks.count());
             }
-            journal.add(Disk.SEALS, sealAt(slot, within), blocks.seals());
-            journal.add(Disk.DATA, dataAt(slot, within), blocks.data());
+            files.setSeals(slot, seals, within, blocks.count());
+            files.setData(slot, within, blocks.data());
         }
-        uncommittedSeals.put(slot, seals);
-        maps.set(view, extent, new Extent(slot, digest));
+        point(view, extent, old, new Extent(slot, digest));
         if (journal.uncommittedBytes() > MAX_UNCOMMITTED_BYTES) {
             commit();
         }
     }
 
-    private int freshSlot(int replaced, byte[] seals, byte[] data) {
-        int slot = slots.take();
-        slots.replace(replaced);
-        if (data.length > 0) {
-            disk.write(Disk.DATA, dataAt(slot, 0), data);
-            hasUnsyncedSlots = true;
+    private void point(int view, int extent, Extent old, Extent entry) {
+        if (view == LIVE) {
+            liveExtents += Integer.signum(entry.slot()) - Integer.signum(old.slot());
         }
-        journal.add(Disk.SEALS, sealAt(slot, 0), seals);
+        maps.set(view, extent, entry);
+    }
+
+    private int fullSlot(Blocks extent) {
+        int slot = sparse.takeFull();
+        if (extent.data().length > 0) {
+            files.fill(slot, extent.data());
+        }
+        files.setSeals(slot, extent.seals(), 0, extent.count());
         return slot;
+    }
+
+    /** Replaces a slot by a full one with the same data, which nothing else refers to. */
+    private int privateSlot(int old, byte[] seals) {
+        if (old == 0) {
+            return fullSlot(new Blocks(seals, new byte[0]));
+        }
+        commit();
+        // Without its data the slot fails its checksums, and is repaired like any other damage.
+        int slot = fullSlot(
+                new Blocks(seals, sparse.data(old, 0, geometry.extentBlocks()).orElse(new byte[0])));
+        sparse.replace(old);
+        return slot;
+    }
+
+    /** A snapshot that is rebuilt from another replica borrows from the live volume, if they share most of the extent. */
+    private int snapshotSlot(int extent, Blocks blocks) {
+        int live = maps.get(LIVE, extent).slot();
+        byte[] liveSeals = files.seals(live);
+        long changed = IntStream.range(0, blocks.count())
+                .filter(i -> !blocks.isHole(i) && !blocks.hasSeal(i, liveSeals))
+                .count();
+        if (live == 0 || changed > blocks.count() / 2 || !isReadable(LIVE, extent)) {
+            return fullSlot(blocks);
+        }
+        allowSparseSlots();
+        return sparse.takeSparse(blocks, live);
+    }
+
+    /** Lets the live volume overwrite a range of its slot without changing any snapshot. */
+    private void saveForSnapshots(int extent, int live, int first, int count) {
+        allowSparseSlots();
+        Set<Integer> borrowers = new LinkedHashSet<>();
+        int replacement = 0;
+        for (int snapshot : label.snapshots().stream().sorted().toList()) {
+            Extent entry = maps.get(snapshot, extent);
+            if (entry.slot() != live) {
+                borrowers.add(entry.slot());
+                continue;
+            }
+            if (replacement == 0) {
+                replacement = sparse.takeSparse(new Blocks(files.seals(live), new byte[0]), live);
+                borrowers.add(replacement);
+            } else {
+                slots.use(replacement);
+            }
+            sparse.replace(live);
+            maps.set(snapshot, extent, new Extent(replacement, entry.digest()));
+        }
+        sparse.save(live, first, count, borrowers);
+    }
+
+    /** The checkpoint puts the version into the label's file, which an earlier release reads before it replays the journal. */
+    private void allowSparseSlots() {
+        if (label.version() != Label.SPARSE_VERSION) {
+            label = new Label(Label.SPARSE_VERSION, label.identity(), label.epoch(), label.snapshots());
+            relabel(label.epoch(), label.snapshots());
+            checkpoint();
+        }
     }
 
     /** Makes holes, in any number of extents. */
@@ -165,12 +240,19 @@ public final class CopyStore {
         }
         for (int other : views()) {
             Extent entry = maps.get(other, extent);
-            if (entry.digest() == digest && isReadable(other, extent)) {
-                slots.use(entry.slot());
-                slots.replace(maps.get(view, extent).slot());
-                maps.set(view, extent, entry);
-                return true;
+            Optional<Blocks> content = entry.digest() == digest ? readWhole(other, extent) : Optional.empty();
+            if (content.isEmpty()) {
+                continue;
             }
+            if (view == LIVE && sparse.isSparse(entry.slot())) {
+                write(LIVE, geometry.firstBlockOf(extent), content.get());
+            } else {
+                Extent old = maps.get(view, extent);
+                slots.use(entry.slot());
+                sparse.replace(old.slot());
+                point(view, extent, old, entry);
+            }
+            return true;
         }
         return false;
     }
@@ -180,8 +262,11 @@ public final class CopyStore {
     }
 
     private boolean isReadable(int view, int extent) {
-        return read(view, geometry.firstBlockOf(extent), geometry.extentBlocks())
-                .isPresent();
+        return readWhole(view, extent).isPresent();
+    }
+
+    private Optional<Blocks> readWhole(int view, int extent) {
+        return read(view, geometry.firstBlockOf(extent), geometry.extentBlocks());
     }
 
     /** Reads an extent in all views, so that damage shows in its digests; how many slots that were. */
@@ -232,7 +317,7 @@ public final class CopyStore {
     private void remove(int snapshot) {
         commit();
         if (has(snapshot)) {
-            maps.forEachSlot(snapshot, slots::empty);
+            maps.forEachSlot(snapshot, sparse::empty);
             relabel(
                     label.epoch(),
                     label.snapshots().stream().filter(each -> each != snapshot).toList());
@@ -242,7 +327,7 @@ public final class CopyStore {
     }
 
     private void relabel(long epoch, List<Integer> snapshots) {
-        label = new Label(label.identity(), epoch, snapshots);
+        label = new Label(label.version(), label.identity(), epoch, snapshots);
         journal.add(Disk.LABEL, 0, label.toBytes());
         commit();
     }
@@ -253,13 +338,11 @@ public final class CopyStore {
 
     /** Tells as soon as the changes last: whoever waits for that need not wait for the rest of the work. */
     public void commit(Runnable last) {
-        if (hasUnsyncedSlots) {
-            disk.sync(Disk.DATA); // before any record points there
-            hasUnsyncedSlots = false;
-        }
+        files.beforeCommit();
         journal.commit(last);
         maps.afterCommit();
-        uncommittedSeals.clear();
+        files.afterCommit();
+        locations.afterCommit();
         if (journal.isFull() || slots.wantCheckpoint()) {
             checkpoint();
         }
@@ -267,20 +350,6 @@ public final class CopyStore {
 
     private void checkpoint() {
         journal.checkpoint();
-        slots.afterCheckpoint(slot -> disk.discard(Disk.DATA, dataAt(slot, 0), geometry.extentBytes()));
-    }
-
-    private byte[] seals(int slot) {
-        int length = geometry.extentBlocks() * Blocks.SEAL_BYTES;
-        byte[] known = slot == 0 ? new byte[length] : uncommittedSeals.get(slot);
-        return known != null ? known : disk.read(Disk.SEALS, sealAt(slot, 0), length);
-    }
-
-    private long dataAt(int slot, int block) {
-        return (geometry.firstBlockOf(slot - 1) + block) * geometry.blockBytes();
-    }
-
-    private long sealAt(int slot, int block) {
-        return (geometry.firstBlockOf(slot - 1) + block) * Blocks.SEAL_BYTES;
+        slots.afterCheckpoint(files::discard);
     }
 }

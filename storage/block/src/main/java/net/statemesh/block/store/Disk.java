@@ -3,6 +3,9 @@ package net.statemesh.block.store;
 
 /** The files of one copy, by number. Each method may throw {@link DiskException}. What was not synced may be lost or torn by a power cut. */
 public interface Disk {
+    /** Negative, because format 1 gave all other numbers away. */
+    int LOCATIONS = -1;
+
     int JOURNAL = 0;
     int LABEL = 1;
     int DATA = 2;

@@ -59,12 +59,16 @@ final class Journal {
 
     /** The file shows it after {@link #commit}. */
     void add(int file, long offset, byte[] bytes) {
-        int needed = padded(record.position() + CHANGE_BYTES + bytes.length);
+        add(file, offset, bytes, 0, bytes.length);
+    }
+
+    void add(int file, long offset, byte[] bytes, int from, int length) {
+        int needed = padded(record.position() + CHANGE_BYTES + length);
         if (needed > record.capacity()) {
             record =
                     ByteBuffer.allocate(Math.max(needed, 2 * record.capacity())).put(record.flip());
         }
-        record.putInt(file).putLong(offset).putInt(bytes.length).put(bytes);
+        record.putInt(file).putLong(offset).putInt(length).put(bytes, from, length);
     }
 
     int uncommittedBytes() {

@@ -10,11 +10,16 @@ import java.util.zip.CRC32C;
 /**
  * What a copy says of itself.
  *
+ * @param version the format of the replica's files
  * @param identity drawn when it was made: a copy whose disk was emptied is another one
  * @param epoch the highest that it has seen
  */
-record Label(long identity, long epoch, List<Integer> snapshots) {
-    private static final int VERSION = 1;
+record Label(int version, long identity, long epoch, List<Integer> snapshots) {
+    static final int FIRST_VERSION = 1;
+
+    /** Adds {@linkplain SparseSlots sparse slots}. A replica keeps the first version until it needs one. */
+    static final int SPARSE_VERSION = 2;
+
     private static final int MAGIC = 0x534d5642; // SMVB
     private static final int BYTES = 512;
     private static final int CHECKSUM_AT = BYTES - Integer.BYTES;
@@ -22,10 +27,10 @@ record Label(long identity, long epoch, List<Integer> snapshots) {
     /** Before the journal is touched, which another version may write otherwise. */
     static void requireVersion(Disk disk) {
         ByteBuffer in = ByteBuffer.wrap(disk.read(Disk.LABEL, 0, Long.BYTES));
-        int version = in.getInt() == MAGIC ? in.getInt() : VERSION;
-        if (version != VERSION) {
-            throw new DiskException("the copy has format " + version + ", and this StateMesh reads " + VERSION
-                    + ": install a newer one");
+        int version = in.getInt() == MAGIC ? in.getInt() : FIRST_VERSION;
+        if (version != FIRST_VERSION && version != SPARSE_VERSION) {
+            throw new DiskException("the replica has format " + version
+                    + ", but this StateMesh reads only formats 1 and 2; install a newer StateMesh");
         }
     }
 
@@ -37,10 +42,11 @@ record Label(long identity, long epoch, List<Integer> snapshots) {
         if (in.getInt(CHECKSUM_AT) != checksum(in.array())) {
             throw new DiskException("its label is damaged: remove the copy's folder on that node, and it is rebuilt");
         }
-        in.position(Long.BYTES);
+        int version = in.position(Integer.BYTES).getInt();
         long identity = in.getLong();
         long epoch = in.getLong();
         return Optional.of(new Label(
+                version,
                 identity,
                 epoch,
                 IntStream.range(0, in.getInt()).mapToObj(_ -> in.getInt()).toList()));
@@ -49,7 +55,7 @@ record Label(long identity, long epoch, List<Integer> snapshots) {
     byte[] toBytes() {
         ByteBuffer out = ByteBuffer.allocate(BYTES)
                 .putInt(MAGIC)
-                .putInt(VERSION)
+                .putInt(version)
                 .putLong(identity)
                 .putLong(epoch)
                 .putInt(snapshots.size());

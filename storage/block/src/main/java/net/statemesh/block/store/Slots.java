@@ -7,7 +7,10 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.function.IntConsumer;
 
-/** How many views use each slot. One that is given up stays taken until a checkpoint: until then the journal may redo a write into it. */
+/**
+ * Counts the views that use each slot, and the {@linkplain SparseSlots sparse slots} that borrow blocks from it. A slot that has neither stays taken
+ * until a checkpoint, because until then the journal may replay a write into it.
+ */
 final class Slots {
     private static final int MAX_WAITING = 64;
 
@@ -15,7 +18,9 @@ final class Slots {
     private final List<Integer> replaced = new ArrayList<>();
     private final List<Integer> emptied = new ArrayList<>();
     private byte[] users = new byte[0];
-    private int count;
+    private byte[] borrowers = new byte[0];
+    private short[] blocks = new short[0];
+    private long totalBlocks;
 
     int take() {
         int slot = taken.nextClearBit(1);
@@ -24,31 +29,58 @@ final class Slots {
     }
 
     void use(int slot) {
+        reference(slot);
+        users[slot]++;
+    }
+
+    void borrow(int slot) {
+        reference(slot);
+        borrowers[slot]++;
+    }
+
+    private void reference(int slot) {
         if (slot >= users.length) {
             users = Arrays.copyOf(users, 2 * slot);
+            borrowers = Arrays.copyOf(borrowers, 2 * slot);
+            blocks = Arrays.copyOf(blocks, 2 * slot);
         }
-        count += users[slot]++ == 0 ? 1 : 0;
         taken.set(slot);
     }
 
+    boolean isUsed(int slot) {
+        return slot < users.length && users[slot] != 0;
+    }
+
+    boolean isReferenced(int slot) {
+        return slot < users.length && (users[slot] != 0 || borrowers[slot] != 0);
+    }
+
     boolean isExclusive(int slot) {
-        return slot != 0 && users[slot] == 1;
+        return slot != 0 && users[slot] == 1 && borrowers[slot] == 0;
     }
 
-    /** Another slot took its place; its room is kept for the next that needs one. */
+    /** Another slot took its place. Its disk space is kept for the next slot that is taken. */
     void replace(int slot) {
-        giveUp(slot, replaced);
+        giveUp(slot, users, replaced);
     }
 
-    /** Its room goes back to the file system. */
+    /** Its disk space goes back to the file system. */
     void empty(int slot) {
-        giveUp(slot, emptied);
+        giveUp(slot, users, emptied);
     }
 
-    private void giveUp(int slot, List<Integer> waiting) {
-        if (slot != 0 && --users[slot] == 0) {
+    void stopBorrowing(int slot) {
+        giveUp(slot, borrowers, emptied);
+    }
+
+    private void giveUp(int slot, byte[] references, List<Integer> waiting) {
+        if (slot == 0) {
+            return;
+        }
+        references[slot]--;
+        if (!isReferenced(slot)) {
             waiting.add(slot);
-            count--;
+            addBlocks(slot, -blocks[slot]);
         }
     }
 
@@ -64,7 +96,13 @@ final class Slots {
         replaced.clear();
     }
 
-    int count() {
-        return count;
+    /** Records that a slot holds the data of {@code count} more blocks. */
+    void addBlocks(int slot, int count) {
+        blocks[slot] = (short) (blocks[slot] + count);
+        totalBlocks += count;
+    }
+
+    long totalBlocks() {
+        return totalBlocks;
     }
 }

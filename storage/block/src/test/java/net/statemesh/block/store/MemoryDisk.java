@@ -15,6 +15,24 @@ final class MemoryDisk implements Disk {
     private final Map<Integer, byte[]> durable = new HashMap<>();
     private final Map<Integer, Set<Integer>> dirty = new HashMap<>();
     private boolean failsNextSync;
+    private int changes;
+    private int failingChange;
+
+    /** Counts writes and syncs. */
+    int changes() {
+        return changes;
+    }
+
+    /** Lets a later write or sync fail without effect: 1 is the next one, and 0 is none. */
+    void failAtChange(int number) {
+        failingChange = changes + number;
+    }
+
+    private void countChange() {
+        if (++changes == failingChange) {
+            throw new DiskException("the power failed");
+        }
+    }
 
     /** Like Linux after an I/O error, a failed sync leaves the data visible and never writes it. */
     void failNextSync() {
@@ -49,6 +67,7 @@ final class MemoryDisk implements Disk {
 
     @Override
     public void write(int file, long offset, byte[] bytes, int from, int length) {
+        countChange();
         System.arraycopy(bytes, from, withLength(visible, file, offset + length), (int) offset, length);
         IntStream.range((int) offset, (int) offset + length)
                 .forEach(dirty.computeIfAbsent(file, _ -> new HashSet<>())::add);
@@ -56,6 +75,7 @@ final class MemoryDisk implements Disk {
 
     @Override
     public void sync(int file) {
+        countChange();
         Set<Integer> offsets = Objects.requireNonNullElse(dirty.remove(file), Set.of());
         if (failsNextSync) {
             failsNextSync = false;

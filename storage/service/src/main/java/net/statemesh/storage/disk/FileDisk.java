@@ -23,7 +23,7 @@ import net.statemesh.machine.Parts;
 /** The files of a copy in a folder of their own. One thread at a time. */
 final class FileDisk implements Disk, AutoCloseable {
     private static final Geometry GEOMETRY = Geometry.STANDARD;
-    private static final List<String> NAMES = List.of("journal", "label", "data", "seals");
+    private static final List<String> NAMES = List.of("locations", "journal", "label", "data", "seals");
 
     @FunctionalInterface
     private interface Access {
@@ -171,6 +171,6 @@ final class FileDisk implements Disk, AutoCloseable {
     }
 
     private Path path(int file) {
-        return folder.resolve(file < FIRST_MAP ? NAMES.get(file) : "map-" + (file - FIRST_MAP));
+        return folder.resolve(file < FIRST_MAP ? NAMES.get(file - LOCATIONS) : "map-" + (file - FIRST_MAP));
     }
 }

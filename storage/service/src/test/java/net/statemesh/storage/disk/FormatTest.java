@@ -8,6 +8,8 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
 import java.util.SplittableRandom;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
@@ -56,13 +58,30 @@ class FormatTest {
     }
 
     @Test
+    void replicaOfFormatOneChangesToFormatTwoWhenASnapshotSavesABlock() {
+        byte[] newer = Arrays.copyOf("2nd".getBytes(StandardCharsets.US_ASCII), 4096);
+        try (FileDisk disk = new FileDisk(folder)) {
+            CopyStore store = new CopyStore(disk, Geometry.STANDARD, new SplittableRandom(1)::nextLong);
+            store.cut(2);
+            assertThat(disk.read(Disk.LABEL, 7, 1)).containsExactly(1);
+            store.write(CopyStore.LIVE, 300, key.seal(300, newer, 0, 1));
+            store.commit();
+            assertThat(disk.read(Disk.LABEL, 7, 1)).containsExactly(2);
+
+            store = new CopyStore(disk, Geometry.STANDARD, new SplittableRandom(2)::nextLong);
+            assertThat(List.of(text(store, 1), text(store, 2), text(store, CopyStore.LIVE)))
+                    .containsExactly("old", "new", "2nd");
+        }
+    }
+
+    @Test
     void laterFormatIsRefusedAndLeftAsItIs() throws IOException {
         byte[] journal = Files.readAllBytes(folder.resolve("journal"));
         try (FileDisk disk = new FileDisk(folder)) {
-            disk.write(Disk.LABEL, 7, new byte[] {2});
+            disk.write(Disk.LABEL, 7, new byte[] {3});
 
             assertThatThrownBy(() -> new CopyStore(disk, Geometry.STANDARD, () -> 1))
-                    .hasMessageContaining("format 2");
+                    .hasMessageContaining("format 3");
         }
         assertThat(folder.resolve("journal")).hasBinaryContent(journal);
     }

@@ -3,6 +3,7 @@ package net.statemesh.block.simulator;
 
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
@@ -12,6 +13,7 @@ import net.statemesh.block.store.DiskException;
 /** Files with a page cache. A power cut keeps any of the sectors that were not synced; a sync that fails loses some for good, as on Linux. */
 final class FaultyDisk implements Disk {
     private static final int SECTOR_BYTES = 16;
+    private static final List<Integer> ROTTING = List.of(DATA, SEALS, LOCATIONS, FIRST_MAP);
 
     /** The process ends in the middle of what it does. */
     static final class Death extends RuntimeException {
@@ -67,7 +69,7 @@ final class FaultyDisk implements Disk {
 
     /** Changes a bit of what has been lying there. */
     void rot() {
-        File file = file(random.nextInt(DATA, FIRST_MAP + 1));
+        File file = file(ROTTING.get(random.nextInt(ROTTING.size())));
         if (file.stored.length > 0) {
             int at = random.nextInt(file.stored.length);
             file.stored[at] ^= 1;

@@ -62,6 +62,7 @@ record Storm(VolumeWorld world) {
             case SNAPSHOT -> world.snapshots.ask();
             case DROP_SNAPSHOT ->
                 volume.snapshots().ids().stream()
+                        .skip(world.random.nextInt(2))
                         .limit(1)
                         .forEach(id -> world.apply(new Command.RemoveSnapshot(volume.id(), id)));
             case GROW ->
