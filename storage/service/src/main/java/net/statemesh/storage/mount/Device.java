@@ -5,7 +5,7 @@ import java.io.IOException;
 import net.statemesh.storage.head.AttachedVolume;
 
 /** A volume as the kernel sees it, with the largest size that one can have. It outlives the storage service: requests wait for the next one. */
-sealed interface Device permits RelayedDevice, UblkDevice {
+sealed interface Device permits FuseDevice, RelayedDevice, UblkDevice {
     /** What is done with a block device. */
     @FunctionalInterface
     interface Use {

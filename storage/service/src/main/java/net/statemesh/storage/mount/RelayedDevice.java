@@ -6,7 +6,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import net.statemesh.storage.head.AttachedVolume;
 import net.statemesh.storage.nbd.NbdServer;
 
@@ -18,8 +17,6 @@ import net.statemesh.storage.nbd.NbdServer;
  */
 record RelayedDevice(NodeMachine machine, Path folder) implements Device {
     private static final Duration RECONNECTS_FOR = Duration.ofDays(365);
-    private static final Duration STARTING = Duration.ofSeconds(20);
-    private static final Duration LOOKS = Duration.ofMillis(5);
 
     private static final String RELAY = "relay";
     private static final String RELAY_PID = "relay.pid";
@@ -77,14 +74,7 @@ record RelayedDevice(NodeMachine machine, Path folder) implements Device {
                 file(),
                 "--unix",
                 folder.resolve(RELAY));
-        long deadlineNanos = System.nanoTime() + STARTING.toNanos();
-        while (!isConnected()) {
-            if (System.nanoTime() - deadlineNanos > 0) {
-                throw new IOException("nbdfuse failed: "
-                        + Files.readString(folder.resolve(FUSE_LOG)).strip());
-            }
-            Thread.sleep(LOOKS);
-        }
+        pidFile(FUSE_PID).awaitProcess("nbdfuse", folder.resolve(FUSE_LOG));
     }
 
     @Override
@@ -94,23 +84,18 @@ record RelayedDevice(NodeMachine machine, Path folder) implements Device {
 
     @Override
     public void cut() throws IOException {
-        process(RELAY_PID).ifPresent(ProcessHandle::destroyForcibly);
-        process(FUSE_PID).ifPresent(ProcessHandle::destroyForcibly);
+        pidFile(RELAY_PID).kill();
+        pidFile(FUSE_PID).kill();
     }
 
     @Override
     public boolean isConnected() throws IOException {
-        return process(FUSE_PID).isPresent() && process(RELAY_PID).isPresent();
+        return pidFile(FUSE_PID).process().isPresent()
+                && pidFile(RELAY_PID).process().isPresent();
     }
 
-    private Optional<ProcessHandle> process(String pidFile) throws IOException {
-        Path file = folder.resolve(pidFile);
-        String pid = Files.exists(file) ? Files.readString(file).strip() : "";
-        return pid.isEmpty()
-                ? Optional.empty()
-                : ProcessHandle.of(Long.parseLong(pid))
-                        .filter(process ->
-                                process.info().commandLine().orElse("").contains(file.toString()));
+    private PidFile pidFile(String name) {
+        return new PidFile(folder.resolve(name));
     }
 
     @Override

@@ -7,12 +7,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import net.statemesh.block.store.Geometry;
+import net.statemesh.storage.fuse.FuseServer;
 import net.statemesh.storage.head.AttachedVolume;
 import net.statemesh.storage.head.Heads;
 import net.statemesh.storage.head.VolumeKey;
 import net.statemesh.storage.wire.Caller;
 
-/** Joins the primary of a volume to its block device frontend: ublk where the machine has it, and NBD otherwise. */
+/** Joins the primary of a volume to its block device frontend: ublk where the machine has it, then FUSE, and otherwise NBD. */
 final class ReplicatedDevice implements VolumeDevice {
     private final String id;
     private final Heads heads;
@@ -22,10 +23,16 @@ final class ReplicatedDevice implements VolumeDevice {
     ReplicatedDevice(Path folder, Heads heads, NodeMachine machine) {
         id = folder.getFileName().toString();
         this.heads = heads;
-        UblkDevice direct = new UblkDevice(machine, folder);
-        device = direct.exists() || (!Files.exists(folder) && machine.hasUblk())
-                ? direct
-                : new RelayedDevice(machine, folder);
+        boolean isNew = !Files.exists(folder);
+        UblkDevice ublk = new UblkDevice(machine, folder);
+        FuseDevice fuse = new FuseDevice(machine, folder);
+        if (ublk.exists() || (isNew && machine.hasUblk())) {
+            device = ublk;
+        } else if (fuse.exists() || (isNew && FuseServer.isSupported())) {
+            device = fuse;
+        } else {
+            device = new RelayedDevice(machine, folder);
+        }
     }
 
     @Override

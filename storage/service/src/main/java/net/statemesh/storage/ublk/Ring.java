@@ -11,6 +11,7 @@ import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.List;
 import net.statemesh.machine.Parts;
+import net.statemesh.storage.syscall.SystemCall;
 
 /** An io_uring for one thread, with the two operations that ublk needs. No more may be under way than it has entries. */
 final class Ring {

@@ -12,6 +12,7 @@ import net.statemesh.block.catalog.VolumeState;
 import net.statemesh.block.store.Geometry;
 import net.statemesh.machine.Parts;
 import net.statemesh.storage.head.AttachedVolume;
+import net.statemesh.storage.syscall.SystemCall;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

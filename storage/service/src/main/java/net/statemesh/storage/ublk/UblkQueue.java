@@ -17,6 +17,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import net.statemesh.machine.Parts;
 import net.statemesh.storage.head.AttachedVolume;
+import net.statemesh.storage.syscall.SystemCall;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

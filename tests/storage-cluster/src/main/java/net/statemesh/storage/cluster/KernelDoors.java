@@ -1,17 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.storage.cluster;
 
-import io.grpc.netty.NettyChannelBuilder;
-import io.netty.channel.epoll.EpollDomainSocketChannel;
-import io.netty.channel.unix.DomainSocketAddress;
 import java.io.IOException;
 import java.nio.file.Path;
 import net.statemesh.block.catalog.Command;
-import net.statemesh.csi.v1.Csi;
-import net.statemesh.csi.v1.NodeGrpc;
 import net.statemesh.storage.catalog.Question;
 import net.statemesh.storage.head.AttachedVolume;
-import net.statemesh.storage.mount.CsiDriver;
 import net.statemesh.storage.mount.NodeMachine;
 import net.statemesh.storage.nbd.NbdServer;
 
@@ -31,38 +25,19 @@ final class KernelDoors {
             zone.create(FILES, 320 << 20, 2, KEY);
             zone.create("blocks", 64 << 20, 2, KEY);
             AttachedVolume blocks = zone.attach(1, "blocks", KEY);
-            NodeGrpc.NodeBlockingStub driver = NodeGrpc.newBlockingStub(NettyChannelBuilder.forAddress(
-                            new DomainSocketAddress(folder.resolve("plugins-1", CsiDriver.NAME + ".sock")
-                                    .toFile()))
-                    .channelType(EpollDomainSocketChannel.class)
-                    .eventLoopGroup(blocks.loop())
-                    .usePlaintext()
-                    .build());
             try (NbdServer _ = new NbdServer(folder.resolve("nbd"), blocks)) {
                 for (String order = IO.readln(); order != null; order = IO.readln()) {
-                    obey(order, zone, driver, folder.resolve("mounted").toString());
+                    obey(order, zone, folder.resolve("mounted"));
                     IO.println(order);
                 }
             }
         }
     }
 
-    private static void obey(String order, LoopbackZone zone, NodeGrpc.NodeBlockingStub driver, String point)
-            throws IOException, InterruptedException {
+    private static void obey(String order, LoopbackZone zone, Path point) throws IOException, InterruptedException {
         switch (order) {
-            case "stage" ->
-                driver.nodeStageVolume(Csi.StageRequest.newBuilder()
-                        .setVolumeId(FILES)
-                        .setStagingTargetPath(point)
-                        .setVolumeCapability(
-                                Csi.Capability.newBuilder().setMount(Csi.Capability.Mount.getDefaultInstance()))
-                        .putSecrets(CsiDriver.KEY, KEY)
-                        .build());
-            case "unstage" ->
-                driver.nodeUnstageVolume(Csi.VolumeAtPath.newBuilder()
-                        .setVolumeId(FILES)
-                        .setPath(point)
-                        .build());
+            case "stage" -> zone.stage(1, FILES, KEY, point);
+            case "unstage" -> zone.unstage(1, FILES, point);
             case "grow" -> zone.ask(new Question.Decide(new Command.Grow(FILES, 480 << 20)));
             case "remove" -> zone.ask(new Question.Decide(new Command.Remove(FILES)));
             default -> throw new IllegalArgumentException("no order '" + order + "'");

@@ -1,6 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.storage.cluster;
 
+import io.grpc.ManagedChannel;
+import io.grpc.netty.NettyChannelBuilder;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.epoll.EpollDomainSocketChannel;
+import io.netty.channel.unix.DomainSocketAddress;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Path;
@@ -14,9 +19,12 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import net.statemesh.block.catalog.Command;
 import net.statemesh.block.catalog.VolumeState;
+import net.statemesh.csi.v1.Csi;
+import net.statemesh.csi.v1.NodeGrpc;
 import net.statemesh.identity.AlternativeNames;
 import net.statemesh.identity.CertificateAuthority;
 import net.statemesh.identity.Subject;
@@ -30,6 +38,7 @@ import net.statemesh.storage.catalog.View;
 import net.statemesh.storage.catalog.Voter;
 import net.statemesh.storage.head.AttachedVolume;
 import net.statemesh.storage.head.VolumeKey;
+import net.statemesh.storage.mount.CsiDriver;
 import net.statemesh.storage.mount.NodeMachine;
 import net.statemesh.storage.wire.Credentials;
 import net.statemesh.storage.wire.Endpoint;
@@ -177,6 +186,43 @@ public final class LoopbackZone implements AutoCloseable {
                 .heads()
                 .attach(volume, new VolumeKey(key), RANDOM.nextLong() | 1, false)
                 .awaitReady(PATIENCE);
+    }
+
+    /** Mounts a volume through the node's CSI driver. This needs root. */
+    public void stage(int node, String volume, String key, Path point) {
+        callDriver(
+                node,
+                driver -> driver.nodeStageVolume(Csi.StageRequest.newBuilder()
+                        .setVolumeId(volume)
+                        .setStagingTargetPath(point.toString())
+                        .setVolumeCapability(
+                                Csi.Capability.newBuilder().setMount(Csi.Capability.Mount.getDefaultInstance()))
+                        .putSecrets(CsiDriver.KEY, key)
+                        .build()));
+    }
+
+    public void unstage(int node, String volume, Path point) {
+        callDriver(
+                node,
+                driver -> driver.nodeUnstageVolume(Csi.VolumeAtPath.newBuilder()
+                        .setVolumeId(volume)
+                        .setPath(point.toString())
+                        .build()));
+    }
+
+    private void callDriver(int node, Consumer<NodeGrpc.NodeBlockingStub> call) {
+        Path socket = folder.resolve("plugins-" + node, CsiDriver.NAME + ".sock");
+        ManagedChannel channel = NettyChannelBuilder.forAddress(new DomainSocketAddress(socket.toFile()))
+                .channelType(EpollDomainSocketChannel.class)
+                .eventLoopGroup(transport.loop())
+                .withOption(ChannelOption.SO_KEEPALIVE, null)
+                .usePlaintext()
+                .build();
+        try {
+            call.accept(NodeGrpc.newBlockingStub(channel));
+        } finally {
+            channel.shutdownNow();
+        }
     }
 
     public static byte[] read(AttachedVolume volume, long offset, int length) {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package net.statemesh.storage.ublk;
+package net.statemesh.storage.syscall;
 
 import java.io.IOException;
 import java.lang.foreign.Arena;
@@ -14,21 +14,24 @@ import java.util.Collections;
 import java.util.Locale;
 import net.statemesh.machine.Parts;
 
-/** Calls of Linux on x86-64, by number: the C library has no functions for io_uring. */
+/** Calls of Linux on x86-64, by number: the C library has no functions for io_uring or, before glibc 2.36, for pidfds. */
 @SuppressWarnings("restricted") // syscall(2) takes and gives machine words
-enum SystemCall {
+public enum SystemCall {
     WRITE(1),
     OPEN(2),
     CLOSE(3),
     MMAP(9),
     MUNMAP(11),
+    FCNTL(72),
     EVENTFD2(290),
     IO_URING_SETUP(425),
-    IO_URING_ENTER(426);
+    IO_URING_ENTER(426),
+    PIDFD_OPEN(434),
+    PIDFD_GETFD(438);
 
-    static final int CLOSE_ON_EXEC = 02000000;
-    static final int READABLE = 1;
-    static final int READABLE_AND_WRITABLE = 3;
+    public static final int CLOSE_ON_EXEC = 02000000;
+    public static final int READABLE = 1;
+    public static final int READABLE_AND_WRITABLE = 3;
 
     private static final int READ_WRITE = 2;
     private static final int SHARED = 1;
@@ -53,7 +56,7 @@ enum SystemCall {
     }
 
     /** Again when a signal comes between. */
-    long call(long... arguments) throws IOException {
+    public long call(long... arguments) throws IOException {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment state = arena.allocate(Linker.Option.captureStateLayout());
             while (true) {
@@ -63,7 +66,7 @@ enum SystemCall {
                 }
                 int errno = state.get(ValueLayout.JAVA_INT, 0);
                 if (errno != EINTR) {
-                    throw new IOException("ublk: " + name().toLowerCase(Locale.ROOT) + " failed with errno " + errno);
+                    throw new IOException(name().toLowerCase(Locale.ROOT) + " failed with errno " + errno);
                 }
             }
         }
@@ -78,20 +81,21 @@ enum SystemCall {
     }
 
     /** For a call that gives a file descriptor, which is closed with {@code owner}. */
-    int descriptor(Parts owner, long... arguments) throws IOException {
+    public int descriptor(Parts owner, long... arguments) throws IOException {
         int descriptor = (int) call(arguments);
         owner.keep(() -> CLOSE.call(descriptor));
         return descriptor;
     }
 
-    static int open(Parts owner, String path) throws IOException {
+    public static int open(Parts owner, String path) throws IOException {
         try (Arena arena = Arena.ofConfined()) {
             return OPEN.descriptor(owner, arena.allocateFrom(path).address(), READ_WRITE | CLOSE_ON_EXEC);
         }
     }
 
     /** For this thread alone. The descriptor -1 gives memory that takes room only where it is touched. */
-    static MemorySegment map(Parts owner, int descriptor, long offset, long bytes, int protection) throws IOException {
+    public static MemorySegment map(Parts owner, int descriptor, long offset, long bytes, int protection)
+            throws IOException {
         long address = MMAP.call(0, bytes, protection, descriptor < 0 ? PRIVATE_ANONYMOUS : SHARED, descriptor, offset);
         owner.keep(() -> MUNMAP.call(address, bytes));
         return MemorySegment.ofAddress(address).reinterpret(bytes, owner.keep(Arena.ofConfined()), null);
