@@ -176,7 +176,8 @@ public final class StorageService implements AutoCloseable, MeterBinder {
                 driver.filesBytes(),
                 voter.hasEmptyLog(),
                 driver.failedMounts(),
-                known.unrecovered());
+                known.unrecovered(),
+                copies.snapshotBytes());
         View view;
         try {
             view = catalog.await(new Question.Report(report));

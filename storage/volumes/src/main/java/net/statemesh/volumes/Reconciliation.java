@@ -199,7 +199,15 @@ final class Reconciliation {
 
     private void keep(VolumeState state, CopyPlacement placement) throws IOException, InterruptedException {
         restoration.proceed(state);
-        keepSnapshots(state);
+        removeSnapshots(state);
+        Optional<String> refusal = addSnapshots(state);
+        resize(state, placement);
+        if (refusal.isPresent()) {
+            throw new IOException(refusal.get());
+        }
+    }
+
+    private void resize(VolumeState state, CopyPlacement placement) throws IOException, InterruptedException {
         long sizeBytes = claim == null ? 0 : ClaimTerms.sizeOf(claim);
         if (claim != null
                 && sizeBytes < state.sizeBytes()
@@ -219,7 +227,7 @@ final class Reconciliation {
         }
     }
 
-    private void keepSnapshots(VolumeState state) throws IOException, InterruptedException {
+    private void removeSnapshots(VolumeState state) throws IOException, InterruptedException {
         List<String> wanted = volume.getSpec().snapshots();
         for (VolumeState.Snapshot each : state.snapshots().all()) {
             boolean isNeeded = Backups.isTool(each.name())
@@ -229,11 +237,20 @@ final class Reconciliation {
                 means.storage.catalog().decide(new Command.RemoveSnapshot(id, each.id()));
             }
         }
-        for (String each : wanted) {
+    }
+
+    /** Returns the reason if the quota does not allow them. */
+    private Optional<String> addSnapshots(VolumeState state) throws IOException, InterruptedException {
+        for (String each : volume.getSpec().snapshots()) {
             if (DnsNames.isLabel(each) && state.snapshots().named(each).isEmpty()) {
+                Optional<String> refusal = new SnapshotQuota(means.objects, project).refusal();
+                if (refusal.isPresent()) {
+                    return Optional.of(VolumeStatus.cannotTake(each) + refusal.get());
+                }
                 means.storage.catalog().decide(new Command.AddSnapshot(id, each));
             }
         }
+        return Optional.empty();
     }
 
     private VolumeStatus.@Nullable Backup backup(VolumeState state) {

@@ -138,6 +138,15 @@ public final class VolumeController implements AutoCloseable {
                     () -> new Reconciliation(means, volume, claims.get(Cache.metaNamespaceKeyFunc(volume)))
                             .run(zone, placement));
         }
+        for (String project : objects.projectsWithQuotas()) {
+            SnapshotQuota quota = new SnapshotQuota(objects, project);
+            if (quota.isOutdated()) {
+                begin("quota of " + project, () -> {
+                    quota.update();
+                    return true;
+                });
+            }
+        }
         clearOrphans(zone, volumes);
         new NodeMarks(objects, means.clock()).write(zone);
         return LOOKS;

@@ -53,7 +53,20 @@ record VolumeHealth(VolumeState state, View zone, CopyPlacement placement) {
                 state.filling() ? source : "",
                 time(state.scrubbedAtMillis()),
                 deletedAt,
-                backup);
+                backup,
+                null,
+                null,
+                snapshotBytes());
+    }
+
+    /** Takes the lower median of the in-sync replicas, so that a single node cannot use up a customer's quota. */
+    private long snapshotBytes() {
+        long[] reported = state.copies().inStep().keySet().stream()
+                .flatMap(node -> Stream.ofNullable(zone.reports().get(node)))
+                .mapToLong(report -> report.snapshotBytes().getOrDefault(state.id(), 0L))
+                .sorted()
+                .toArray();
+        return reported.length == 0 ? 0 : inSteps(reported[(reported.length - 1) / 2]);
     }
 
     String usedOn() {
@@ -146,14 +159,15 @@ record VolumeHealth(VolumeState state, View zone, CopyPlacement placement) {
     }
 
     private long most(Function<NodeReport, Map<String, Long>> figure) {
+        return inSteps(zone.reports().values().stream()
+                .mapToLong(report -> figure.apply(report).getOrDefault(state.id(), 0L))
+                .max()
+                .orElse(0));
+    }
+
+    private long inSteps(long bytes) {
         long step = state.sizeBytes() / STEPS;
-        return step
-                * Math.ceilDiv(
-                        zone.reports().values().stream()
-                                .mapToLong(report -> figure.apply(report).getOrDefault(state.id(), 0L))
-                                .max()
-                                .orElse(0),
-                        step);
+        return step * Math.ceilDiv(bytes, step);
     }
 
     private static String time(long millis) {

@@ -4,17 +4,20 @@ package net.statemesh.volumes;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.ResourceQuota;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.storage.StorageClass;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.Informable;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
+import io.fabric8.kubernetes.client.informers.cache.Cache;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import net.statemesh.api.ConditionTypes;
@@ -39,6 +42,7 @@ final class ZoneObjects implements AutoCloseable {
     private final SharedIndexInformer<StorageClass> classes;
     private final SharedIndexInformer<Volume> volumes;
     private final SharedIndexInformer<Node> nodes;
+    private final SharedIndexInformer<ResourceQuota> quotas;
 
     ZoneObjects(KubernetesClient client) {
         this.client = client;
@@ -47,6 +51,7 @@ final class ZoneObjects implements AutoCloseable {
         classes = follow(client.resources(StorageClass.class));
         volumes = follow(client.resources(Volume.class).inAnyNamespace());
         nodes = follow(client.nodes());
+        quotas = follow(client.resourceQuotas().inAnyNamespace());
     }
 
     private <T> SharedIndexInformer<T> follow(Informable<T> resources) {
@@ -100,6 +105,20 @@ final class ZoneObjects implements AutoCloseable {
 
     List<Volume> volumes() {
         return volumes.getStore().list();
+    }
+
+    List<Volume> volumes(String project) {
+        return volumes.getIndexer().byIndex(Cache.NAMESPACE_INDEX, project);
+    }
+
+    Set<String> projectsWithQuotas() {
+        return quotas.getStore().list().stream()
+                .map(quota -> quota.getMetadata().getNamespace())
+                .collect(Collectors.toSet());
+    }
+
+    Optional<ResourceQuota> quota(String project, String name) {
+        return Optional.ofNullable(quotas.getStore().getByKey(project + "/" + name));
     }
 
     Optional<Volume> volume(String project, String id) {

@@ -4,10 +4,12 @@ package net.statemesh.volumes;
 import static net.statemesh.storage.cluster.LoopbackZone.read;
 import static net.statemesh.storage.cluster.LoopbackZone.write;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.api.model.ResourceQuotaBuilder;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.api.model.storage.StorageClassBuilder;
 import io.fabric8.kubernetes.client.Config;
@@ -40,6 +42,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import net.statemesh.api.Labels;
 import net.statemesh.api.Quantities;
+import net.statemesh.api.SystemNames;
 import net.statemesh.api.crd.Definitions;
 import net.statemesh.api.volume.BackupAccess;
 import net.statemesh.api.volume.RestoreStatus;
@@ -252,6 +255,51 @@ class VolumeControllerTest {
                         found -> found.getMetadata().getAnnotations().isEmpty());
         assertThat(updated.getSpec().snapshots()).containsExactly("first");
         assertThat(zone.state(id).snapshots()).isEqualTo(before);
+    }
+
+    @Test
+    void snapshotsCountAgainstTheStorageQuota() throws Exception {
+        String id = filled(claim("within-quota", "512Mi"));
+        long claimed = client.persistentVolumeClaims().list().getItems().stream()
+                .mapToLong(each -> Quantities.bytes(
+                        each.getSpec().getResources().getRequests().get("storage")))
+                .sum();
+        var quota = client.resource(new ResourceQuotaBuilder()
+                .withNewMetadata()
+                .withName(SystemNames.PROJECT_POLICIES)
+                .endMetadata()
+                .withNewSpec()
+                .addToHard("requests.storage", Quantities.ofBytes(claimed + MIB))
+                .endSpec()
+                .build());
+        var remainder = client.resourceQuotas().withName(SystemNames.SNAPSHOT_QUOTA);
+        quota.create();
+        try (AttachedVolume volume = attach(id)) {
+            write(volume, 0, content).join();
+            long snapshotBytes = awaitStatus(id, status -> status.snapshotBytes() >= content.length)
+                    .snapshotBytes();
+            assertThat(snapshotBytes).isLessThanOrEqualTo(4L * MIB);
+            eventually()
+                    .until(() ->
+                            Quantities.bytes(remainder.get().getSpec().getHard().get("requests.storage"))
+                                    <= claimed + MIB - snapshotBytes);
+            assertThatThrownBy(client.resource(claim("beyond-quota", "1Mi").build())::create)
+                    .hasMessageContaining(SystemNames.SNAPSHOT_QUOTA);
+
+            wish(id, "{'snapshots': ['first', 'second']}");
+            VolumeStatus refused =
+                    awaitStatus(id, status -> status.message().startsWith(VolumeStatus.cannotTake("second")));
+            assertThat(refused.snapshots()).hasSize(1);
+
+            wish(id, "{'snapshots': ['second']}");
+            awaitStatus(
+                    id,
+                    status -> status.snapshotBytes() == 0
+                            && status.snapshots().getFirst().name().equals("second"));
+        } finally {
+            quota.delete();
+        }
+        eventually().until(() -> remainder.get() == null);
     }
 
     @Test

@@ -27,5 +27,11 @@ public final class SystemNames {
     /** Certificate organisation of ingress routers. */
     public static final String INGRESS_GROUP = "statemesh:ingress";
 
+    /** The name of a project's NetworkPolicy, ResourceQuota and RoleBinding. */
+    public static final String PROJECT_POLICIES = "statemesh-project";
+
+    /** The ResourceQuota that allows a project's claims only the storage that its snapshots have left. */
+    public static final String SNAPSHOT_QUOTA = "statemesh-snapshots";
+
     private SystemNames() {}
 }

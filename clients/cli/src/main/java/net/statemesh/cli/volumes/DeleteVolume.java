@@ -82,11 +82,7 @@ final class DeleteVolume extends VolumeVerb {
                     "statemesh volumes info " + name);
         }
         if (confirmation.given(session, "Delete the snapshot '" + which + "' of '" + name + "' permanently?")) {
-            volumes.changeSpec(
-                    name,
-                    (volume, spec) -> volume.wantedSnapshots().stream()
-                            .filter(each -> !each.equals(which))
-                            .forEach(spec.putArray("snapshots")::add));
+            new VolumeSnapshots(volumes).remove(name, which);
             session.console().done("deleted  snapshot " + name + "/" + which);
             report(which, () -> volumes.find(name).document().put("deletedSnapshot", which));
         }

@@ -39,11 +39,7 @@ final class TakeSnapshot extends VolumeVerb {
     void run(ProjectVolumes volumes, Console console) {
         volumes.changeSpec(name, (volume, spec) -> add(volume, snapshot, spec));
         if (wait.wanted()) {
-            volumes.await(
-                    volumes.find(name).claim(),
-                    wait.timeout(),
-                    "snapshotted",
-                    volume -> volume.takenSnapshots().contains(snapshot));
+            new VolumeSnapshots(volumes).awaitTaken(name, snapshot, wait.timeout());
             console.done("took a snapshot of " + name + "; to restore it: statemesh volumes restore NEW --snapshot "
                     + name + "/" + snapshot);
         }

@@ -46,7 +46,8 @@ final class VolumeInfo extends VolumeVerb {
                 "size",
                 Sizes.binary(volume.sizeBytes())
                         + amount(status.path("filesBytes"), "used")
-                        + amount(status.path("storedBytes"), "on each disk"));
+                        + amount(status.path("storedBytes"), "on each disk")
+                        + amount(status.path("snapshotBytes"), "of that for snapshots"));
         known.accept("used by", String.join(", ", users));
         known.accept("attached to", volume.text("/usedOn"));
         describeRestore(volume, known);

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import net.statemesh.api.Labels;
 import net.statemesh.api.volume.VolumeNames;
+import net.statemesh.api.volume.VolumeStatus;
 import net.statemesh.cli.client.ApiPaths;
 
 /** Snapshots for commands that work on several volumes at once. */
@@ -21,12 +22,30 @@ public record VolumeSnapshots(ProjectVolumes volumes) {
         names.forEach(name -> volumes.changeSpec(name, (volume, spec) -> TakeSnapshot.add(volume, snapshot, spec)));
     }
 
+    /** Withdraws a request that the zone refuses, so that the snapshot is not taken at some later time. */
     public void awaitTaken(String name, String snapshot, Duration timeout) {
-        volumes.await(
+        VolumeView outcome = volumes.await(
                 volumes.find(name).claim(),
                 timeout,
                 "snapshotted",
-                volume -> of(volume).contains(snapshot));
+                volume -> of(volume).contains(snapshot)
+                        || volume.trouble().startsWith(VolumeStatus.cannotTake(snapshot)));
+        if (!of(outcome).contains(snapshot)) {
+            remove(name, snapshot);
+            throw VolumeErrors.of(
+                    VolumeErrors.REFUSED,
+                    "The volume '" + name + "' refused the request, because " + outcome.text("/message") + ".",
+                    "statemesh volumes info " + name,
+                    "statemesh volumes delete " + name + " --snapshot SNAPSHOT");
+        }
+    }
+
+    void remove(String name, String snapshot) {
+        volumes.changeSpec(
+                name,
+                (volume, spec) -> volume.wantedSnapshots().stream()
+                        .filter(each -> !each.equals(snapshot))
+                        .forEach(spec.putArray("snapshots")::add));
     }
 
     /** Creates a volume for an application from a snapshot. It can be mounted while its data is being copied. */

@@ -105,7 +105,8 @@ final class PlayedVolumeController implements AutoCloseable {
                 "",
                 spec.backup() == null ? null : backup(spec.backup()),
                 null,
-                source.isEmpty() ? null : isFilling ? restore : restore.completed(TIME));
+                source.isEmpty() ? null : isFilling ? restore : restore.completed(TIME),
+                0);
     }
 
     private VolumeStatus.Backup backup(VolumeSpec.Backup wanted) {

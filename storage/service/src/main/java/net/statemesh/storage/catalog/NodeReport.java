@@ -17,6 +17,7 @@ import net.statemesh.block.head.HeadStatus;
  * @param emptyLog whether it is a voter that has nothing of the catalog
  * @param failedMounts by volume, why its mount on this node has failed
  * @param unrecovered by volume, its entry in a lost catalog, until the current catalog has the volume
+ * @param snapshotBytes by volume, the data that only its snapshots need
  */
 public record NodeReport(
         String address,
@@ -28,7 +29,8 @@ public record NodeReport(
         Map<String, Long> filesBytes,
         boolean emptyLog,
         Map<String, String> failedMounts,
-        Map<String, VolumeState> unrecovered) {
+        Map<String, VolumeState> unrecovered,
+        Map<String, Long> snapshotBytes) {
     public NodeReport {
         Objects.requireNonNull(address);
         copies = Map.copyOf(copies);
@@ -37,9 +39,10 @@ public record NodeReport(
         filesBytes = Map.copyOf(filesBytes);
         failedMounts = failedMounts == null ? Map.of() : Map.copyOf(failedMounts); // earlier versions send none
         unrecovered = unrecovered == null ? Map.of() : Map.copyOf(unrecovered);
+        snapshotBytes = snapshotBytes == null ? Map.of() : Map.copyOf(snapshotBytes);
     }
 
-    /** The report of a node that knows no lost catalog. */
+    /** The report of a node that knows no lost catalog and has no snapshots. */
     public NodeReport(
             String address,
             long freeBytes,
@@ -50,7 +53,18 @@ public record NodeReport(
             Map<String, Long> filesBytes,
             boolean emptyLog,
             Map<String, String> failedMounts) {
-        this(address, freeBytes, syncMicros, copies, failing, heads, filesBytes, emptyLog, failedMounts, Map.of());
+        this(
+                address,
+                freeBytes,
+                syncMicros,
+                copies,
+                failing,
+                heads,
+                filesBytes,
+                emptyLog,
+                failedMounts,
+                Map.of(),
+                Map.of());
     }
 
     /** The report of a node on which no mount has failed. */

@@ -14,6 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -86,9 +87,16 @@ public final class Copies implements AutoCloseable {
     }
 
     public Map<String, Long> usedBytes() {
+        return byVolume(CopyWorker::usedBytes);
+    }
+
+    public Map<String, Long> snapshotBytes() {
+        return byVolume(CopyWorker::snapshotBytes);
+    }
+
+    private Map<String, Long> byVolume(ToLongFunction<CopyWorker> amount) {
         return placed.entrySet().stream()
-                .collect(Collectors.toMap(
-                        Map.Entry::getKey, each -> each.getValue().worker.usedBytes()));
+                .collect(Collectors.toMap(Map.Entry::getKey, each -> amount.applyAsLong(each.getValue().worker)));
     }
 
     public Set<String> failing() {

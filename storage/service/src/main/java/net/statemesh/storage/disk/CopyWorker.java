@@ -36,6 +36,7 @@ final class CopyWorker implements AutoCloseable {
     private final Semaphore room = new Semaphore(MAX_WAITING_BLOCKS);
     private final Thread thread;
     private volatile long usedBytes;
+    private volatile long snapshotBytes;
     private volatile long failsUntilMillis;
     private boolean wasOpened;
 
@@ -73,6 +74,10 @@ final class CopyWorker implements AutoCloseable {
         return usedBytes;
     }
 
+    long snapshotBytes() {
+        return snapshotBytes;
+    }
+
     boolean fails() {
         return Libc.bootMillis() < failsUntilMillis;
     }
@@ -85,6 +90,7 @@ final class CopyWorker implements AutoCloseable {
                 room.release(batch.stream().mapToInt(CopyWorker::blocks).sum());
                 answer(batch);
                 usedBytes = copy.usedBytes();
+                snapshotBytes = copy.snapshotBytes();
             }
         } catch (InterruptedException | RejectedExecutionException e) {
             LOG.trace("event=copy-closed", e);

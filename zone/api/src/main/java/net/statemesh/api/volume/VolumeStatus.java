@@ -59,7 +59,11 @@ public record VolumeStatus(
         BackupProgress backupProgress,
 
         @JsonPropertyDescription("The progress and result of the restore that created the volume.") @Nullable
-        RestoreStatus restore) {
+        RestoreStatus restore,
+
+        @JsonPropertyDescription(
+                "The part of storedBytes that only snapshots need. It counts against the project's storage quota.")
+        long snapshotBytes) {
     /** A summary of a volume's health. */
     public enum Phase {
         @JsonProperty("Pending")
@@ -162,12 +166,18 @@ public record VolumeStatus(
                 deletedAt,
                 backup,
                 null,
-                null);
+                null,
+                0);
     }
 
     /** The beginning of the message when the nodes lack the capacity for this size. */
     public static String cannotGrowTo(long bytes) {
         return "it cannot grow to " + Quantities.ofBytes(Math.ceilDiv(bytes, 1L << 20) << 20) + ": ";
+    }
+
+    /** The beginning of the message when the project's storage quota does not allow this snapshot. */
+    public static String cannotTake(String snapshot) {
+        return "it cannot take the snapshot '" + snapshot + "': ";
     }
 
     /** The status of a volume that is not in the catalog. */
@@ -220,6 +230,7 @@ public record VolumeStatus(
                 deletedAt,
                 backup,
                 newProgress,
-                newRestore);
+                newRestore,
+                snapshotBytes);
     }
 }

@@ -214,6 +214,10 @@ spec:
               sizeBytes:
                 description: "The capacity; 0 until the volume is provisioned."
                 type: "integer"
+              snapshotBytes:
+                description: "The part of storedBytes that only snapshots need. It\
+                  \ counts against the project's storage quota."
+                type: "integer"
               snapshots:
                 description: "The snapshots that have been taken."
                 items:

@@ -248,6 +248,8 @@ public final class Roles {
                         rule(ApiGroup.GROUP, "volumes/status", "update"),
                         rule(ApiGroup.GROUP, "filesystems", "list", "watch", "create", "update"),
                         rule("", "persistentvolumeclaims", "list", "watch", "update"),
+                        rule("", "resourcequotas", "list", "watch", "create"),
+                        named(rule("", "resourcequotas", "update", "delete"), SystemNames.SNAPSHOT_QUOTA),
                         rule("", "persistentvolumes", "list", "watch", "create", "update", "delete"),
                         rule(
                                 "",

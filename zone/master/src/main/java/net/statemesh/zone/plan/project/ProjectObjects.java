@@ -38,7 +38,7 @@ import net.statemesh.api.project.ProjectSpec;
 /** The objects that a project owns. */
 public final class ProjectObjects {
     /** Name of the policy, the quota and the role binding in the project's namespace. */
-    public static final String NAME = "statemesh-project";
+    public static final String NAME = SystemNames.PROJECT_POLICIES;
 
     private static final String MANAGED_BY = "statemesh";
     private static final String OWNER_ROLE = "statemesh-project-owner";
