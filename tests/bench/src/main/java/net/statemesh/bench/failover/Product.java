@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 import net.statemesh.machine.SystemProgram;
 
 /** The packaged product with a home of its own, and programs beside it; the home is gone when it is closed. */
-final class Product implements AutoCloseable {
+public final class Product implements AutoCloseable {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final Path ROOT = Path.of(System.getProperty("statemesh.root", "."));
 
@@ -23,26 +23,26 @@ final class Product implements AutoCloseable {
 
     private final Path home;
 
-    Product() throws IOException {
+    public Product() throws IOException {
         home = Files.createTempDirectory("statemesh-failover");
     }
 
-    Path home() {
+    public Path home() {
         return home;
     }
 
     /** Of the zone that commands are about. */
-    Path folder() {
+    public Path folder() {
         return home.resolve("zone");
     }
 
     /** Runs a command on this zone; the JSON it prints. */
-    JsonNode statemesh(String... arguments) throws IOException {
+    public JsonNode statemesh(String... arguments) throws IOException {
         return JSON.readTree(text(arguments));
     }
 
     /** Runs a command on this zone; what it prints. */
-    String text(String... arguments) throws IOException {
+    public String text(String... arguments) throws IOException {
         return run(command(arguments));
     }
 
