@@ -38,14 +38,26 @@ public record Product(Path root, Path javaHome, String classPath) {
         List<String> command = new ArrayList<>();
         command.add(javaHome.resolve("bin/java").toString());
         command.add("@" + root.resolve("jvm").resolve(role + ".args"));
-        Path cache = root.resolve("aot").resolve(role + ".aot");
-        if (Files.exists(cache) && cachesFit()) {
-            command.add("-XX:AOTCache=" + cache);
-        }
+        command.addAll(cacheOptions(role));
         // careful machines let nothing run that lies in /tmp, where Netty unpacks its libraries otherwise
         command.add("-Dio.netty.native.workdir=" + config.toAbsolutePath().getParent());
         command.addAll(List.of("-D" + ROOT_PROPERTY + "=" + root, MAIN, "run", role, "--config", config.toString()));
         return command;
+    }
+
+    /** As in {@code bin/statemesh}, the roles without a cache of their own share the pages of one that is not relocated. */
+    private List<String> cacheOptions(String role) {
+        Path own = root.resolve("aot").resolve(role + ".aot");
+        Path shared = own.resolveSibling("controllers.aot");
+        if (!cachesFit()) {
+            return List.of();
+        }
+        if (Files.exists(own)) {
+            return List.of("-XX:AOTCache=" + own);
+        }
+        return Files.exists(shared)
+                ? List.of("-XX:AOTCache=" + shared, "-XX:+UnlockDiagnosticVMOptions", "-XX:ArchiveRelocationMode=0")
+                : List.of();
     }
 
     /** Whether the caches were made on a processor like this one, as {@code bin/caches.sh} tells it: on another one they end Java. */

@@ -7,6 +7,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.logging.Level;
 import java.util.logging.Logger;
+import net.statemesh.daemon.Daemon;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,6 +21,7 @@ public final class RoleLife implements AutoCloseable {
     private final CountDownLatch signalled = new CountDownLatch(1);
     private final CountDownLatch closed = new CountDownLatch(1);
     private final AtomicReference<@Nullable Throwable> failed = new AtomicReference<>();
+    private final Daemon idleHeap = IdleHeap.start();
 
     public RoleLife() {
         Runtime.getRuntime().addShutdownHook(new Thread(this::signal, "signal"));
@@ -56,6 +58,7 @@ public final class RoleLife implements AutoCloseable {
 
     @Override
     public void close() {
+        idleHeap.close();
         closed.countDown();
     }
 }

@@ -30,6 +30,18 @@ class CachesTest {
         assertThat(commands()).noneMatch(command -> command.contains("AOTCache"));
     }
 
+    @Test
+    void roleWithoutACacheSharesThatOfTheControllers() throws Exception {
+        makeProduct();
+        Files.createFile(root.resolve("aot/controllers.aot"));
+        Files.writeString(
+                root.resolve("aot/processor"),
+                bash("-c", ". src/main/product/bin/caches.sh; read_processor; echo \"$processor\""));
+
+        assertThat(new Product(root, root, "").command("billing", root.resolve("config")))
+                .contains("-XX:AOTCache=" + root.resolve("aot/controllers.aot"), "-XX:ArchiveRelocationMode=0");
+    }
+
     private void makeProduct() throws IOException {
         Path bin = Files.createDirectory(root.resolve("bin"));
         for (String script : List.of("statemesh", "caches.sh")) {
