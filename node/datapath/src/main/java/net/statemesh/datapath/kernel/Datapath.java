@@ -15,7 +15,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import net.statemesh.datapath.changes.Derived;
 import net.statemesh.datapath.kernel.Refused.Cause;
 import net.statemesh.datapath.policy.PodGroup;
 import net.statemesh.datapath.policy.PolicyCompiler.Walls;
@@ -52,7 +55,8 @@ public final class Datapath {
     private final KernelMap pods;
     private final KernelMap changes;
     private final KernelMap nearby;
-    private final KernelMap groups;
+    private final SyncedMap groups;
+    private final Derived<PodGroup, Map<ByteBuffer, ByteBuffer>> identities = new Derived<>(Datapath::identities);
     private final KernelMap members;
     private final KernelMap rules;
     private final KernelMap refusals;
@@ -82,7 +86,7 @@ public final class Datapath {
         pods = object.map("pods", 4, 40);
         changes = object.map("changes", 4, 4);
         nearby = object.map("nearby", 4, 12);
-        groups = object.map("groups", 4, 16);
+        groups = new SyncedMap(object.map("groups", 4, 16));
         members = object.map("members", 16, 1);
         rules = object.map("rules", 16, 24);
         refusals = object.map("refusals", 12, 8);
@@ -124,14 +128,7 @@ public final class Datapath {
      * @param sets groups of each set that the rules speak of
      */
     public synchronized void apply(List<Walled> wanted, List<PodGroup> all, Map<Long, Set<Long>> sets) {
-        Map<ByteBuffer, ByteBuffer> groupsWanted = new HashMap<>();
-        for (PodGroup group : all) {
-            ByteBuffer identity = Layout.struct(16)
-                    .putLong(group.id())
-                    .putLong(group.project())
-                    .flip();
-            group.addresses().forEach(address -> groupsWanted.put(Layout.address(address), identity));
-        }
+        groups.record(identities.update(all), Function.identity());
         Map<ByteBuffer, ByteBuffer> membersWanted = new HashMap<>();
         sets.forEach((set, ids) -> ids.forEach(id -> membersWanted.put(
                 Layout.struct(16).putLong(set).putLong(id).flip(),
@@ -143,12 +140,12 @@ public final class Datapath {
             addRules(rulesWanted, pod.walls().ingress());
             addRules(rulesWanted, pod.walls().egress());
             ByteBuffer link = Layout.number(pod.link().index());
-            podsWanted.put(link, pod(pod, traffic.of(link), groupsWanted));
+            podsWanted.put(link, pod(pod, traffic.of(link)));
             if (!pod.link().isHeld()) {
                 nearbyWanted.put(Layout.address(pod.link().address()), near(pod.link()));
             }
         }
-        groups.put(groupsWanted);
+        groups.putChanged();
         members.put(membersWanted);
         rules.put(rulesWanted);
         pods.put(podsWanted);
@@ -158,7 +155,7 @@ public final class Datapath {
         traffic.keepOnly(podsWanted.keySet());
         rules.keepOnly(rulesWanted);
         members.keepOnly(membersWanted);
-        groups.keepOnly(groupsWanted);
+        groups.removeObsolete();
         tellChange();
         if (isAnyGone) {
             hooks.forgetGone();
@@ -279,9 +276,16 @@ public final class Datapath {
         return HexFormat.ofDelimiter(":").parseHex(link.mac());
     }
 
-    private static ByteBuffer pod(Walled pod, int counter, Map<ByteBuffer, ByteBuffer> groups) {
+    private static Map<ByteBuffer, ByteBuffer> identities(PodGroup group) {
+        ByteBuffer identity =
+                Layout.struct(16).putLong(group.id()).putLong(group.project()).flip();
+        return group.addresses().stream()
+                .collect(Collectors.toUnmodifiableMap(Layout::address, _ -> identity, (same, _) -> same));
+    }
+
+    private ByteBuffer pod(Walled pod, int counter) {
         ByteBuffer address = Layout.address(pod.link().address());
-        ByteBuffer group = groups.get(address);
+        ByteBuffer group = groups.get(address).orElse(null);
         return Layout.struct(40)
                 .put(address.duplicate())
                 .put(mac(pod.link()))

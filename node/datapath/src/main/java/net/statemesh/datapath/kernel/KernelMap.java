@@ -80,11 +80,15 @@ final class KernelMap {
         int before = present.size();
         for (ByteBuffer key : List.copyOf(present.keySet())) {
             if (!wanted.containsKey(key)) {
-                remove(key);
-                present.remove(key);
+                forget(key);
             }
         }
         return present.size() < before;
+    }
+
+    void forget(ByteBuffer key) {
+        remove(key);
+        present.remove(key);
     }
 
     /** What the programs have written since this was asked last. */

@@ -3,18 +3,18 @@ package net.statemesh.datapath.kernel;
 
 import java.nio.ByteBuffer;
 import java.util.HashMap;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import net.statemesh.datapath.changes.Derived;
 import net.statemesh.datapath.policy.ContentId;
 import net.statemesh.datapath.service.ServicePort;
 import net.statemesh.datapath.service.Target;
 
 /** Which replicas stand behind which Service. */
 final class ServiceMaps {
-    private final KernelMap services;
-    private final KernelMap targets;
-    private final KernelMap serving;
+    private final SyncedMap services;
+    private final SyncedMap targets;
+    private final SyncedMap serving;
 
     /** Gives a map of the programs by its name, and the bytes of its keys and values. */
     interface Maps {
@@ -22,9 +22,9 @@ final class ServiceMaps {
     }
 
     ServiceMaps(Maps maps) {
-        services = maps.named("services", 8, 16);
-        targets = maps.named("targets", 16, 8);
-        serving = maps.named("serving", 16, 1);
+        services = new SyncedMap(maps.named("services", 8, 16));
+        targets = new SyncedMap(maps.named("targets", 16, 8));
+        serving = new SyncedMap(maps.named("serving", 16, 1));
     }
 
     /** One port as the programs read it; a port that stays the same is written down once. */
@@ -34,29 +34,17 @@ final class ServiceMaps {
             Map<ByteBuffer, ByteBuffer> targets,
             Map<ByteBuffer, ByteBuffer> serving) {}
 
-    private IdentityHashMap<ServicePort, Written> written = new IdentityHashMap<>();
+    private final Derived<ServicePort, Written> written = new Derived<>(ServiceMaps::write);
 
     /** Replicas are there before a Service leads to them, and go after it. */
     void apply(List<ServicePort> wanted) {
-        IdentityHashMap<ServicePort, Written> next = new IdentityHashMap<>(wanted.size());
-        Map<ByteBuffer, ByteBuffer> servicesWanted = HashMap.newHashMap(wanted.size());
-        Map<ByteBuffer, ByteBuffer> targetsWanted = new HashMap<>();
-        Map<ByteBuffer, ByteBuffer> servingWanted = new HashMap<>();
-        for (ServicePort port : wanted) {
-            Written known = written.get(port);
-            Written now = known == null ? write(port) : known;
-            next.put(port, now);
-            servicesWanted.put(now.service(), now.leadsTo());
-            targetsWanted.putAll(now.targets());
-            servingWanted.putAll(now.serving());
-        }
-        written = next;
-        targets.put(targetsWanted);
-        serving.put(servingWanted);
-        services.put(servicesWanted);
-        services.keepOnly(servicesWanted);
-        serving.keepOnly(servingWanted);
-        targets.keepOnly(targetsWanted);
+        Derived.Update<Written> update = written.update(wanted);
+        targets.record(update, Written::targets);
+        serving.record(update, Written::serving);
+        services.record(update, port -> Map.of(port.service(), port.leadsTo()));
+        List<SyncedMap> inOrder = List.of(targets, serving, services);
+        inOrder.forEach(SyncedMap::putChanged);
+        inOrder.reversed().forEach(SyncedMap::removeObsolete);
     }
 
     private static Written write(ServicePort port) {

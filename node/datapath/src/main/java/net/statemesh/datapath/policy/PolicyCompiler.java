@@ -37,6 +37,7 @@ public final class PolicyCompiler {
     private final Map<String, Map<String, String>> namespaces;
     private final Map<String, List<NetworkPolicy>> policies;
     private final List<PodGroup> groups;
+    private final Map<String, List<PodGroup>> groupsByNamespace;
     private final Set<String> unprotected;
     private final Map<Long, Set<Long>> sets = new HashMap<>();
 
@@ -68,6 +69,7 @@ public final class PolicyCompiler {
         this.policies = policies.stream()
                 .collect(Collectors.groupingBy(policy -> policy.getMetadata().getNamespace()));
         this.groups = List.copyOf(groups);
+        groupsByNamespace = groups.stream().collect(Collectors.groupingBy(PodGroup::namespace));
     }
 
     /** What a pod may receive, and what it may send. */
@@ -253,16 +255,20 @@ public final class PolicyCompiler {
             long set = ContentId.of((inNamespaces == null ? namespace : inNamespaces) + "|" + pods + "|" + which);
             sets.computeIfAbsent(
                     set,
-                    unknown -> groups.stream()
+                    unknown -> selected(inNamespaces)
+                            .flatMap(name -> groupsByNamespace.getOrDefault(name, List.of()).stream())
                             .filter(some)
-                            .filter(group -> inNamespaces == null
-                                    ? group.namespace().equals(namespace)
-                                    : Selectors.matches(
-                                            inNamespaces, namespaces.getOrDefault(group.namespace(), Map.of())))
                             .filter(group -> Selectors.matches(pods, group.labels()))
                             .map(PodGroup::id)
                             .collect(Collectors.toUnmodifiableSet()));
             return new Peers.Pods(set);
+        }
+
+        private Stream<String> selected(@Nullable LabelSelector inNamespaces) {
+            return inNamespaces == null
+                    ? Stream.of(namespace)
+                    : groupsByNamespace.keySet().stream()
+                            .filter(name -> Selectors.matches(inNamespaces, namespaces.getOrDefault(name, Map.of())));
         }
     }
 

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +27,7 @@ import java.util.stream.Stream;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.api.node.ZoneAddresses;
 import net.statemesh.daemon.Daemon;
+import net.statemesh.datapath.changes.Derived;
 import net.statemesh.datapath.kernel.Datapath;
 import net.statemesh.datapath.kernel.Datapath.Walled;
 import net.statemesh.datapath.kernel.KernelException;
@@ -75,6 +77,7 @@ public class PodDatapath
     private final Parts parts = new Parts();
     private final Map<String, PodLink> links = new HashMap<>();
     private boolean hasTakenOver;
+    private final Derived<EndpointSlice, PodGroup> listedGroups = new Derived<>(ZonePods::group);
     private List<PodGroup> groups = List.of();
     private @Nullable PolicyCompiler compiler;
     private List<Object> builtOf = List.of();
@@ -234,6 +237,7 @@ public class PodDatapath
     private Duration learn() throws InterruptedException {
         news.acquire();
         news.drainPermits();
+        long began = System.nanoTime();
         try {
             Datapath kernel = Objects.requireNonNull(datapath);
             try {
@@ -245,7 +249,8 @@ public class PodDatapath
             news.release(); // the next turn tries again
             throw e;
         }
-        return GATHERING;
+        // However often a large zone changes, this takes at most half of a CPU.
+        return Collections.max(List.of(GATHERING, Duration.ofNanos(System.nanoTime() - began)));
     }
 
     private void balance(Datapath kernel) {
@@ -295,11 +300,12 @@ public class PodDatapath
             hasTakenOver = true;
         }
         links.keySet().retainAll(byUid.keySet());
-        List<EndpointSlice> members = ZonePods.members(known.get());
+        List<EndpointSlice> all = known.get();
+        List<EndpointSlice> members = ZonePods.members(all);
         List<NetworkPolicy> wanted = rules.all().get();
         List<Namespace> projects = rules.namespaces().get();
         List<Object> material = new ArrayList<>(members);
-        List<EndpointSlice> imported = RemotePods.slices(known.get());
+        List<EndpointSlice> imported = RemotePods.slices(all);
         material.addAll(imported);
         material.addAll(wanted);
         material.addAll(projects);
@@ -309,7 +315,7 @@ public class PodDatapath
         }
         Map<String, Pod> own = new HashMap<>();
         links.forEach((uid, link) -> own.put(link.address(), Objects.requireNonNull(byUid.get(uid))));
-        groups = ZonePods.groups(members, own);
+        groups = ZonePods.groups(listedGroups.update(members).all(), own);
         Map<String, Map<String, String>> namespaces = new HashMap<>();
         projects.forEach(namespace -> namespaces.put(
                 namespace.getMetadata().getName(),

@@ -4,8 +4,9 @@ package net.statemesh.node.wall;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointPort;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
+import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -37,12 +38,12 @@ public final class ZonePods {
      *
      * @param own pods of this node by address, of which the API may not have heard yet
      */
-    static List<PodGroup> groups(Collection<EndpointSlice> members, Map<String, Pod> own) {
-        Map<Long, PodGroup> groups = new HashMap<>();
-        members.forEach(slice -> add(groups, group(slice, own.keySet())));
+    static List<PodGroup> groups(Collection<PodGroup> listed, Map<String, Pod> own) {
+        List<PodGroup> groups = new ArrayList<>(listed.size() + own.size());
+        listed.forEach(group -> groups.add(without(own.keySet(), group)));
         own.forEach((address, pod) ->
-                add(groups, new PodGroup(pod.getMetadata().getNamespace(), labels(pod), ports(pod), Set.of(address))));
-        return List.copyOf(groups.values());
+                groups.add(new PodGroup(pod.getMetadata().getNamespace(), labels(pod), ports(pod), Set.of(address))));
+        return groups;
     }
 
     static SortedMap<String, String> labels(Pod pod) {
@@ -61,8 +62,7 @@ public final class ZonePods {
         return ports;
     }
 
-    /** A slice can still list the previous owner of a local address. */
-    private static PodGroup group(EndpointSlice slice, Set<String> local) {
+    static PodGroup group(EndpointSlice slice) {
         SortedMap<String, String> labels = new TreeMap<>(slice.getMetadata().getLabels());
         labels.remove(MANAGED_BY);
         SortedMap<String, Integer> ports = new TreeMap<>();
@@ -71,15 +71,16 @@ public final class ZonePods {
         }
         Set<String> addresses = new HashSet<>();
         slice.getEndpoints().forEach(endpoint -> addresses.addAll(endpoint.getAddresses()));
-        addresses.removeAll(local);
         return new PodGroup(slice.getMetadata().getNamespace(), labels, ports, addresses);
     }
 
-    private static void add(Map<Long, PodGroup> groups, PodGroup group) {
-        groups.merge(group.id(), group, (a, b) -> {
-            Set<String> addresses = new HashSet<>(a.addresses());
-            addresses.addAll(b.addresses());
-            return new PodGroup(a.namespace(), a.labels(), a.ports(), addresses);
-        });
+    /** A slice can still list the previous owner of a local address. */
+    private static PodGroup without(Set<String> local, PodGroup group) {
+        if (Collections.disjoint(local, group.addresses())) {
+            return group;
+        }
+        Set<String> addresses = new HashSet<>(group.addresses());
+        addresses.removeAll(local);
+        return new PodGroup(group.namespace(), group.labels(), group.ports(), addresses);
     }
 }

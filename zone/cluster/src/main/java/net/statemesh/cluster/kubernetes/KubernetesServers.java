@@ -109,6 +109,9 @@ public record KubernetesServers(Path binaries, Path home, Path pki, String autho
                 "--authentication-kubeconfig=" + kubeconfig,
                 "--authorization-kubeconfig=" + kubeconfig,
                 "--use-service-account-credentials=true",
+                // At the default of 20, the endpoints of 10,000 Services would take a quarter of an hour.
+                "--kube-api-qps=200",
+                "--kube-api-burst=400",
                 "--service-account-private-key-file=" + key(TOKEN_SIGNER),
                 "--root-ca-file=" + certificate(authority),
                 "--flex-volume-plugin-dir=" + home.resolve("volume-plugins"),

@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.zone.application;
+import java.util.HashMap;
+import java.util.function.Consumer;
+import net.statemesh.zone.cache.ApplicationIndex;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -11,7 +14,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiFunction;
@@ -302,7 +304,7 @@ public final class ApplicationController implements AutoCloseable {
     }
 
     private List<Violation> violations(Application application, @Nullable ProjectSpec project) {
-        Claims claims = new Claims(application, applications());
+        Claims claims = new Claims(application, rivals(application, project));
         List<Violation> violations = new ArrayList<>(ApplicationValidation.check(
                 application.getMetadata().getName(),
                 application.getSpec(),
@@ -316,6 +318,20 @@ public final class ApplicationController implements AutoCloseable {
         claims.outsideQuota(project == null ? null : project.quota()).ifPresent(violations::add);
         ApplicationValidation.abovePriority(application.getSpec(), project).ifPresent(violations::add);
         return List.copyOf(violations);
+    }
+
+    /** The application itself, and all that compete with it for a host or for its project's quota. */
+    private List<Application> rivals(Application application, @Nullable ProjectSpec project) {
+        ApplicationIndex index = cache.applicationIndex();
+        boolean hasQuota = project != null && project.quota() != null;
+        Map<ObjectKey, Application> rivals = new HashMap<>();
+        Consumer<Application> add = rival -> rivals.putIfAbsent(ObjectKey.of(rival), rival);
+        add.accept(application);
+        ApplicationIndex.hosts(application).forEach(host -> index.claiming(host).forEach(add));
+        if (hasQuota) {
+            index.ofProject(application.getMetadata().getNamespace()).forEach(add);
+        }
+        return written.over(List.copyOf(rivals.values()));
     }
 
     private @Nullable ProjectSpec project(String namespace) {
@@ -334,14 +350,8 @@ public final class ApplicationController implements AutoCloseable {
 
     /** The id comes first, alone: everything that is made later carries it. The write brings the application back here. */
     private void giveId(Application application) {
-        List<String> taken = cache.applications().getIndexer().list().stream()
-                .map(Application::getStatus)
-                .filter(Objects::nonNull)
-                .map(ApplicationStatus::id)
-                .filter(Objects::nonNull)
-                .toList();
         String id = names.next();
-        while (taken.contains(id)) {
+        while (cache.applicationIndex().hasId(id)) {
             id = names.next();
         }
         writeStatus(application, ApplicationStatus.pending(id));

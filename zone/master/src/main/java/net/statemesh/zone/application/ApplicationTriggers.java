@@ -1,16 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.zone.application;
+import java.util.stream.Stream;
+import net.statemesh.zone.cache.ApplicationIndex;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.Predicate;
-import net.statemesh.api.ConditionTypes;
 import net.statemesh.api.Labels;
-import net.statemesh.api.Reason;
 import net.statemesh.api.application.Application;
 import net.statemesh.api.application.Entrypoint;
 import net.statemesh.zone.cache.ChangeHandler;
@@ -21,9 +19,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Which change makes which application worth a look. */
 public final class ApplicationTriggers {
-    /** Reasons that end when another application or pod makes room. */
-    private static final Set<String> WAITS_FOR_OTHERS = Set.of(Reason.HOST_TAKEN, Reason.QUOTA_EXCEEDED);
-
     private final ZoneCache cache;
     private final WorkQueue<ObjectKey> queue;
 
@@ -36,11 +31,11 @@ public final class ApplicationTriggers {
     public void register() {
         cache.applications().addEventHandler(ChangeHandler.comparing(this::changed, application -> {
             add(application);
-            addWaiting();
+            addWaiting(application);
         }));
         cache.pods().addEventHandler(ChangeHandler.of(this::addOwner, pod -> {
             addOwner(pod);
-            addWaiting();
+            addWaiting(pod);
         }));
         cache.runs().addEventHandler(ChangeHandler.of(this::addOwner, this::addOwner));
         cache.projects()
@@ -50,14 +45,12 @@ public final class ApplicationTriggers {
 
     /** A node came or went, or is something else now. */
     public void nodeChanged(String node) {
-        cache.pods().getIndexer().list().stream()
-                .filter(pod -> node.equals(pod.getSpec().getNodeName()))
-                .forEach(this::addOwner);
+        cache.podsOnNode(node).forEach(this::addOwner);
     }
 
     /** The names and addresses of every application come from the zone's settings. */
     public void settingsChanged() {
-        addIf(application -> true);
+        cache.applications().getIndexer().list().forEach(this::add);
     }
 
     /** Whoever waits for an address, or has one in common, is looked at when addresses have moved, not only when an application has ended. */
@@ -67,10 +60,10 @@ public final class ApplicationTriggers {
                 && !(entrypoints(before).equals(entrypoints(after))
                         && hosts(before).equals(hosts(after))
                         && udpPorts(before).equals(udpPorts(after)))) {
-            addWaiting();
-            Set<String> moved = new HashSet<>(hosts(before));
-            moved.addAll(hosts(after));
-            addIf(application -> hosts(application).stream().anyMatch(moved::contains));
+            addWaiting(after);
+            Stream.concat(hosts(before).stream(), hosts(after).stream())
+                    .flatMap(host -> cache.applicationIndex().claiming(host).stream())
+                    .forEach(this::add);
         }
     }
 
@@ -84,19 +77,8 @@ public final class ApplicationTriggers {
                 : application.getStatus().udpPorts();
     }
 
-    /** Hosts that an application has or asks for. */
     private static Set<String> hosts(Application application) {
-        Set<String> hosts = new HashSet<>();
-        if (application.getStatus() != null) {
-            hosts.addAll(application.getStatus().hosts());
-        }
-        if (application.getSpec() != null) {
-            application.getSpec().entrypoints().stream()
-                    .map(Entrypoint::host)
-                    .filter(Objects::nonNull)
-                    .forEach(hosts::add);
-        }
-        return hosts;
+        return Set.copyOf(ApplicationIndex.hosts(application));
     }
 
     private void add(HasMetadata object) {
@@ -113,23 +95,13 @@ public final class ApplicationTriggers {
     }
 
     private void addProject(String project) {
-        addIf(application -> project.equals(application.getMetadata().getNamespace()));
+        cache.applicationIndex().ofProject(project).forEach(this::add);
     }
 
-    private void addWaiting() {
-        addIf(application -> application.getStatus() != null
-                && (waits(application, ConditionTypes.ACCEPTED) || waits(application, ConditionTypes.SERVING)));
-    }
-
-    private static boolean waits(Application application, String conditionType) {
-        return application
-                .getStatus()
-                .condition(conditionType)
-                .filter(condition -> !condition.holds() && WAITS_FOR_OTHERS.contains(condition.reason()))
-                .isPresent();
-    }
-
-    private void addIf(Predicate<Application> wanted) {
-        cache.applications().getIndexer().list().stream().filter(wanted).forEach(this::add);
+    /** Adds the applications that may have waited for what this object has given up. */
+    private void addWaiting(HasMetadata released) {
+        ApplicationIndex index = cache.applicationIndex();
+        index.waitingForAddress().forEach(this::add);
+        index.waitingForQuota(released.getMetadata().getNamespace()).forEach(this::add);
     }
 }

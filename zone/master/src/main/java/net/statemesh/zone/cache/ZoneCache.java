@@ -55,6 +55,7 @@ public final class ZoneCache implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ZoneCache.class);
 
     private final SharedIndexInformer<Application> applications;
+    private final ApplicationIndex applicationIndex;
     private final SharedIndexInformer<Release> releases;
     private final SharedIndexInformer<Run> runs;
     private final SharedIndexInformer<VirtualMachine> machines;
@@ -83,6 +84,7 @@ public final class ZoneCache implements AutoCloseable {
     /** @param zoneNodes label selector of the nodes that are the zone's; no controller sees another; empty: all */
     public ZoneCache(KubernetesClient client, String zoneNodes) {
         applications = prepare(client.resources(Application.class).inAnyNamespace());
+        applicationIndex = new ApplicationIndex(applications);
         releases = prepare(client.resources(Release.class).inAnyNamespace());
         releases.addIndexers(Map.of(BY_APPLICATION, release -> List.of(applicationKey(release))));
         machines = prepare(client.resources(VirtualMachine.class).inAnyNamespace());
@@ -126,6 +128,10 @@ public final class ZoneCache implements AutoCloseable {
 
     public SharedIndexInformer<Application> applications() {
         return applications;
+    }
+
+    public ApplicationIndex applicationIndex() {
+        return applicationIndex;
     }
 
     public SharedIndexInformer<Release> releases() {

@@ -28,7 +28,7 @@ public final class IngressHosts {
 
             @Override
             public Optional<String> otherProjectWith(String host) {
-                Optional<HasMetadata> ingress = claims(cache, zone).owner(host).filter(Ingress.class::isInstance);
+                Optional<HasMetadata> ingress = claims(cache, zone, cache.applicationIndex().claiming(host)).owner(host).filter(Ingress.class::isInstance);
                 return ingress.isEmpty()
                         ? applications.otherProjectWith(host)
                         : ingress.map(owner -> owner.getMetadata().getNamespace())
@@ -44,9 +44,13 @@ public final class IngressHosts {
     }
 
     static HostClaims claims(ZoneCache cache, ZoneSettings zone) {
+        return claims(cache, zone, cache.applications().getStore().list());
+    }
+
+    private static HostClaims claims(ZoneCache cache, ZoneSettings zone, List<Application> applications) {
         List<IngressClass> classes = cache.ingressClasses().getStore().list();
         return new HostClaims(
-                cache.applications().getStore().list(),
+                applications,
                 cache.ingresses().getStore().list().stream()
                         .filter(ingress -> IngressClasses.isOurs(ingress, classes))
                         .toList(),

@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.zone.project;
+import net.statemesh.api.ConsistentIndex;
+import io.fabric8.kubernetes.client.informers.cache.Cache;
 
 import io.fabric8.kubernetes.api.model.LabelSelectorRequirement;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
@@ -39,9 +41,8 @@ final class AccessWalls {
         Set<String> leftOut =
                 leftOut(cache.policies().getIndexer().getByKey(new ObjectKey(project, ProjectObjects.NAME).toString()));
         List<String> apart = new ArrayList<>();
-        for (Application application : cache.applications().getIndexer().list()) {
-            if (project.equals(application.getMetadata().getNamespace())
-                    && application.getMetadata().getDeletionTimestamp() == null
+        for (Application application : cache.applicationIndex().ofProject(project)) {
+            if (application.getMetadata().getDeletionTimestamp() == null
                     && application.getSpec() != null
                     && application.getStatus() != null
                     && application.getStatus().id() != null) {
@@ -70,10 +71,10 @@ final class AccessWalls {
     /** By the name of their application. */
     private Map<String, NetworkPolicy> present(String project) {
         Map<String, NetworkPolicy> found = new HashMap<>();
-        for (NetworkPolicy policy : cache.policies().getIndexer().list()) {
+        for (NetworkPolicy policy : ConsistentIndex.read(cache.policies().getIndexer(), Cache.NAMESPACE_INDEX, project)) {
             Map<String, String> labels =
                     Objects.requireNonNullElse(policy.getMetadata().getLabels(), Map.of());
-            if (project.equals(policy.getMetadata().getNamespace()) && labels.containsKey(Labels.APPLICATION_ID)) {
+            if (labels.containsKey(Labels.APPLICATION_ID)) {
                 found.put(labels.getOrDefault(Labels.APPLICATION, ""), policy);
             }
         }

@@ -76,14 +76,12 @@ final class ProjectAccess implements AutoCloseable {
     void reconcile(String project, ProjectObjects wanted) {
         objects.keep(readerRoles, wanted.readerRole(), wanted.readerName(), ClusterRole::getRules);
         objects.keep(readerBindings, wanted.readerBinding(), wanted.readerName(), ClusterRoleBinding::getSubjects);
-        for (Role role : releaseRoles.getIndexer().list()) {
-            if (project.equals(role.getMetadata().getNamespace())) {
+        for (Role role : ConsistentIndex.read(releaseRoles.getIndexer(), Cache.NAMESPACE_INDEX, project)) {
                 List<PolicyRule> rules = releaseRules(new ObjectKey(
                         project, role.getMetadata().getLabels().getOrDefault(UserNames.RELEASES_LABEL, "")));
                 if (!rules.equals(Objects.requireNonNullElse(role.getRules(), List.of()))) {
                     client.resource(role.edit().withRules(rules).build()).update();
                 }
-            }
         }
     }
 

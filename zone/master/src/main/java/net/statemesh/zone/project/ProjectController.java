@@ -78,7 +78,7 @@ public final class ProjectController implements AutoCloseable {
             ProjectObjects objects = new ProjectObjects(project, access.members(name));
             walls.build(objects);
             access.reconcile(name, objects);
-            writeStatus(project, summary.ready(pods.ofProject(name), applications(name)));
+            writeStatus(project, summary.ready(pods.ofProject(name), cache.applicationIndex().ofProject(name).size()));
         }
     }
 
@@ -116,13 +116,6 @@ public final class ProjectController implements AutoCloseable {
         Map<String, String> labels =
                 Objects.requireNonNullElse(namespace.getMetadata().getLabels(), Map.of());
         return !project.equals(labels.get(Labels.PROJECT));
-    }
-
-    private int applications(String namespace) {
-        return (int) cache.applications().getIndexer().list().stream()
-                .filter(application ->
-                        namespace.equals(application.getMetadata().getNamespace()))
-                .count();
     }
 
     /** Fails with a conflict when somebody changed the project meanwhile. */

@@ -1,0 +1,91 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.zone.cache;
+import net.statemesh.api.Condition;
+
+import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
+import io.fabric8.kubernetes.client.informers.cache.Cache;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import net.statemesh.api.ConditionTypes;
+import net.statemesh.api.ConsistentIndex;
+import net.statemesh.api.Reason;
+import net.statemesh.api.application.Application;
+import net.statemesh.api.application.ApplicationStatus;
+import net.statemesh.api.application.Entrypoint;
+
+/** Finds applications without reading all of them, so that a reconciliation costs the same in a zone of any size. */
+public final class ApplicationIndex {
+    private static final String BY_HOST = "host";
+    private static final String BY_ID = "id";
+    private static final String BY_OBSTACLE = "obstacle";
+
+    private final SharedIndexInformer<Application> applications;
+
+    ApplicationIndex(SharedIndexInformer<Application> applications) {
+        this.applications = applications;
+        applications.addIndexers(Map.of(
+                BY_HOST,
+                ApplicationIndex::hosts,
+                BY_ID,
+                application -> Stream.ofNullable(status(application).id()).toList(),
+                BY_OBSTACLE,
+                ApplicationIndex::obstacles));
+    }
+
+    /** The hosts that an application holds or requests. */
+    public static List<String> hosts(Application application) {
+        Stream<String> requested = Stream.ofNullable(application.getSpec())
+                .flatMap(spec -> spec.entrypoints().stream())
+                .map(Entrypoint::host)
+                .filter(Objects::nonNull);
+        return Stream.concat(status(application).hosts().stream(), requested)
+                .distinct()
+                .toList();
+    }
+
+    public List<Application> ofProject(String project) {
+        return read(Cache.NAMESPACE_INDEX, project);
+    }
+
+    public boolean hasId(String id) {
+        return !read(BY_ID, id).isEmpty();
+    }
+
+    /** Includes every application that holds or requests the host, or whose generated name {@code NAME-ID.SUFFIX} it is. It may list one twice. */
+    public List<Application> claiming(String host) {
+        String label = host.split("\\.", 2)[0];
+        return Stream.concat(read(BY_HOST, host).stream(), read(BY_ID, label.substring(label.lastIndexOf('-') + 1)).stream())
+                .toList();
+    }
+
+    /** The applications that wait until another one gives up a host or a port. */
+    public List<Application> waitingForAddress() {
+        return read(BY_OBSTACLE, Reason.HOST_TAKEN);
+    }
+
+    public List<Application> waitingForQuota(String project) {
+        return read(BY_OBSTACLE, Reason.QUOTA_EXCEEDED + "/" + project);
+    }
+
+    private List<Application> read(String index, String key) {
+        return ConsistentIndex.read(applications.getIndexer(), index, key);
+    }
+
+    private static List<String> obstacles(Application application) {
+        return Stream.of(ConditionTypes.ACCEPTED, ConditionTypes.SERVING)
+                .flatMap(type -> status(application).condition(type).stream())
+                .filter(condition -> !condition.holds())
+                .map(Condition::reason)
+                .distinct()
+                .map(reason -> Reason.QUOTA_EXCEEDED.equals(reason)
+                        ? reason + "/" + application.getMetadata().getNamespace()
+                        : reason)
+                .toList();
+    }
+
+    private static ApplicationStatus status(Application application) {
+        return Objects.requireNonNullElse(application.getStatus(), ApplicationStatus.NONE);
+    }
+}
