@@ -1,8 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.zone.application;
-import java.util.HashMap;
-import java.util.function.Consumer;
-import net.statemesh.zone.cache.ApplicationIndex;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -12,11 +9,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import net.statemesh.api.ZoneSettings;
@@ -33,6 +32,7 @@ import net.statemesh.api.validation.KubeletValidation;
 import net.statemesh.api.validation.PodAnnotations;
 import net.statemesh.api.validation.Violation;
 import net.statemesh.daemon.Backoff;
+import net.statemesh.zone.cache.ApplicationIndex;
 import net.statemesh.zone.cache.ChangeHandler;
 import net.statemesh.zone.cache.ObjectKey;
 import net.statemesh.zone.cache.PodView;

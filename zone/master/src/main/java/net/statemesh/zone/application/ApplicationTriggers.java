@@ -1,16 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.zone.application;
-import java.util.stream.Stream;
-import net.statemesh.zone.cache.ApplicationIndex;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 import net.statemesh.api.Labels;
 import net.statemesh.api.application.Application;
 import net.statemesh.api.application.Entrypoint;
+import net.statemesh.zone.cache.ApplicationIndex;
 import net.statemesh.zone.cache.ChangeHandler;
 import net.statemesh.zone.cache.ObjectKey;
 import net.statemesh.zone.cache.ZoneCache;

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.zone.cache;
-import net.statemesh.api.Condition;
 
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import io.fabric8.kubernetes.client.informers.cache.Cache;
@@ -8,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
+import net.statemesh.api.Condition;
 import net.statemesh.api.ConditionTypes;
 import net.statemesh.api.ConsistentIndex;
 import net.statemesh.api.Reason;
@@ -56,7 +56,8 @@ public final class ApplicationIndex {
     /** Includes every application that holds or requests the host, or whose generated name {@code NAME-ID.SUFFIX} it is. It may list one twice. */
     public List<Application> claiming(String host) {
         String label = host.split("\\.", 2)[0];
-        return Stream.concat(read(BY_HOST, host).stream(), read(BY_ID, label.substring(label.lastIndexOf('-') + 1)).stream())
+        return Stream.concat(
+                        read(BY_HOST, host).stream(), read(BY_ID, label.substring(label.lastIndexOf('-') + 1)).stream())
                 .toList();
     }
 

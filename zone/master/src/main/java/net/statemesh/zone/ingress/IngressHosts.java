@@ -28,7 +28,10 @@ public final class IngressHosts {
 
             @Override
             public Optional<String> otherProjectWith(String host) {
-                Optional<HasMetadata> ingress = claims(cache, zone, cache.applicationIndex().claiming(host)).owner(host).filter(Ingress.class::isInstance);
+                Optional<HasMetadata> ingress = claims(
+                                cache, zone, cache.applicationIndex().claiming(host))
+                        .owner(host)
+                        .filter(Ingress.class::isInstance);
                 return ingress.isEmpty()
                         ? applications.otherProjectWith(host)
                         : ingress.map(owner -> owner.getMetadata().getNamespace())

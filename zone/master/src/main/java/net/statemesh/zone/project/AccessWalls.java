@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.zone.project;
-import net.statemesh.api.ConsistentIndex;
-import io.fabric8.kubernetes.client.informers.cache.Cache;
 
 import io.fabric8.kubernetes.api.model.LabelSelectorRequirement;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.informers.cache.Cache;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -13,6 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
+import net.statemesh.api.ConsistentIndex;
 import net.statemesh.api.Labels;
 import net.statemesh.api.application.Application;
 import net.statemesh.zone.cache.ObjectKey;
@@ -71,7 +71,8 @@ final class AccessWalls {
     /** By the name of their application. */
     private Map<String, NetworkPolicy> present(String project) {
         Map<String, NetworkPolicy> found = new HashMap<>();
-        for (NetworkPolicy policy : ConsistentIndex.read(cache.policies().getIndexer(), Cache.NAMESPACE_INDEX, project)) {
+        for (NetworkPolicy policy :
+                ConsistentIndex.read(cache.policies().getIndexer(), Cache.NAMESPACE_INDEX, project)) {
             Map<String, String> labels =
                     Objects.requireNonNullElse(policy.getMetadata().getLabels(), Map.of());
             if (labels.containsKey(Labels.APPLICATION_ID)) {

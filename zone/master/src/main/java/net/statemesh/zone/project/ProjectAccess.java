@@ -77,11 +77,11 @@ final class ProjectAccess implements AutoCloseable {
         objects.keep(readerRoles, wanted.readerRole(), wanted.readerName(), ClusterRole::getRules);
         objects.keep(readerBindings, wanted.readerBinding(), wanted.readerName(), ClusterRoleBinding::getSubjects);
         for (Role role : ConsistentIndex.read(releaseRoles.getIndexer(), Cache.NAMESPACE_INDEX, project)) {
-                List<PolicyRule> rules = releaseRules(new ObjectKey(
-                        project, role.getMetadata().getLabels().getOrDefault(UserNames.RELEASES_LABEL, "")));
-                if (!rules.equals(Objects.requireNonNullElse(role.getRules(), List.of()))) {
-                    client.resource(role.edit().withRules(rules).build()).update();
-                }
+            List<PolicyRule> rules = releaseRules(
+                    new ObjectKey(project, role.getMetadata().getLabels().getOrDefault(UserNames.RELEASES_LABEL, "")));
+            if (!rules.equals(Objects.requireNonNullElse(role.getRules(), List.of()))) {
+                client.resource(role.edit().withRules(rules).build()).update();
+            }
         }
     }
 

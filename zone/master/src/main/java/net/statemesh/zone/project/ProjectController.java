@@ -78,7 +78,11 @@ public final class ProjectController implements AutoCloseable {
             ProjectObjects objects = new ProjectObjects(project, access.members(name));
             walls.build(objects);
             access.reconcile(name, objects);
-            writeStatus(project, summary.ready(pods.ofProject(name), cache.applicationIndex().ofProject(name).size()));
+            writeStatus(
+                    project,
+                    summary.ready(
+                            pods.ofProject(name),
+                            cache.applicationIndex().ofProject(name).size()));
         }
     }
 
