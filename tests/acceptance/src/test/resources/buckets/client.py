@@ -1,13 +1,14 @@
 # SPDX-License-Identifier: Apache-2.0
 """Uses a bucket through boto3. The endpoint, the CA and the keys come from the environment.
 
-usage: client.py protocol | grow MIB | load JOURNAL | verify JOURNAL
+usage: client.py protocol | large MIB | load JOURNAL | verify JOURNAL
 """
 import hashlib
 import itertools
 import os
 import random
 import sys
+import tempfile
 import threading
 import time
 from concurrent.futures import ThreadPoolExecutor
@@ -60,13 +61,18 @@ def protocol():
     assert read(s3, "lock").decode() == str(results.index(True))
 
 
-def grow(mebibytes):
-    s3 = client()
-    block = os.urandom(64 * MIB)
-    count = int(mebibytes) // 64
-    for number in range(count):
-        s3.put_object(Bucket=BUCKET, Key=f"large/{number}", Body=block)
-    assert read(s3, "large/0") == read(s3, f"large/{count - 1}") == block
+def large(mebibytes):
+    """Uploads one object in a single request. It is sparse except for its ends."""
+    s3 = client(read_timeout=300)
+    mark = os.urandom(MIB)
+    with tempfile.TemporaryFile() as body:
+        body.write(mark)
+        body.seek((int(mebibytes) - 1) * MIB)
+        body.write(mark)
+        body.seek(0)
+        s3.put_object(Bucket=BUCKET, Key="large", Body=body)
+    for part in (f"bytes=0-{MIB - 1}", f"bytes=-{MIB}"):
+        assert s3.get_object(Bucket=BUCKET, Key="large", Range=part)["Body"].read() == mark
 
 
 def content(key):
@@ -106,4 +112,4 @@ def verify(journal):
     print(len(acknowledged))
 
 
-{"protocol": protocol, "grow": grow, "load": load, "verify": verify}[sys.argv[1]](*sys.argv[2:])
+{"protocol": protocol, "large": large, "load": load, "verify": verify}[sys.argv[1]](*sys.argv[2:])

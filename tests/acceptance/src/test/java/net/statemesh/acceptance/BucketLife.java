@@ -169,9 +169,9 @@ abstract class BucketLife extends ZoneSubject<EmbeddedZone> {
 
     @Test
     @Order(7)
-    void volumeGrowsBeyondItsFirstSizeDuringAnUpload() {
+    void volumeGrowsForAnUploadThatIsLargerThanIt() {
         List<String> server = Replicas.containers(zone, SERVER);
-        photos.boto("grow", "1088").succeeded();
+        photos.boto("large", "1040").succeeded();
 
         await().untilAsserted(() -> assertThat(zone.statemesh("buckets", "info", "photos", "-o", "json")
                         .json()

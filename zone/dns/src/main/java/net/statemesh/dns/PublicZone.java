@@ -3,7 +3,9 @@ package net.statemesh.dns;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.xbill.DNS.Address;
 import org.xbill.DNS.CAARecord;
@@ -27,9 +29,15 @@ import org.xbill.DNS.Type;
  * @param nameServers addresses of {@code ns1}, {@code ns2} and so on
  * @param authorities that alone may certify these names; none: any
  * @param proofs values of {@code _acme-challenge}
+ * @param subdomainProofs gives the values of {@code _acme-challenge.LABEL} for a label in lower case
  */
 public record PublicZone(
-        Name origin, List<String> nameServers, List<String> routers, List<String> authorities, List<String> proofs) {
+        Name origin,
+        List<String> nameServers,
+        List<String> routers,
+        List<String> authorities,
+        List<String> proofs,
+        Function<String, List<String>> subdomainProofs) {
     /** So long may the public go on with a router that is dead. */
     private static final long TTL_SECONDS = 30;
     /** Of what hardly changes. */
@@ -40,6 +48,16 @@ public record PublicZone(
     private static final int MAX_ADDRESSES = 8;
 
     private static final String PROOF = "_acme-challenge";
+
+    /** A zone whose subdomains have no certificates of their own. */
+    public PublicZone(
+            Name origin,
+            List<String> nameServers,
+            List<String> routers,
+            List<String> authorities,
+            List<String> proofs) {
+        this(origin, nameServers, routers, authorities, proofs, _ -> List.of());
+    }
 
     /** Another {@code turn} brings other routers, in another order. */
     public Message answer(Message query, int turn) {
@@ -99,7 +117,7 @@ public record PublicZone(
         found.forEach(each -> reply.addRecord(each, Section.ANSWER));
         if (found.isEmpty()) {
             // a proof is asked for a moment after it was missing
-            boolean isProof = question.getName().equals(below(PROOF));
+            boolean isProof = question.getName().equals(below(PROOF)) || isSubdomainProof(question.getName());
             reply.addRecord(soa(origin, isProof ? 0 : NEGATIVE_TTL_SECONDS), Section.AUTHORITY);
         } else if (type == Type.NS) {
             IntStream.range(0, found.size())
@@ -126,6 +144,11 @@ public record PublicZone(
                         : Optional.empty();
             }
         }
+        if (isSubdomainProof(name)) {
+            subdomainProofs
+                    .apply(name.getLabelString(1).toLowerCase(Locale.ROOT))
+                    .forEach(proof -> records.add(new TXTRecord(name, DClass.IN, 0, proof)));
+        }
         if (name.equals(origin)) {
             records.add(soa(name, LONG_TTL_SECONDS));
             IntStream.range(0, nameServers.size())
@@ -138,6 +161,10 @@ public record PublicZone(
         authorities.forEach(
                 authority -> records.add(new CAARecord(name, DClass.IN, LONG_TTL_SECONDS, 0, "issue", authority)));
         return Optional.of(records);
+    }
+
+    private boolean isSubdomainProof(Name name) {
+        return name.labels() == origin.labels() + 2 && name.getLabelString(0).equalsIgnoreCase(PROOF);
     }
 
     /** No server copies from another, so the serial means nothing, and is the same on all. */

@@ -28,6 +28,7 @@ import net.statemesh.kube.embedded.ApiServerConfig;
 import net.statemesh.kube.embedded.authz.NodeLabels;
 import net.statemesh.machine.Ipv4Range;
 import net.statemesh.zone.election.NodeSetSource;
+import net.statemesh.zone.image.ServiceImages;
 import net.statemesh.zone.install.ZoneInstaller;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
@@ -109,6 +110,7 @@ public final class TestZone implements PlayedZone, AutoCloseable {
                 masterClient,
                 MasterConfig.oneOfSeveral("statemesh:master")
                         .asOnlyScheduler()
+                        .providing((name, _) -> new ServiceImages.Ready(name + ":1"))
                         .following((settings, keys) -> chain.read(settings, keys)));
     }
 

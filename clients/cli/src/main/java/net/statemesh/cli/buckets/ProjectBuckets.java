@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.buckets;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Optional;
@@ -12,12 +11,11 @@ import net.statemesh.api.ApiGroup;
 import net.statemesh.api.Hostnames;
 import net.statemesh.api.bucket.Bucket;
 import net.statemesh.api.bucket.BucketKey;
-import net.statemesh.api.bucket.ObjectServerNames;
 import net.statemesh.api.error.StateMeshException;
+import net.statemesh.cli.application.Projects;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.client.ApiPaths;
 import net.statemesh.cli.client.Conflicts;
-import net.statemesh.cli.projects.ProjectLookup;
 import net.statemesh.cli.text.Nearest;
 
 /** The buckets of a project, through the API. */
@@ -37,17 +35,6 @@ public record ProjectBuckets(ApiClient api, String project) {
         }
     }
 
-    /** Protects the application of an object server, whose changes the master would undo. */
-    public static void rejectChange(JsonNode application) {
-        if (application.at("/metadata/labels").has(ObjectServerNames.LABEL)) {
-            throw BucketErrors.of(
-                    BucketErrors.IN_USE,
-                    "'" + ObjectServerNames.NAME
-                            + "' serves the project's buckets. It is removed with the last bucket.",
-                    "statemesh buckets list");
-        }
-    }
-
     String path() {
         return "/apis/" + ApiGroup.API_VERSION + "/namespaces/" + ApiPaths.encode(project) + "/buckets";
     }
@@ -59,7 +46,7 @@ public record ProjectBuckets(ApiClient api, String project) {
     List<BucketView> all() {
         List<BucketView> all = api.list(path()).stream().map(BucketView::new).toList();
         if (all.isEmpty()) {
-            ProjectLookup.require(api, project);
+            Projects.require(api, project);
         }
         return all;
     }

@@ -30,6 +30,12 @@ public final class ObjectServerNames {
         return hostLabel(project) + "." + Hostnames.suffix(zone);
     }
 
+    /** Whether a name is the public host of some project's server. */
+    public static boolean isHost(String name, ZoneSettings zone) {
+        String[] parts = name.split("\\.", 2);
+        return parts.length == 2 && HOST_LABEL.matcher(parts[0]).matches() && parts[1].equals(Hostnames.suffix(zone));
+    }
+
     /** Whether a host is, or is below, the public host of another project's server, even if that has no buckets yet. */
     public static boolean isReservedAgainst(String project, String host) {
         return host.contains("s3-")

@@ -103,7 +103,8 @@ public final class NameServer {
                                 .toList()
                         : probes.reachable(edge.addresses()),
                 edge.caa(),
-                proofs.apply(domain));
+                proofs.apply(domain),
+                label -> proofs.apply(label + "." + domain));
     }
 
     /** For a datagram socket. Who asks too often gets no more than he sent, and the sign to ask over TCP. */

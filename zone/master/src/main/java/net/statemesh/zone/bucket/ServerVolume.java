@@ -10,6 +10,7 @@ import net.statemesh.api.ApiGroup;
 import net.statemesh.api.Quantities;
 import net.statemesh.api.Reason;
 import net.statemesh.api.bucket.ObjectServerNames;
+import net.statemesh.api.volume.VolumeNames;
 import net.statemesh.zone.exact.ExactDeletion;
 import net.statemesh.zone.plan.bucket.Obstacle;
 import net.statemesh.zone.plan.bucket.ServerReport;
@@ -83,16 +84,21 @@ final class ServerVolume {
     }
 
     /** Requests more space if the server needs it. Returns a notice while writes wait for space that the volume does not have. */
-    Optional<Obstacle> grow(ServerReport report) {
+    Optional<Obstacle> grow(ServerReport report, long limitBytes) {
         PersistentVolumeClaim current = claim;
         if (current == null || current.getStatus() == null || !VolumeGrowth.isShort(report)) {
             return Optional.empty();
         }
         long requestedBytes =
                 Quantities.bytes(current.getSpec().getResources().getRequests().get(STORAGE));
-        long wantedBytes = VolumeGrowth.wantedBytes(
-                report, Quantities.bytes(current.getStatus().getCapacity().get(STORAGE)));
-        Optional<String> refusal = Optional.empty();
+        long provisionedBytes =
+                Quantities.bytes(current.getStatus().getCapacity().get(STORAGE));
+        long wantedBytes = Math.min(VolumeGrowth.wantedBytes(report, provisionedBytes), limitBytes);
+        Optional<String> refusal = Optional.of(
+                        limitBytes < VolumeNames.MAX_BYTES
+                                ? "the quotas of the project's buckets allow no larger one."
+                                : "it has the largest size that a volume can have.")
+                .filter(_ -> provisionedBytes >= limitBytes);
         // A project's quota may still allow a smaller step.
         for (long steps = Math.ceilDiv(wantedBytes - requestedBytes, VolumeGrowth.STEP_BYTES); steps > 0; steps /= 2) {
             refusal = request(current, Math.min(wantedBytes, requestedBytes + steps * VolumeGrowth.STEP_BYTES));

@@ -27,6 +27,7 @@ import net.statemesh.zone.plan.bucket.ServerBlueprint;
 import net.statemesh.zone.plan.bucket.ServerDeclaration;
 import net.statemesh.zone.plan.bucket.ServerReport;
 import net.statemesh.zone.plan.bucket.Treatment;
+import net.statemesh.zone.plan.bucket.VolumeGrowth;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps one project's object server in line with its buckets. Only one thread at a time uses an instance. */
@@ -235,7 +236,10 @@ final class ZoneBuckets {
                 after = servers.declare(server, wanted.next());
                 declared = wanted.next();
             }
-            Optional<Obstacle> full = volume.grow(after);
+            Optional<Obstacle> full = volume.grow(
+                    after,
+                    VolumeGrowth.limitBytes(
+                            buckets.stream().map(Bucket::getSpec).toList()));
             boolean isSettled = true;
             for (Bucket bucket : buckets) {
                 isSettled &= conclude(bucket, Treatment.of(bucket, before), after, keys, obstacle.or(() -> full));

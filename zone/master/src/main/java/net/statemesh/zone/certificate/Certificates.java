@@ -17,6 +17,7 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import net.statemesh.api.Hostnames;
 import net.statemesh.api.ZoneSettings;
+import net.statemesh.api.bucket.ObjectServerNames;
 import net.statemesh.api.domain.CertificateSecrets;
 import net.statemesh.identity.Identity;
 import net.statemesh.identity.PemFiles;
@@ -174,7 +175,8 @@ final class Certificates {
         Map<String, Object> changes;
         try {
             boolean isWildcard = kept.domain().equals(Hostnames.suffix(zone))
-                    || kept.domain().equals(regionalDomain);
+                    || kept.domain().equals(regionalDomain)
+                    || ObjectServerNames.isHost(kept.domain(), zone);
             if (!isWildcard) {
                 kept.write(Map.of(CertificateSecrets.THUMBPRINT, accounts.thumbprint()));
             }

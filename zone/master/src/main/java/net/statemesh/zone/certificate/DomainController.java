@@ -49,6 +49,7 @@ public final class DomainController implements AutoCloseable {
     private final Certificates certificates;
     private final RetiredCertificates retired;
     private final DomainVerifier verifier;
+    private final BucketHosts bucketHosts;
     private final Clock clock;
     private final SharedIndexInformer<CustomDomain> domains;
     private final WorkQueue<String> queue = new WorkQueue<>();
@@ -64,6 +65,7 @@ public final class DomainController implements AutoCloseable {
         certificates = new Certificates(client, clock);
         retired = new RetiredCertificates(client, clock);
         verifier = new DomainVerifier(client, cache, certificates, this::exceedsLimit, clock);
+        bucketHosts = new BucketHosts(cache, zone);
         domains =
                 parts.keep(client.resources(CustomDomain.class).inAnyNamespace().runnableInformer(0));
         domains.addIndexers(
@@ -75,6 +77,7 @@ public final class DomainController implements AutoCloseable {
         if (zone.first().isDone()) {
             var _ = domains.start().thenRun(this::addAll);
             zone.onChange(this::addAll);
+            bucketHosts.onChange(queue::add);
             parts.keep(Daemon.start("wildcard", Set.of(KubernetesClientException.class), this::tendWildcard));
             parts.keep(Daemon.start("regional-wildcard", Set.of(KubernetesClientException.class), this::tendRegion));
             parts.keep(Daemon.start("acme-settings", Set.of(KubernetesClientException.class), this::poll));
@@ -89,6 +92,7 @@ public final class DomainController implements AutoCloseable {
         isWildcardStale.set(true);
         regionDueAt = Instant.EPOCH;
         domains.getStore().list().forEach(this::add);
+        bucketHosts.all().forEach(queue::add);
     }
 
     private Duration tendWildcard() throws InterruptedException {
@@ -144,9 +148,13 @@ public final class DomainController implements AutoCloseable {
         }
         ZoneSettings settings = zone.get();
         List<CustomDomain> claims = claimsOf(name);
+        boolean isBucketHost = bucketHosts.contains(name);
+        if (isBucketHost) {
+            queue.addAfter(name, bounded(certificates.tend(name, settings).lookAfter()));
+        }
         if (!claims.isEmpty()) {
             queue.addAfter(name, bounded(verifier.reconcile(name, claims, settings)));
-        } else if (!name.equals(Hostnames.suffix(settings))) {
+        } else if (!isBucketHost && !name.equals(Hostnames.suffix(settings))) {
             retired.retire(name);
         }
     }

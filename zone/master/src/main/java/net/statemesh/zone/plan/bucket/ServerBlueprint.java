@@ -3,6 +3,7 @@ package net.statemesh.zone.plan.bucket;
 
 import io.fabric8.kubernetes.api.model.Quantity;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import net.statemesh.api.Condition;
 import net.statemesh.api.ConditionTypes;
@@ -20,6 +21,7 @@ import net.statemesh.api.application.PortSpec;
 import net.statemesh.api.application.ProbeSpec;
 import net.statemesh.api.bucket.Bucket;
 import net.statemesh.api.bucket.ObjectServerNames;
+import net.statemesh.api.route.RouteRules;
 
 /** Builds the Application of a project's object server, and interprets its status. */
 public final class ServerBlueprint {
@@ -34,7 +36,7 @@ public final class ServerBlueprint {
     private static final List<String> COMMAND = List.of(
             "/opt/java/bin/java",
             "-XX:+UseSerialGC",
-            "-Xms16m",
+            "-Xms24m",
             "-Xmx160m",
             "-Xmn16m",
             "-XX:MaxDirectMemorySize=96m",
@@ -50,6 +52,30 @@ public final class ServerBlueprint {
     private static final ComputeResources RESOURCES = new ComputeResources(
             new ComputeResources.Amounts(new Quantity("50m"), new Quantity("192Mi")),
             new ComputeResources.Amounts(null, new Quantity("512Mi")));
+
+    /** The largest upload of S3, with space for the framing of a signed stream. */
+    private static final long MAX_BODY_BYTES = VolumeGrowth.MAX_WRITE_BYTES + (256L << 20);
+
+    /** The server responds to the copy of a large object only when it is complete. */
+    private static final int RESPONSE_SECONDS = 900;
+
+    private static final RouteRules RULES = new RouteRules(
+            List.of(),
+            null,
+            RESPONSE_SECONDS,
+            null,
+            List.of(),
+            null,
+            null,
+            null,
+            null,
+            null,
+            null,
+            null,
+            null,
+            Map.of(),
+            MAX_BODY_BYTES,
+            null);
 
     private ServerBlueprint() {}
 
@@ -68,7 +94,8 @@ public final class ServerBlueprint {
                 .withProbes(ProbeSpec.tcp(ObjectServerNames.PORT, 1), null, null);
         return ApplicationSpec.of(container)
                 .entrypoints(Stream.concat(Stream.of(host), buckets.stream().map(bucket -> bucket.name() + "." + host))
-                        .map(name -> new Entrypoint(name, "/", Entrypoint.PathType.PREFIX, ObjectServerNames.PORT))
+                        .map(name -> new Entrypoint(name, "/", Entrypoint.PathType.PREFIX, ObjectServerNames.PORT)
+                                .withRules(RULES))
                         .toList())
                 .volumes(List.of(new Mounts.Volume(ObjectServerNames.NAME, DATA, null, null)))
                 .secrets(List.of(new Mounts.Secret(

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.zone.plan.bucket;
 
+import java.util.List;
+import net.statemesh.api.Quantities;
+import net.statemesh.api.bucket.BucketSpec;
 import net.statemesh.api.volume.VolumeNames;
 
 /** Decides the size of an object server's volume. It grows before it is full, because a resize takes time. */
@@ -11,7 +14,7 @@ public final class VolumeGrowth {
     public static final long STEP_BYTES = 256L << 20;
 
     /** S3 accepts no larger object or part in one request. */
-    private static final long MAX_WRITE_BYTES = 5L << 30;
+    static final long MAX_WRITE_BYTES = 5L << 30;
 
     /** Reserved space costs money, so a large volume keeps less than a quarter free. */
     private static final long MAX_HEADROOM_BYTES = 32L << 30;
@@ -38,6 +41,19 @@ public final class VolumeGrowth {
         long bytes = neededBytes + 2 * headroom(neededBytes) + 2 * STEP_BYTES;
         return Math.max(
                 provisionedBytes, Math.min(Math.ceilDiv(bytes, STEP_BYTES) * STEP_BYTES, VolumeNames.MAX_BYTES));
+    }
+
+    /**
+     * Returns the largest size that the buckets justify. The node that runs the server reports the used space and earns money for it,
+     * so quotas must bound the volume whatever it reports. The factor leaves space for metadata and for the headroom.
+     */
+    public static long limitBytes(List<BucketSpec> buckets) {
+        long quotaBytes = buckets.stream()
+                .mapToLong(spec -> spec.quota() == null
+                        ? VolumeNames.MAX_BYTES
+                        : Math.clamp(Quantities.bytes(spec.quota()), 0, VolumeNames.MAX_BYTES))
+                .sum();
+        return Math.min(Math.ceilDiv(2 * quotaBytes, STEP_BYTES) * STEP_BYTES + INITIAL_BYTES, VolumeNames.MAX_BYTES);
     }
 
     private static long headroom(long bytes) {

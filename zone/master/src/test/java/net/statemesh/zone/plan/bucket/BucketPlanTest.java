@@ -4,8 +4,11 @@ package net.statemesh.zone.plan.bucket;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.fabric8.kubernetes.api.model.Quantity;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.Stream;
+import net.statemesh.api.Quantities;
 import net.statemesh.api.bucket.Bucket;
 import net.statemesh.api.bucket.BucketSpec;
 import net.statemesh.api.volume.VolumeNames;
@@ -77,6 +80,17 @@ class BucketPlanTest {
 
         assertThat(VolumeGrowth.wantedBytes(absurd, GIB)).isLessThan(10 * GIB);
         assertThat(VolumeGrowth.wantedBytes(absurd, VolumeNames.MAX_BYTES)).isEqualTo(VolumeNames.MAX_BYTES);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1Gi 2Gi, 7Gi", "1, 1280Mi", "1Gi none, 4Ti", "3Ti, 4Ti", "1e30 1e30, 4Ti"})
+    void quotasLimitTheVolume(String quotas, Quantity expected) {
+        List<BucketSpec> buckets = Stream.of(quotas.split(" "))
+                .map(quota -> quota.equals("none") ? null : new Quantity(quota))
+                .map(quota -> new BucketSpec(quota, null, false, false, false, List.of(), false))
+                .toList();
+
+        assertThat(VolumeGrowth.limitBytes(buckets)).isEqualTo(Quantities.bytes(expected));
     }
 
     /** The file system has a log of 64 MiB, and other overhead. */
