@@ -169,6 +169,47 @@ abstract class BucketLife extends ZoneSubject<EmbeddedZone> {
 
     @Test
     @Order(7)
+    void bucketsReturnFromABackupOfTheirVolume() {
+        zone.createProject("archive");
+        ok("buckets", "create", "papers", "--project", "archive");
+        BucketClient.of(zone, "archive", "papers", "default")
+                .aws("s3", "cp", files.resolve("note.txt").toString(), "s3://papers")
+                .succeeded();
+        BucketClient backups = photos.with("STATEMESH_BACKUP_PASSPHRASE", "a passphrase for a test");
+        backups.run(
+                        Shell.statemesh(),
+                        "volumes",
+                        "backup",
+                        SERVER,
+                        "--to",
+                        "s3://photos/archive",
+                        "--project",
+                        "archive")
+                .succeeded();
+        ok("buckets", "delete", "papers", "--force", "--yes", "--project", "archive");
+        await().untilAsserted(() -> assertThat(zone.kubectl("get", "pods,pvc", "-n", "archive", "-o", "name")
+                        .succeeded())
+                .isEmpty());
+
+        backups.run(
+                        Shell.statemesh(),
+                        "volumes",
+                        "restore",
+                        SERVER,
+                        "--backup",
+                        "s3://photos/archive",
+                        "--project",
+                        "archive")
+                .succeeded();
+        ok("buckets", "create", "papers", "--project", "archive");
+        assertThat(BucketClient.of(zone, "archive", "papers", "default")
+                        .aws("s3", "cp", "s3://papers/note.txt", "-")
+                        .succeeded())
+                .isEqualTo("a note");
+    }
+
+    @Test
+    @Order(8)
     void volumeGrowsForAnUploadThatIsLargerThanIt() {
         List<String> server = Replicas.containers(zone, SERVER);
         photos.boto("large", "1040").succeeded();

@@ -3,6 +3,7 @@ package net.statemesh.launcher.image;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.launcher.LauncherErrors;
@@ -30,23 +31,37 @@ final class JavaRuntime {
             "jdk.net",
             "jdk.unsupported");
 
+    /** Rewrites every class, which takes most of the time. */
+    private static final List<String> SMALL = List.of("--strip-java-debug-attributes");
+
+    private static final List<String> QUICK = List.of("-J-XX:TieredStopAtLevel=1", "-J-XX:+UseSerialGC");
+
     private JavaRuntime() {}
 
     /** {@code JavaRuntime FOLDER}: links the runtime of the Debian package. */
     public static void main(String[] arguments) {
-        link(Product.running().javaHome(), Path.of(arguments[0]));
+        link(Product.running().javaHome(), Path.of(arguments[0]), SMALL);
     }
 
     /** The one that the product has brought along, else one that is linked into {@code folder}, which does not exist yet. */
     static Path of(Product product, Path folder) {
+        return of(product, folder, SMALL);
+    }
+
+    /** Returns a slightly larger runtime in a fraction of the time, for an image that a user waits for. */
+    static Path quickly(Product product, Path folder) {
+        return of(product, folder, QUICK);
+    }
+
+    private static Path of(Product product, Path folder, List<String> options) {
         if (product.javaHome().equals(product.root().resolve("java"))) {
             return product.javaHome();
         }
-        link(product.javaHome(), folder);
+        link(product.javaHome(), folder, options);
         return folder;
     }
 
-    private static void link(Path javaHome, Path folder) {
+    private static void link(Path javaHome, Path folder, List<String> options) {
         Path jlink = javaHome.resolve("bin/jlink");
         if (!Files.isExecutable(jlink)) {
             throw new StateMeshException(
@@ -55,11 +70,10 @@ final class JavaRuntime {
                     List.of(),
                     List.of("use a JDK 25", "or take an image that is in a registry already: --image REF"));
         }
-        Command.run(List.of(
+        List<String> command = new ArrayList<>(List.of(
                 jlink.toString(),
                 "--add-modules",
                 MODULES,
-                "--strip-java-debug-attributes",
                 "--no-header-files",
                 "--no-man-pages",
                 // layers are compressed as a whole, and what is not compressed twice starts faster
@@ -67,5 +81,7 @@ final class JavaRuntime {
                 "zip-0",
                 "--output",
                 folder.toString()));
+        command.addAll(options);
+        Command.run(command);
     }
 }

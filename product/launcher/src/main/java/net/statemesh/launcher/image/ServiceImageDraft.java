@@ -49,7 +49,7 @@ final class ServiceImageDraft {
     /** Adds {@code /opt/java}, and to {@code /opt/statemesh/lib} the product's jars whose names begin with one of the prefixes. */
     ServiceImageDraft java(String... jarPrefixes) throws IOException {
         List<Path> jars = jars(List.of(jarPrefixes));
-        Path runtime = JavaRuntime.of(product, work.resolve("java"));
+        Path runtime = JavaRuntime.quickly(product, work.resolve("java"));
         List<Path> files = filesIn(runtime);
         files.forEach(file -> add("opt/java/" + runtime.relativize(file), file));
         List<Path> binaries = files.stream()
