@@ -26,7 +26,7 @@ class BucketTest extends ZoneSubjects<EmbeddedZone> {
         }
 
         @Test
-        @Order(8)
+        @Order(9)
         void billHasTheServerItsVolumeAndItsDownloads() {
             await().atMost(Duration.ofMinutes(4))
                     .pollInterval(Duration.ofSeconds(10))

@@ -39,18 +39,14 @@ public final class BucketBinding {
                 .map(value -> secretOf(new ProjectBuckets(api, project), value));
         ContainerSpec container = spec.containers().getFirst();
         Stream<EnvVariable> others = container.env().stream()
-                .filter(variable ->
-                        !BucketSecret.ENTRIES.contains(variable.name()) || (secret.isEmpty() && !isOfBucket(variable)));
+                .filter(variable -> !BucketSecret.ENTRIES.contains(variable.name())
+                        || (secret.isEmpty() && !BucketSecret.isSourceOf(variable)));
         Stream<EnvVariable> added = secret.stream()
                 .flatMap(name -> BucketSecret.ENTRIES.stream()
                         .map(entry -> new EnvVariable(entry, null, new EnvVariable.SecretKey(name, entry))));
         List<ContainerSpec> containers = new ArrayList<>(spec.containers());
         containers.set(0, container.withEnv(Stream.concat(others, added).toList()));
         return spec.toBuilder().containers(containers).build();
-    }
-
-    private static boolean isOfBucket(EnvVariable variable) {
-        return variable.secret() != null && variable.secret().name().matches("bucket\\.[^.]+\\.[^.]+");
     }
 
     private static String secretOf(ProjectBuckets buckets, String value) {

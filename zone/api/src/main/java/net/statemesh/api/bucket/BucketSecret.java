@@ -2,7 +2,10 @@
 package net.statemesh.api.bucket;
 
 import java.util.List;
+import java.util.stream.Stream;
 import net.statemesh.api.ApiGroup;
+import net.statemesh.api.application.ApplicationSpec;
+import net.statemesh.api.application.EnvVariable;
 
 /** The Secret of one access key. Its entries have the names of the environment variables that AWS SDKs read. */
 public final class BucketSecret {
@@ -32,6 +35,18 @@ public final class BucketSecret {
 
     public static String name(String bucket, String key) {
         return prefix(bucket) + key;
+    }
+
+    /** Whether a variable takes its value from the Secret of a key. */
+    public static boolean isSourceOf(EnvVariable variable) {
+        return variable.secret() != null && variable.secret().name().matches("bucket\\.[^.]+\\.[^.]+");
+    }
+
+    /** Whether any container of an application has such a variable. */
+    public static boolean isUsedBy(ApplicationSpec spec) {
+        return Stream.concat(spec.initContainers().stream(), spec.containers().stream())
+                .flatMap(container -> container.env().stream())
+                .anyMatch(BucketSecret::isSourceOf);
     }
 
     /** Returns the text with which the names of all Secrets of a bucket begin. */

@@ -9,9 +9,16 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
 import net.statemesh.api.Quantities;
+import net.statemesh.api.application.Application;
+import net.statemesh.api.application.ApplicationSpec;
+import net.statemesh.api.application.ContainerSpec;
+import net.statemesh.api.application.Egress;
+import net.statemesh.api.application.EnvVariable;
 import net.statemesh.api.bucket.Bucket;
 import net.statemesh.api.bucket.BucketSpec;
+import net.statemesh.api.bucket.ObjectServerNames;
 import net.statemesh.api.volume.VolumeNames;
+import net.statemesh.zone.plan.application.AccessBlueprint;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -91,6 +98,25 @@ class BucketPlanTest {
                 .toList();
 
         assertThat(VolumeGrowth.limitBytes(buckets)).isEqualTo(Quantities.bytes(expected));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"bucket.photos.default, true", "database, false"})
+    void restrictedEgressStillReachesTheApplicationsBucket(String secret, boolean isReached) {
+        Application application = new Application();
+        application.setMetadata(new ObjectMetaBuilder()
+                .withNamespace("shop")
+                .withName("web")
+                .withUid("1")
+                .build());
+        application.setSpec(ApplicationSpec.of(ContainerSpec.of("web", "web:1")
+                        .withEnv(List.of(new EnvVariable("KEY", null, new EnvVariable.SecretKey(secret, "key")))))
+                .egress(new Egress(List.of(), List.of()))
+                .build());
+
+        assertThat(AccessBlueprint.of(application, "id").orElseThrow().getSpec().getEgress().getLast().getTo().stream()
+                        .anyMatch(peer -> peer.getPodSelector().getMatchLabels().containsValue(ObjectServerNames.NAME)))
+                .isEqualTo(isReached);
     }
 
     /** The file system has a log of 64 MiB, and other overhead. */
