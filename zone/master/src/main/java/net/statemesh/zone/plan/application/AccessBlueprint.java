@@ -19,8 +19,9 @@ import net.statemesh.api.Labels;
 import net.statemesh.api.SystemNames;
 import net.statemesh.api.application.Access;
 import net.statemesh.api.application.Application;
+import net.statemesh.api.application.ApplicationSpec;
 import net.statemesh.api.application.Egress;
-import net.statemesh.api.application.Mounts;
+import net.statemesh.api.bucket.BucketSecret;
 import net.statemesh.api.bucket.ObjectServerNames;
 import net.statemesh.api.files.FileSystemNames;
 
@@ -64,9 +65,7 @@ public final class AccessBlueprint {
         if (egress != null) {
             policy.editSpec()
                     .addToPolicyTypes("Egress")
-                    .withEgress(
-                            dns(),
-                            blueprint.reached(egress, application.getSpec().shared()))
+                    .withEgress(dns(), blueprint.reached(egress, application.getSpec()))
                     .endSpec();
         }
         return Optional.of(policy.build());
@@ -79,12 +78,12 @@ public final class AccessBlueprint {
         return peers;
     }
 
-    private NetworkPolicyEgressRule reached(Egress egress, List<Mounts.Shared> shared) {
+    private NetworkPolicyEgressRule reached(Egress egress, ApplicationSpec spec) {
         List<NetworkPolicyPeer> peers = new ArrayList<>(List.of(peer(name)));
         egress.to().forEach(each -> peers.add(peer(each)));
         // A mount connects from the replica's address, to its metadata service and to the project's object server.
-        shared.forEach(each -> peers.add(peer(FileSystemNames.service(each.name()))));
-        if (!shared.isEmpty()) {
+        spec.shared().forEach(each -> peers.add(peer(FileSystemNames.service(each.name()))));
+        if (!spec.shared().isEmpty() || BucketSecret.isUsedBy(spec)) {
             peers.add(peer(ObjectServerNames.NAME));
         }
         egress.addresses()
