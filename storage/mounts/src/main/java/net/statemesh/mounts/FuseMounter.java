@@ -3,13 +3,19 @@ package net.statemesh.mounts;
 
 import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import net.statemesh.api.error.ErrorKind;
 import net.statemesh.files.Mount;
 import net.statemesh.files.config.MountConfig;
+import net.statemesh.files.config.MountFolder;
 
 /**
  * Runs the daemon of each mount in the network namespace of its pod. The daemon then reaches exactly what the pod may reach, whatever
@@ -19,6 +25,11 @@ import net.statemesh.files.config.MountConfig;
  */
 record FuseMounter(String dnsServer) implements Mounter {
     private static final long CACHE_BYTES = 1L << 30;
+
+    /** A new pod's network and policies can take a moment, during which the bucket is unreachable. */
+    private static final Duration OPEN_TIMEOUT = Duration.ofSeconds(45);
+
+    private static final int MAX_CAUSE_LENGTH = 400;
 
     /**
      * Waits for a process in the control group of the pod $0, and becomes the command in that process's network namespace. A kubelet mounts
@@ -62,6 +73,18 @@ record FuseMounter(String dnsServer) implements Mounter {
     @Override
     public boolean isRunning(Path state) throws IOException {
         return new Mount(state).isRunning();
+    }
+
+    @Override
+    public Optional<String> rejection(Path state) throws IOException {
+        Instant started =
+                Files.getLastModifiedTime(new MountFolder(state).config()).toInstant();
+        return new Mount(state)
+                .failure()
+                .filter(failure -> failure.code().kind() == ErrorKind.USER)
+                .filter(_ -> started.plus(OPEN_TIMEOUT).isBefore(Instant.now()))
+                .map(failure -> failure.sentence().replaceFirst("\\.$", ""))
+                .map(cause -> cause.substring(0, Math.min(cause.length(), MAX_CAUSE_LENGTH)));
     }
 
     @Override

@@ -47,9 +47,9 @@ final class NodeCalls extends NodeGrpc.NodeImplBase {
     public void nodeGetVolumeStats(Csi.VolumeAtPath request, StreamObserver<Csi.VolumeStats> response) {
         respond(response, () -> {
             Csi.VolumeStats.Builder stats = Csi.VolumeStats.newBuilder();
-            if (!mounts.isRunning(Publication.path(request.getPath()))) {
-                stats.getVolumeConditionBuilder().setAbnormal(true).setMessage("the process that held it has exited");
-            }
+            mounts.failure(Publication.path(request.getPath()))
+                    .ifPresent(cause ->
+                            stats.getVolumeConditionBuilder().setAbnormal(true).setMessage(cause));
             return stats.build();
         });
     }

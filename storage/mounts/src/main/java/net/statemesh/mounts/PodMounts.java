@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
@@ -43,11 +44,14 @@ final class PodMounts {
         }
     }
 
-    /** A mount that is running stays as it is: restarting its daemon would drop the pod's locks. */
+    /** A mount that works stays as it is. One that was rejected tries again with the keys of this request. */
     void publish(Publication publication) throws IOException, StatusException {
         Path state = acquire(publication.target());
         try {
             if (Files.exists(state) && mounter.isRunning(state)) {
+                if (mounter.rejection(state).isPresent()) {
+                    mounter.start(state, cacheOf(state), publication);
+                }
                 return;
             }
             remove(state);
@@ -76,12 +80,15 @@ final class PodMounts {
         }
     }
 
-    boolean isRunning(Path target) throws IOException, StatusException {
+    /** Returns why the mount does not work, as a clause that follows "because". */
+    Optional<String> failure(Path target) throws IOException, StatusException {
         Path state = stateOf(target);
         if (busy.contains(state)) {
             throw inProgress();
         }
-        return Files.exists(state) && mounter.isRunning(state);
+        return Files.exists(state) && mounter.isRunning(state)
+                ? mounter.rejection(state).map(cause -> "the pod cannot open the file system (" + cause + ")")
+                : Optional.of("the process that held it has exited");
     }
 
     private synchronized void reserve(Path state) throws IOException, StatusException {

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import net.statemesh.csi.v1.Csi;
@@ -63,6 +64,20 @@ class NodeCallsTest {
 
         publish(request("a"));
         assertThat(isAbnormal(linked)).isFalse();
+    }
+
+    @Test
+    void rejectedMountIsAbnormalAndGetsTheNextKeysWithoutBeingUnmounted() {
+        publish(request("a"));
+        Set<Path> mounted = Set.copyOf(mounter.running);
+        mounter.rejection = Optional.of("InvalidAccessKeyId");
+        assertThat(isAbnormal(folder.resolve("pods/a"))).isTrue();
+
+        publish(request("a"));
+
+        assertThat(mounter.starts).hasSize(2);
+        assertThat(mounter.aborts).isZero();
+        assertThat(mounter.running).isEqualTo(mounted);
     }
 
     @Test
@@ -179,7 +194,9 @@ class NodeCallsTest {
     private static final class FakeMounter implements Mounter {
         final List<Publication> starts = new ArrayList<>();
         final Set<Path> running = new HashSet<>();
+        Optional<String> rejection = Optional.empty();
         boolean fails;
+        int aborts;
 
         @Override
         public void start(Path state, Path cache, Publication publication) throws IOException {
@@ -198,7 +215,13 @@ class NodeCallsTest {
         }
 
         @Override
+        public Optional<String> rejection(Path state) {
+            return rejection;
+        }
+
+        @Override
         public void abort(Path state) {
+            aborts++;
             running.remove(state);
         }
     }
