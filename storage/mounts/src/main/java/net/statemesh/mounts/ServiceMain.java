@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import net.statemesh.api.error.ErrorCode;
 import net.statemesh.api.error.ErrorKind;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.api.files.ServicePod;
@@ -15,6 +16,7 @@ import net.statemesh.files.FileSystems;
 import net.statemesh.files.FilesMain;
 import net.statemesh.files.config.ConfigFiles;
 import net.statemesh.files.config.FileSystemAccess;
+import net.statemesh.files.config.FilesErrors;
 import net.statemesh.files.config.ServiceConfig;
 import net.statemesh.files.model.Quota;
 
@@ -48,9 +50,16 @@ public final class ServiceMain {
                             .toList());
             System.err.println(e.code() + " " + message);
             Files.writeString(TERMINATION_MESSAGE, message);
-            // A restart can cure any other failure, such as that of the database.
-            System.exit(e.code().kind() == ErrorKind.USER ? ServicePod.EXIT_REJECTED : 1);
+            System.exit(exitCode(e.code()));
         }
+    }
+
+    /** A restart can cure a failure that is not the user's, such as that of the database. */
+    private static int exitCode(ErrorCode code) {
+        if (code.equals(FilesErrors.BUCKET)) {
+            return ServicePod.EXIT_BUCKET_UNUSABLE;
+        }
+        return code.kind() == ErrorKind.USER ? ServicePod.EXIT_REJECTED : 1;
     }
 
     private static void serve(boolean rebuild, long quotaBytes) throws IOException {

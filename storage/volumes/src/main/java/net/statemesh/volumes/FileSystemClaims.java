@@ -222,7 +222,7 @@ final class FileSystemClaims implements AutoCloseable {
     }
 
     static String volumeName(PersistentVolumeClaim claim) {
-        return "files-" + claim.getMetadata().getUid();
+        return FileSystemNames.persistentVolume(claim.getMetadata().getUid());
     }
 
     private static Quantity request(PersistentVolumeClaim claim) {

@@ -16,6 +16,7 @@ class FileSystemTest extends ZoneSubjects<EmbeddedZone> {
     }
 
     @Nested
+    @Tag("seaweedfs")
     @ZoneLocks.Alone
     class Use extends FileSystemLife {
         Use() {

@@ -18,6 +18,7 @@ class KubernetesFileSystemTest extends ZoneSubjects<EmbeddedZone> {
     }
 
     @Nested
+    @Tag("seaweedfs")
     @ZoneLocks.Alone
     class Use extends FileSystemLife {
         Use() {

@@ -78,8 +78,9 @@ final class CreateFileSystem extends FilesVerb {
             passphrase(credentials, stored).ifPresent(passphrase -> keys.put(FileSystemNames.PASSPHRASE, passphrase));
         }
         boolean hadVolume = fileSystems.metadataVolume(name).isPresent();
+        boolean hadBucket = fileSystems.zoneBucket(name).isPresent();
         if (bucket == null) {
-            checkZoneBucket(fileSystems.zoneBucket(name).isPresent(), hadVolume);
+            checkZoneBucket(hadBucket, hadVolume);
         }
         if (!keys.isEmpty()) {
             fileSystems.storeKeys(name, keys);
@@ -98,10 +99,10 @@ final class CreateFileSystem extends FilesVerb {
                     .metadataVolume(name)
                     .filter(_ -> !hadVolume)
                     .ifPresent(volume -> fileSystems.volumes().delete(volume, true));
-            if (!keys.isEmpty()) {
-                stored.ifPresentOrElse(
-                        before -> fileSystems.storeKeys(name, before), () -> fileSystems.deleteKeys(name));
+            if (!hadBucket) {
+                fileSystems.destroyZoneBucket(name);
             }
+            stored.ifPresentOrElse(before -> fileSystems.storeKeys(name, before), () -> fileSystems.deleteKeys(name));
         }
         return finish(created, console);
     }

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.files;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -77,7 +76,7 @@ final class DeleteFileSystem extends FilesVerb {
                 .filter(_ -> dropsVolume)
                 .ifPresent(volume -> fileSystems.volumes().delete(volume, purge));
         if (purge) {
-            destroyZoneBucket(fileSystems);
+            fileSystems.destroyZoneBucket(name);
             fileSystems.deleteKeys(name);
         } else if (!hasMetadata
                 && fileSystems
@@ -116,15 +115,6 @@ final class DeleteFileSystem extends FilesVerb {
                     .ifPresent(volume -> console.progress("  ! The volume " + volume.name()
                             + " is kept, because its metadata could not be backed up. " + e.sentence()));
             return false;
-        }
-    }
-
-    private void destroyZoneBucket(ProjectFileSystems fileSystems) {
-        if (fileSystems.zoneBucket(name).isPresent()) {
-            ObjectNode patch = FileSystemView.JSON.createObjectNode();
-            patch.putObject("spec").put("deleteObjects", true);
-            fileSystems.api().mergePatch(fileSystems.bucketPath(name), patch);
-            fileSystems.api().delete(fileSystems.bucketPath(name));
         }
     }
 }

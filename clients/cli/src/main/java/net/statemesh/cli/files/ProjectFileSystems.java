@@ -38,7 +38,7 @@ public record ProjectFileSystems(ApiClient api, String project) {
         return path() + "/" + ApiPaths.encode(name);
     }
 
-    String bucketPath(String name) {
+    private String bucketPath(String name) {
         return collection("buckets") + "/" + FileSystemNames.service(name);
     }
 
@@ -129,6 +129,15 @@ public record ProjectFileSystems(ApiClient api, String project) {
                         .path(FileSystemNames.LABEL)
                         .asText()
                         .equals(name));
+    }
+
+    void destroyZoneBucket(String name) {
+        if (zoneBucket(name).isPresent()) {
+            ObjectNode patch = FileSystemView.JSON.createObjectNode();
+            patch.putObject("spec").put("deleteObjects", true);
+            api.mergePatch(bucketPath(name), patch);
+            api.delete(bucketPath(name));
+        }
     }
 
     ProjectVolumes volumes() {

@@ -47,6 +47,8 @@ final class CustomerLife {
         runs();
         volumes();
         machines();
+        buckets();
+        fileSystems();
         configuration();
         walls();
         tokens();
@@ -123,6 +125,22 @@ final class CustomerLife {
         type("vms", "stop", "played-guest");
         kubectl("get", "virtualmachines", "--watch", "--request-timeout=1s");
         type("vms", "delete", "played-guest", "--yes");
+    }
+
+    private void buckets() {
+        type("buckets", "create", "played-photos", "--no-wait");
+        type("buckets", "list");
+        kubectl("patch", "bucket", "played-photos", "--type=merge", "-p", "{\"spec\":{\"deleteObjects\":true}}");
+        kubectl("get", "buckets", "--watch", "--request-timeout=1s");
+        kubectl("delete", "bucket", "played-photos", "--wait=false");
+    }
+
+    private void fileSystems() {
+        type("files", "create", "played-uploads", "--no-wait");
+        type("files", "list");
+        type("files", "update", "played-uploads", "--size", "1Gi", "--no-wait");
+        kubectl("get", "filesystems", "--watch", "--request-timeout=1s");
+        type("files", "delete", "played-uploads", "--purge", "--yes");
     }
 
     /** Applications name Secrets and ConfigMaps, which people make and change with kubectl. */

@@ -43,6 +43,7 @@ import net.statemesh.zone.Master;
 import net.statemesh.zone.MasterConfig;
 import net.statemesh.zone.PlayedZone;
 import net.statemesh.zone.health.TestMember;
+import net.statemesh.zone.image.ServiceImages;
 import net.statemesh.zone.install.ZoneInstaller;
 import net.statemesh.zone.plan.application.Action;
 import org.jspecify.annotations.Nullable;
@@ -94,7 +95,8 @@ final class PlayedCloud implements PlayedZone, AutoCloseable {
         master = Master.start(
                 masterClient,
                 new MasterConfig(MASTER, "master-" + System.nanoTime(), heartbeats, "member:1")
-                        .following(PlayedCloud::electAll));
+                        .following(PlayedCloud::electAll)
+                        .providing((name, _) -> new ServiceImages.Ready(name + ":1")));
         master.ready().join();
     }
 

@@ -40,6 +40,7 @@ public final class FileSystemNames {
     public static final String METADATA_VOLUME = "metadata";
 
     private static final String SHARED_CLAIM = "shared.";
+    private static final String PERSISTENT_VOLUME = "files-";
 
     private FileSystemNames() {}
 
@@ -69,6 +70,16 @@ public final class FileSystemNames {
 
     public static boolean isSharedClaim(String claim) {
         return claim.startsWith(SHARED_CLAIM);
+    }
+
+    /** Returns the name of the PersistentVolume to which a claim for a file system is bound. */
+    public static String persistentVolume(String claimUid) {
+        return PERSISTENT_VOLUME + claimUid;
+    }
+
+    /** Whether a claim stands for a file system. The volume's name is empty until the claim is bound. */
+    public static boolean isFileSystemClaim(String claim, String volumeName) {
+        return isSharedClaim(claim) || volumeName.startsWith(PERSISTENT_VOLUME);
     }
 
     /** Whether a claim with these access modes gets a file system instead of a volume. */

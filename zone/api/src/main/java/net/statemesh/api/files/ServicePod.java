@@ -11,8 +11,11 @@ public final class ServicePod {
     public static final String VOLUME = "/data";
     public static final String ACCESS = "/etc/statemesh/access.json";
 
-    /** The exit code with which the service reports a bucket or a passphrase that it cannot use. The termination message has the cause. */
+    /** The exit code for a passphrase, or a content of the bucket, that the service cannot use. The termination message has the cause. */
     public static final int EXIT_REJECTED = 78;
+
+    /** The exit code for a bucket that is unreachable or refuses the key. The termination message has the cause. */
+    public static final int EXIT_BUCKET_UNUSABLE = 69;
 
     private ServicePod() {}
 

@@ -2,6 +2,7 @@
 package net.statemesh.zone.plan.files;
 
 import io.fabric8.kubernetes.api.model.ContainerState;
+import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.List;
 import java.util.Map;
@@ -45,6 +46,8 @@ public record FileSystemPlanner(
         List<Pod> pods) {
     private static final List<String> STARTING =
             List.of(Reason.PORT_NOT_LISTENING, Reason.PROBE_FAILED, Reason.WAITING_FOR_READINESS);
+
+    private static final List<Integer> REJECTIONS = List.of(ServicePod.EXIT_REJECTED, ServicePod.EXIT_BUCKET_UNUSABLE);
 
     public FileSystemStep next() {
         Optional<Violation> violation = Stream.concat(
@@ -160,22 +163,29 @@ public record FileSystemPlanner(
                         observed.revision(), pod.getMetadata().getLabels().get(Labels.REVISION)))
                 .flatMap(FileSystemPlanner::rejections)
                 .findFirst()
-                .map(message -> failed(Reason.BUCKET_REJECTED, message))
+                .map(this::rejected)
                 .or(() -> observed.condition(ConditionTypes.SERVING)
                         .filter(serving -> !serving.holds() && !STARTING.contains(serving.reason()))
                         .map(serving -> waiting(serving.reason(), serving.message())))
                 .orElseGet(this::starting);
     }
 
+    /** The owner cannot correct the zone's own bucket, whose server may just be restarting. */
+    private FileSystemStep rejected(ContainerStateTerminated exit) {
+        String message = Absent.or(exit.getMessage(), "").strip();
+        return fileSystem.getSpec().bucket() == null && exit.getExitCode() == ServicePod.EXIT_BUCKET_UNUSABLE
+                ? waiting(null, message)
+                : failed(Reason.BUCKET_REJECTED, message);
+    }
+
     /** The node restarts a container that has exited, so its previous state counts too. */
-    private static Stream<String> rejections(Pod pod) {
+    private static Stream<ContainerStateTerminated> rejections(Pod pod) {
         return Stream.ofNullable(pod.getStatus())
                 .flatMap(status -> status.getContainerStatuses().stream())
                 .flatMap(container -> Stream.of(container.getState(), container.getLastState()))
                 .filter(Objects::nonNull)
                 .map(ContainerState::getTerminated)
-                .filter(exit -> exit != null && Objects.equals(exit.getExitCode(), ServicePod.EXIT_REJECTED))
-                .map(exit -> Absent.or(exit.getMessage(), "").strip());
+                .filter(exit -> exit != null && REJECTIONS.contains(Absent.or(exit.getExitCode(), 0)));
     }
 
     private FileSystemStep starting() {

@@ -126,21 +126,7 @@ class FileSystemPlannerTest {
         useOwnBucket(OWN);
         settle();
         observe("Deploying");
-        pods.add(new PodBuilder()
-                .withNewMetadata()
-                .addToLabels(Labels.REVISION, "r1")
-                .endMetadata()
-                .withNewStatus()
-                .addNewContainerStatus()
-                .withNewLastState()
-                .withNewTerminated()
-                .withExitCode(ServicePod.EXIT_REJECTED)
-                .withMessage("The key is unknown.\n")
-                .endTerminated()
-                .endLastState()
-                .endContainerStatus()
-                .endStatus()
-                .build());
+        exitWith(ServicePod.EXIT_BUCKET_UNUSABLE, "The key is unknown.\n");
         assertThat(settle())
                 .isEqualTo(new FileSystemStatus(Phase.FAILED, Reason.BUCKET_REJECTED, "The key is unknown.", 1L, null));
 
@@ -148,6 +134,20 @@ class FileSystemPlannerTest {
         settle();
         observe("Deploying");
         assertThat(settle().phase()).isEqualTo(Phase.PENDING);
+    }
+
+    @Test
+    void unreachableZoneBucketIsWaitedForButAWrongPassphraseFails() {
+        settle();
+        bucket = READY;
+        settle();
+        observe("Deploying");
+
+        exitWith(ServicePod.EXIT_BUCKET_UNUSABLE, "Connection refused.");
+        assertThat(settle()).isEqualTo(new FileSystemStatus(Phase.PENDING, null, "Connection refused.", 1L, null));
+
+        exitWith(ServicePod.EXIT_REJECTED, "The passphrase is wrong.");
+        assertThat(settle().phase()).isEqualTo(Phase.FAILED);
     }
 
     @Test
@@ -177,6 +177,25 @@ class FileSystemPlannerTest {
         useOwnBucket(new FileSystemSpec.OwnBucket("https://id:hunter2@s3.example/b", "eu-1", false, false));
 
         assertThat(settle().message()).contains("spec.bucket.url").doesNotContain("hunter2");
+    }
+
+    private void exitWith(int code, String message) {
+        pods.clear();
+        pods.add(new PodBuilder()
+                .withNewMetadata()
+                .addToLabels(Labels.REVISION, "r1")
+                .endMetadata()
+                .withNewStatus()
+                .addNewContainerStatus()
+                .withNewLastState()
+                .withNewTerminated()
+                .withExitCode(code)
+                .withMessage(message)
+                .endTerminated()
+                .endLastState()
+                .endContainerStatus()
+                .endStatus()
+                .build());
     }
 
     private void useOwnBucket(FileSystemSpec.OwnBucket own) {
