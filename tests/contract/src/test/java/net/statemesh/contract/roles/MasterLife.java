@@ -77,6 +77,7 @@ final class MasterLife {
         applications();
         new PlayedNetwork(zone, PROJECT).run();
         new PlayedVolumes(zone, PROJECT).run();
+        new PlayedBuckets(zone, PROJECT).run();
         new PlayedTraffic(zone, PROJECT, calls).run();
         new PlayedGateways(zone, PROJECT).run();
         new PlayedRuns(zone, PROJECT).run();
