@@ -87,6 +87,7 @@ final class MasterLife {
         preemption();
         conflicts();
         members();
+        new PlayedMachines(zone, BESIDE).run(); // It migrates, so it needs the nodes that the next step removes.
         nodes();
         await().untilAsserted(() -> assertThat(readyReason(UNHEARD)).isEqualTo(Reason.NODE_SILENT));
         for (Pod stranded : List.of(first, second)) {
@@ -375,7 +376,6 @@ final class MasterLife {
     }
 
     private void removal() {
-        new PlayedMachines(zone, BESIDE).run();
         new PlayedFileSystems(zone, BESIDE).run();
         zone.deploy(BESIDE, "played-last", web("web:1").build());
         await().until(() -> zone.application(BESIDE, "played-last").getStatus().phase() == Phase.SERVING);
