@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 import net.statemesh.api.Labels;
 import net.statemesh.api.application.Mounts;
 import net.statemesh.api.error.StateMeshException;
+import net.statemesh.api.files.FileSystemNames;
 import net.statemesh.api.validation.Violation;
 import net.statemesh.api.volume.VolumeNames;
 import net.statemesh.cli.application.VolumeClaims;
@@ -41,6 +42,9 @@ public record ProjectVolumes(ApiClient api, String project) {
                         volumes.put(key(volume, volume.at("/metadata/name").asText()), volume));
         List<VolumeView> all = new ArrayList<>();
         items(ApiPaths.claims(project))
+                .filter(claim -> !FileSystemNames.isFileSystemClaim(
+                        claim.at("/metadata/name").asText(),
+                        claim.at("/spec/volumeName").asText()))
                 .forEach(claim -> all.add(new VolumeView(
                         claim,
                         Objects.requireNonNullElse(
