@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.regex.Pattern;
 import net.statemesh.api.ZoneSettings;
+import net.statemesh.api.access.ConsoleNames;
 import net.statemesh.api.access.LoginErrors;
 import net.statemesh.api.access.SignInSetting;
 import net.statemesh.api.access.SignInSettings;
@@ -41,7 +42,7 @@ import net.statemesh.machine.Parts;
 
 /** Maps requests to their handlers, and applies the checks that all of them share. */
 final class Routes implements HttpServer.Handler, AutoCloseable {
-    private static final String BILLING = "/api/billing/";
+    private static final String BILLING = ConsoleNames.BILLING_PATH + "/";
     private static final String HISTORY = "/api/history/";
     private static final String MARKET = "/api/market/";
     private static final Pattern PUBLIC_BILLING = Pattern.compile(BILLING + "(v1/zone|v1/wallets/.*|payments/.*)");

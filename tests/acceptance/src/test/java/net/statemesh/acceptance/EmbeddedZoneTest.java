@@ -44,6 +44,14 @@ class EmbeddedZoneTest extends ZonePromises<EmbeddedZone> {
 
     @Nested
     @Execution(CONCURRENT)
+    class SigningIn extends ConsoleAccess {
+        SigningIn() {
+            super(zone());
+        }
+    }
+
+    @Nested
+    @Execution(CONCURRENT)
     class KeepingData extends PersistentData {
         KeepingData() {
             super(zone());

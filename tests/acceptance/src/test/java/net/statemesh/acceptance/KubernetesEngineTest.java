@@ -2,6 +2,7 @@
 package net.statemesh.acceptance;
 
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.parallel.Isolated;
 
@@ -15,6 +16,14 @@ class KubernetesEngineTest extends ZoneSubjects<EmbeddedZone> {
     @Override
     EmbeddedZone start() {
         return EmbeddedZone.startWith(EmbeddedZone.onKubernetes("--nodes=2", "--no-elections"));
+    }
+
+    @Nested
+    @Order(1)
+    class SigningIn extends ConsoleAccess {
+        SigningIn() {
+            super(zone());
+        }
     }
 
     @Nested

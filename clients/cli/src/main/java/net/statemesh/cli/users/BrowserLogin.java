@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import net.statemesh.api.access.ConsoleNames;
 import net.statemesh.api.access.LoginErrors;
 import net.statemesh.api.error.ErrorKind;
 import net.statemesh.api.error.StateMeshException;
@@ -77,7 +78,7 @@ record BrowserLogin(Session session, ConsoleClient console) {
         UserCredentials credentials = new UserCredentials(
                 granted.path("name").asText(),
                 granted.path("zone").asText(),
-                URI.create(direct ? granted.get("server").asText() : console.url() + "/api/k8s"),
+                URI.create(direct ? granted.get("server").asText() : console.url() + ConsoleNames.KUBERNETES_PATH),
                 direct ? granted.path("authority").textValue() : publicAuthority,
                 null,
                 publicAuthority,

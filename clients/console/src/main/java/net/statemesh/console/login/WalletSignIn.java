@@ -3,13 +3,13 @@ package net.statemesh.console.login;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.net.URI;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import net.statemesh.api.access.LoginErrors;
 import net.statemesh.api.access.UserNames;
@@ -18,7 +18,6 @@ import net.statemesh.client.ChainClient;
 import net.statemesh.client.SignedText;
 import net.statemesh.console.http.ConsoleErrors;
 import net.statemesh.console.http.Json;
-import net.statemesh.console.zone.Cached;
 import net.statemesh.console.zone.ZoneAccess;
 import net.statemesh.contracts.Abi;
 import net.statemesh.contracts.AddressChecksum;
@@ -41,17 +40,15 @@ final class WalletSignIn {
     private final SingleUse singleUse;
     private final InstantSource clock;
     private final Nonces nonces;
-    private final Cached<Long> chainId;
+
+    /** By URL. A chain's ID never changes, so keys can sign in while the chain is down. */
+    private final Map<String, Long> chainIds = new ConcurrentHashMap<>();
 
     WalletSignIn(ZoneAccess zone, SingleUse singleUse, InstantSource clock) {
         this.zone = zone;
         this.singleUse = singleUse;
         this.clock = clock;
         this.nonces = new Nonces(zone);
-        this.chainId = new Cached<>(
-                Duration.ofMinutes(10),
-                () -> chain().map(node -> node.number("eth_chainId").longValue())
-                        .orElse(DEFAULT_CHAIN_ID));
     }
 
     ObjectNode challenge(String address) {
@@ -65,14 +62,9 @@ final class WalletSignIn {
                 .put(
                         "message",
                         SiweMessage.text(
-                                URI.create(zone.origin()),
-                                AddressChecksum.of(address),
-                                chainId.get(),
-                                nonce,
-                                now,
-                                expires))
+                                URI.create(zone.origin()), AddressChecksum.of(address), chainId(), nonce, now, expires))
                 .put("nonce", nonce)
-                .put("chainId", chainId.get());
+                .put("chainId", chainId());
     }
 
     /** Returns the message if its wallet has signed it. The caller must {@link #useUp} its nonce. */
@@ -82,7 +74,7 @@ final class WalletSignIn {
             throw ConsoleErrors.invalid("signature", "0x and at most 4,096 bytes in hexadecimal");
         }
         Instant now = clock.instant();
-        message.problem(URI.create(zone.origin()), chainId.get(), now).ifPresent(problem -> {
+        message.problem(URI.create(zone.origin()), chainId(), now).ifPresent(problem -> {
             throw refused(problem);
         });
         if (!nonces.isValid(message.nonce(), now)) {
@@ -110,7 +102,7 @@ final class WalletSignIn {
                         > "0x".length())
                 .map(node -> {
                     String arguments = HexFormat.of()
-                            .formatHex(Abi.encode("bytes32,bytes", SignedText.digest(text), Bytes.ofHex(signature)));
+                            .formatHex(Abi.encode("(bytes32,bytes)", SignedText.digest(text), Bytes.ofHex(signature)));
                     Map<String, String> call =
                             Map.of("to", wallet.toString(), "gas", MAX_GAS, "data", IS_VALID_SIGNATURE + arguments);
                     return node.exchange("eth_call", call, "latest")
@@ -119,6 +111,17 @@ final class WalletSignIn {
                             .equals(VALID);
                 })
                 .orElse(false);
+    }
+
+    private long chainId() {
+        return chain().map(node -> {
+                    // computeIfAbsent would make all requests queue behind a chain that hangs.
+                    if (!chainIds.containsKey(node.url())) {
+                        chainIds.put(node.url(), node.number("eth_chainId").longValue());
+                    }
+                    return chainIds.get(node.url());
+                })
+                .orElse(DEFAULT_CHAIN_ID);
     }
 
     private Optional<ChainClient> chain() {

@@ -17,6 +17,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import net.statemesh.api.access.ConsoleNames;
 import net.statemesh.api.access.LoginErrors;
 import net.statemesh.console.http.BinarySocket;
 import net.statemesh.console.http.ConsoleErrors;
@@ -25,7 +26,7 @@ import net.statemesh.console.zone.ZoneAccess;
 
 /** The Kubernetes API below {@link #PREFIX}. */
 public record KubernetesProxy(ZoneAccess zone) {
-    public static final String PREFIX = "/api/k8s/";
+    public static final String PREFIX = ConsoleNames.KUBERNETES_PATH + "/";
 
     /** These subresources return whatever a pod serves, which must not appear on the console's origin. */
     private static final Pattern PROXY =

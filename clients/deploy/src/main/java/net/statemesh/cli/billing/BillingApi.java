@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import net.statemesh.api.access.ConsoleNames;
 import net.statemesh.api.billing.BillingErrors;
 import net.statemesh.api.billing.BillingNames;
 import net.statemesh.api.error.ErrorCode;
@@ -54,7 +55,7 @@ public final class BillingApi implements AutoCloseable {
             return api.findPath("/api/v1/namespaces/" + PriceList.NAMESPACE + "/configmaps/" + BillingNames.CONFIG_MAP)
                     .map(found -> found.path("data").path(BillingNames.URL_KEY).asText())
                     .filter(url -> url.startsWith("https://"))
-                    .map(url -> new BillingApi(url, api.who()));
+                    .map(url -> new BillingApi(reachable(url, api.who().server()), api.who()));
         } catch (StateMeshException e) {
             // The permission to read the ConfigMap is installed with it.
             if (e.code().equals(ClientErrors.FORBIDDEN)) {
@@ -62,6 +63,13 @@ public final class BillingApi implements AutoCloseable {
             }
             throw e;
         }
+    }
+
+    /** A user who reaches the API server through the console reaches the billing service in the same way. */
+    private static String reachable(String url, URI server) {
+        return server.getPath().equals(ConsoleNames.KUBERNETES_PATH)
+                ? server.resolve(ConsoleNames.BILLING_PATH).toString()
+                : url;
     }
 
     public static BillingApi require(ApiClient api) {

@@ -27,6 +27,11 @@ public final class ConsoleNames {
     /** The label of a project that a user has created in the console. */
     public static final String SELF_SERVICE_LABEL = ApiGroup.GROUP + "/self-service";
 
+    /** The paths below which the console forwards the Kubernetes API and the billing API. */
+    public static final String KUBERNETES_PATH = "/api/k8s";
+
+    public static final String BILLING_PATH = "/api/billing";
+
     private ConsoleNames() {}
 
     /** No project can claim this host name. */
