@@ -51,6 +51,7 @@ final class CustomerLife {
         fileSystems();
         configuration();
         walls();
+        members();
         tokens();
     }
 
@@ -157,6 +158,11 @@ final class CustomerLife {
     /** Why was something refused? */
     private void walls() {
         kubectl("describe", "resourcequotas,networkpolicies");
+    }
+
+    private void members() {
+        type("members", "add", "played-bob", "--role", "developer");
+        type("members", "remove", "played-bob");
     }
 
     /** The token stays, so that its Role shows which permissions the master has granted. */
