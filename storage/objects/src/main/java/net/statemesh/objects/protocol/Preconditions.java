@@ -28,7 +28,9 @@ public record Preconditions(
         if (ifMatch != null ? !matches(ifMatch, etag) : unmodifiedSince != null && modified > unmodifiedSince) {
             throw failed();
         }
-        return ifNoneMatch != null ? !matches(ifNoneMatch, etag) : modifiedSince == null || modified > modifiedSince;
+        return ifNoneMatch != null
+                ? !matchesWeakly(ifNoneMatch, etag)
+                : modifiedSince == null || modified > modifiedSince;
     }
 
     /** The entity tag is that of the object to be replaced, or null if there is none. */
@@ -38,7 +40,7 @@ public record Preconditions(
                 throw S3Error.NO_SUCH_KEY.with("The request has If-Match, but the key does not exist.");
             }
         } else if ((ifMatch != null && !matches(ifMatch, etag))
-                || (ifNoneMatch != null && matches(ifNoneMatch, etag))) {
+                || (ifNoneMatch != null && matchesWeakly(ifNoneMatch, etag))) {
             throw failed();
         }
     }
@@ -49,6 +51,11 @@ public record Preconditions(
 
     public static String unquote(String etag) {
         return etag.strip().replace("\"", "");
+    }
+
+    /** A proxy that compresses a response marks its entity tag as weak. */
+    private static boolean matchesWeakly(String list, String etag) {
+        return matches(list.replace("W/", ""), etag);
     }
 
     private static boolean matches(String list, String etag) {

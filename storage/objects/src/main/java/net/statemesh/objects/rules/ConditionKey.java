@@ -3,6 +3,7 @@ package net.statemesh.objects.rules;
 
 import java.util.Arrays;
 import java.util.stream.Collectors;
+import net.statemesh.objects.protocol.S3Error;
 
 /**
  * The condition keys of policies. The source address and the transport are missing on purpose: only a proxy's headers could state them,
@@ -29,8 +30,8 @@ public enum ConditionKey {
         return Arrays.stream(values())
                 .filter(key -> key.policyName.equalsIgnoreCase(name))
                 .findAny()
-                .orElseThrow(() -> Policy.malformed("The condition key '" + name
-                        + "' is not supported. The supported keys are "
+                .orElseThrow(() -> S3Error.NOT_IMPLEMENTED.with("The condition key '" + name
+                        + "' is not implemented. The supported keys are "
                         + Arrays.stream(values()).map(key -> key.policyName).collect(Collectors.joining(", ")) + "."));
     }
 }

@@ -8,6 +8,7 @@ import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import net.statemesh.objects.protocol.Numbers;
+import net.statemesh.objects.protocol.S3Error;
 import net.statemesh.objects.protocol.S3Exception;
 
 /** The Condition element of a policy statement. */
@@ -77,7 +78,7 @@ final class Conditions {
     }
 
     private static S3Exception unsupported(String operator) {
-        return Policy.malformed("The condition operator '" + operator
-                + "' is not supported. Use a String or Numeric operator, or Null with true or false.");
+        return S3Error.NOT_IMPLEMENTED.with("The condition operator '" + operator
+                + "' is not implemented. Use a String or Numeric operator, or Null with true or false.");
     }
 }

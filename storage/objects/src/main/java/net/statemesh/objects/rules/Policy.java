@@ -182,9 +182,12 @@ public final class Policy {
     static List<String> texts(String name, JsonNode node) {
         List<String> texts = new ArrayList<>();
         for (JsonNode value : each(name, node)) {
-            if (!value.isValueNode() || value.isNull() || value.asText().contains("${")) {
-                throw malformed(name + " contains " + value
-                        + ", but only plain values without policy variables are supported.");
+            if (!value.isValueNode() || value.isNull()) {
+                throw malformed(name + " contains " + value + ", but must have only plain values.");
+            }
+            if (value.asText().contains("${")) {
+                throw S3Error.NOT_IMPLEMENTED.with(
+                        name + " contains " + value + ", but policy variables are not implemented.");
             }
             texts.add(value.asText());
         }

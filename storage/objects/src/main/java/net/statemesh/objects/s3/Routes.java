@@ -26,6 +26,13 @@ final class Routes {
     private static final List<String> LISTING = List.of("prefix", "delimiter", "encoding-type");
     private static final List<String> CONDITIONS = List.of("if-match", "if-none-match");
     private static final List<String> DOWNLOAD = List.of(VERSION, "x-amz-checksum-mode");
+    /** Some clients repeat these headers of CreateMultipartUpload in the later requests of the upload, which S3 accepts. */
+    private static final List<String> REPEATED = List.of(
+            "x-amz-meta-*",
+            "x-amz-storage-class",
+            "x-amz-checksum-algorithm",
+            "x-amz-checksum-type",
+            "x-amz-checksum-mode");
 
     private final List<Route> routes = new ArrayList<>();
 
@@ -105,10 +112,12 @@ final class Routes {
                         .with("x-amz-checksum-algorithm", "x-amz-checksum-type"),
                 object("PUT", "uploadId", Action.PUT_OBJECT, multipart::putPart)
                         .with(CopySource.HEADERS)
+                        .with(REPEATED)
                         .with("partNumber", "x-amz-copy-source-range"),
                 object("POST", "uploadId", Action.PUT_OBJECT, multipart::complete)
                         .with(CONDITIONS)
-                        .with("x-amz-checksum-type", "x-amz-mp-object-size")
+                        .with(REPEATED)
+                        .with("x-amz-mp-object-size")
                         .buffered(),
                 object("GET", "uploadId", Action.LIST_MULTIPART_UPLOAD_PARTS, multipart::listParts)
                         .with("max-parts", "part-number-marker"),

@@ -15,10 +15,10 @@ import org.jspecify.annotations.Nullable;
 final class VersionHeaders {
     private VersionHeaders() {}
 
-    /** The headers of a response to a write. */
+    /** The headers of a response to a write. As in S3, the ID of a null version is left out. */
     static Exchange setWritten(Call call, Version version) {
         setExpiration(call, version);
-        return call.setVersionId(version);
+        return call.response().set("x-amz-version-id", version.isNull() ? null : version.id());
     }
 
     static void setDescription(Call call, Version version) {

@@ -31,22 +31,23 @@ final class DataFiles {
     private final SecureRandom random = new SecureRandom();
     private final Map<Long, Integer> pins = new ConcurrentHashMap<>();
     private final Set<Long> candidates = ConcurrentHashMap.newKeySet();
+    private final Set<Path> durableFolders = ConcurrentHashMap.newKeySet();
     private final ReadWriteLock lookups = new ReentrantReadWriteLock();
 
     DataFiles(Path root, Database database) throws IOException {
         this.root = root;
         this.database = database;
-        for (int folder = 0; folder < FOLDERS; folder++) {
-            if (!Files.isDirectory(folderOf(folder))) {
-                Files.createDirectories(folderOf(folder));
-            }
-        }
-        AtomicFile.sync(root);
+        Files.createDirectories(root);
     }
 
-    /** Returns the pinned number of a new file. */
-    long allocate() {
+    /** Returns the pinned number of a new file, whose folder exists. */
+    long allocate() throws IOException {
         long file = random.nextLong(1, Long.MAX_VALUE);
+        if (!durableFolders.contains(folderOf(file))) {
+            Files.createDirectories(folderOf(file));
+            AtomicFile.sync(root);
+            durableFolders.add(folderOf(file));
+        }
         pin(file);
         return file;
     }
@@ -110,6 +111,9 @@ final class DataFiles {
     /** Finds the files that a crash left behind. */
     void sweep() throws IOException {
         for (int folder = 0; folder < FOLDERS; folder++) {
+            if (!Files.isDirectory(folderOf(folder))) {
+                continue;
+            }
             try (DirectoryStream<Path> entries = Files.newDirectoryStream(folderOf(folder))) {
                 for (Path entry : entries) {
                     String name = entry.getFileName().toString();

@@ -85,6 +85,9 @@ final class Database implements AutoCloseable {
             writer = connections.keep(new Sql(file, WRITER_CACHE_KIBIBYTES));
             Schema.prepare(writer, file, hasDataFiles);
             writer.script("PRAGMA wal_autocheckpoint = 2000; PRAGMA journal_size_limit = " + MAX_LOG_BYTES);
+            // A killed process can leave a commit that is only in the page cache. It must be durable before a client
+            // sees it, and before the files that it replaced are removed.
+            writer.script("PRAGMA wal_checkpoint(TRUNCATE)");
             while (readers.size() < READERS) {
                 readers.add(connections.keep(new Sql(file, READER_CACHE_KIBIBYTES)));
             }
