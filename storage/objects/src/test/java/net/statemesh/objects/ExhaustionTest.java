@@ -1,16 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.objects;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static net.statemesh.objects.TestServer.BUCKET;
 import static net.statemesh.objects.TestServer.bytes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -21,6 +25,7 @@ import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import net.statemesh.machine.Parts;
 import net.statemesh.objects.declaration.Declaration;
 import net.statemesh.objects.protocol.Percent;
 import org.junit.jupiter.api.Tag;
@@ -54,7 +59,7 @@ class ExhaustionTest {
     void fullDiskRefusesWritesUntilItHasSpaceAgain(int size) throws IOException {
         try (LoopDisk disk = new LoopDisk(folder, 320);
                 TestServer s3 = new TestServer(disk.root)) {
-            disk.fill(s3.server().status().freeBytes() - (20 << 20));
+            disk.fill(s3.server().status().freeBytes() - (12 << 20));
             IntFunction<Response> put = number ->
                     s3.to("PUT", "/" + number).body(bytes(number, size)).send();
 
@@ -67,11 +72,10 @@ class ExhaustionTest {
             assertThat(s3.usage().objects()).isEqualTo(stored);
             assertThat(s3.to("GET", "/0").send().body()).isEqualTo(bytes(0, size));
 
-            IntStream.range(0, stored)
+            IntStream.range(0, stored / 4 + 1)
                     .forEach(number -> s3.to("DELETE", "/" + number).send().succeeded());
-            s3.server().store().reclaim();
             await().atMost(Duration.ofMinutes(1))
-                    .until(() -> s3.server().status().freeBytes() > 8 << 20);
+                    .until(() -> s3.server().status().freeBytes() > size + 4096);
             put.apply(0).succeeded();
 
             disk.growTo(480);
@@ -130,7 +134,10 @@ class ExhaustionTest {
 
             for (Request large : List.of(
                     request(server, "GET", "?versions"),
-                    request(server, "POST", "?delete").body(batch))) {
+                    request(server, "POST", "?delete").body(batch),
+                    request(server, "POST", "?delete")
+                            .body("<Delete><!--" + "x".repeat(4_000_000)
+                                    + "--><Object><Key>a</Key></Object></Delete>"))) {
                 List<Future<Integer>> responses = threads.invokeAll(Collections.<Callable<Integer>>nCopies(
                         16, () -> large.send().status()));
                 assertThat(responses)
@@ -139,6 +146,32 @@ class ExhaustionTest {
                         .isSubsetOf(200, 503);
             }
             assertThat(server.process.isAlive()).isTrue();
+        }
+    }
+
+    @Test
+    void uploadsOnAllConnectionsFitIntoTheHeap() throws IOException {
+        byte[] content = bytes(1, 65_536);
+        try (ServerProcess server = process(folder.resolve("store"));
+                Parts open = new Parts()) {
+            String wire = request(server, "PUT", "/a").body(content).wire();
+            List<Socket> sockets = new ArrayList<>();
+            while (sockets.size() < 500) {
+                Socket socket = open.keep(new Socket(server.address.getAddress(), server.address.getPort()));
+                socket.getOutputStream()
+                        .write(wire.substring(0, wire.length() - 1).getBytes(ISO_8859_1));
+                sockets.add(socket);
+            }
+            request(server, "GET", "").send().succeeded();
+
+            for (Socket socket : sockets) {
+                socket.getOutputStream().write(content[content.length - 1]);
+            }
+            for (Socket socket : sockets) {
+                assertThat(socket.getInputStream().readNBytes(12))
+                        .asString(UTF_8)
+                        .isEqualTo("HTTP/1.1 200");
+            }
         }
     }
 }

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import net.statemesh.objects.protocol.Percent;
 import org.junit.jupiter.api.Tag;
@@ -125,6 +126,18 @@ class ListingTest extends ServerTest {
         assertThat(list("", null).keyCount()).isZero();
         assertThat(s3.to("GET", "?versions&delimiter=%2F").send().all("CommonPrefixes><Prefix"))
                 .containsExactly("old/");
+    }
+
+    @Test
+    void pageOfVeryLongKeysEndsEarlyAndLosesNone() {
+        List<String> keys = IntStream.range(100, 360)
+                .mapToObj(number -> number + "x".repeat(1021))
+                .toList();
+        keys.forEach(key -> s3.put(key, ""));
+
+        assertThat(s3.keys()).hasSizeLessThan(keys.size());
+        assertThat(pages("?list-type=2", "continuation-token", "", "NextContinuationToken"))
+                .isEqualTo(keys);
     }
 
     @Test

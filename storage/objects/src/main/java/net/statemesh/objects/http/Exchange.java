@@ -23,6 +23,8 @@ import org.jspecify.annotations.Nullable;
 public final class Exchange {
     /** An unread body up to this size is discarded, so that the connection can be used again. */
     private static final long MAX_DISCARDED_BYTES = 256 << 10;
+    /** This much of a document is copied behind the head, so that a short response takes one write. */
+    private static final int MAX_COPIED_BYTES = 32 << 10;
 
     private static final byte[] CONTINUE = "HTTP/1.1 100 Continue\r\n\r\n".getBytes(US_ASCII);
 
@@ -79,7 +81,11 @@ public final class Exchange {
     }
 
     public void respond(int status, String contentType, byte[] content) throws IOException {
-        set("Content-Type", contentType).respond(status, content.length, ByteBuffer.wrap(content));
+        int beginning = Math.min(content.length, MAX_COPIED_BYTES);
+        set("Content-Type", contentType).respond(status, content.length, ByteBuffer.wrap(content, 0, beginning));
+        if (!method().equals("HEAD")) {
+            write(ByteBuffer.wrap(content, beginning, content.length - beginning));
+        }
     }
 
     /** Sends the head together with the beginning of the content. {@link #write} and {@link #transfer} send the rest. */

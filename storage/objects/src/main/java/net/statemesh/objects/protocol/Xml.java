@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 public record Xml(String name, String text, List<Xml> children) {
     private static final int MAX_DEPTH = 8;
     private static final int MAX_ELEMENTS = 50_000;
+    private static final int MAX_TEXT_CHARS = 16 << 10;
 
     /** Parses a document whose root element has the given name. Document types and entities are refused. */
     public static Xml parse(byte[] document, String root) {
@@ -52,7 +53,11 @@ public record Xml(String name, String text, List<Xml> children) {
         while (reader.next() != XMLStreamConstants.END_ELEMENT) {
             if (reader.isStartElement()) {
                 children.add(read(reader, depth + 1, count));
-            } else if (reader.isCharacters()) {
+            } else if (reader.isCharacters() && children.isEmpty()) {
+                if (text.length() + reader.getTextLength() > MAX_TEXT_CHARS) {
+                    throw new XMLStreamException(
+                            "The element " + name + " has more than " + MAX_TEXT_CHARS + " characters.");
+                }
                 text.append(reader.getText());
             }
         }

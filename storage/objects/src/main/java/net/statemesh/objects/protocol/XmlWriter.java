@@ -3,12 +3,18 @@ package net.statemesh.objects.protocol;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Writes a response document. */
 public final class XmlWriter {
+    private static final int MAX_PENDING_CHARS = 16 << 10;
+
+    /** A long document is kept in UTF-8, because a single wide character doubles the size of a whole StringBuilder. */
+    private final ByteArrayOutputStream encoded = new ByteArrayOutputStream();
+
     private final StringBuilder xml = new StringBuilder(512).append("<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n");
     private final List<String> open = new ArrayList<>();
 
@@ -33,6 +39,10 @@ public final class XmlWriter {
 
     public XmlWriter close() {
         xml.append("</").append(open.removeLast()).append('>');
+        if (open.isEmpty() || xml.length() > MAX_PENDING_CHARS) {
+            encoded.writeBytes(xml.toString().getBytes(UTF_8));
+            xml.setLength(0);
+        }
         return this;
     }
 
@@ -76,6 +86,6 @@ public final class XmlWriter {
         while (!open.isEmpty()) {
             close();
         }
-        return xml.toString().getBytes(UTF_8);
+        return encoded.toByteArray();
     }
 }

@@ -24,7 +24,7 @@ import net.statemesh.objects.protocol.S3Exception;
  * before the form's signature can be checked.
  */
 final class FormReader extends BlockInput {
-    private static final int MAX_FIELDS_BYTES = 64 << 10;
+    private static final int MAX_FIELDS_BYTES = 20 << 10;
     private static final Pattern BOUNDARY =
             Pattern.compile("(?i)multipart/form-data *;.*\\bboundary=\"?([^\";]{1,70}).*");
     private static final Pattern NAME =

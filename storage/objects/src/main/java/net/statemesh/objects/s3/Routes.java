@@ -163,7 +163,8 @@ final class Routes {
     }
 
     private static Route bucket(String method, String selector, @Nullable Action action, Route.Operation operation) {
-        return new Route(method, false, selector, action, operation, List.of(), false);
+        // A PUT to a bucket always carries a document.
+        return new Route(method, false, selector, action, operation, List.of(), method.equals("PUT"));
     }
 
     private static Route object(String method, String selector, Action action, Route.Operation operation) {

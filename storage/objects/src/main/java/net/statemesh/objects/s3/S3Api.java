@@ -26,6 +26,8 @@ public final class S3Api {
     private static final Logger LOG = LoggerFactory.getLogger(S3Api.class);
     /** Limits the listings and long request documents in memory. */
     private static final int MAX_BUFFERED_REQUESTS = 8;
+    /** A longer body, or one of unknown length, counts as half of those requests. */
+    private static final int MAX_ORDINARY_BODY_BYTES = 512 << 10;
 
     private static final long MAX_BUFFER_WAIT_SECONDS = 10;
 
@@ -97,8 +99,10 @@ public final class S3Api {
         if (route.action() == null) {
             Deletes.requirePossible(call);
         }
+        long length = call.head().exchange().contentLength();
+        int permits = length < 0 || length > MAX_ORDINARY_BODY_BYTES ? MAX_BUFFERED_REQUESTS / 2 : 1;
         try {
-            if (!buffers.tryAcquire(MAX_BUFFER_WAIT_SECONDS, TimeUnit.SECONDS)) {
+            if (!buffers.tryAcquire(permits, MAX_BUFFER_WAIT_SECONDS, TimeUnit.SECONDS)) {
                 throw S3Error.SLOW_DOWN.with(
                         "Too many listings and batch requests are in progress. Reduce the request rate.");
             }
@@ -109,7 +113,7 @@ public final class S3Api {
         try {
             route.operation().run(call);
         } finally {
-            buffers.release();
+            buffers.release(permits);
         }
     }
 

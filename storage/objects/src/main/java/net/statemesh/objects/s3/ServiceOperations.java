@@ -19,6 +19,7 @@ import net.statemesh.objects.store.Buckets;
 
 /** ListBuckets and CreateBucket, which need no existing bucket and to which no bucket policy applies. */
 final class ServiceOperations {
+    private static final int MAX_CONFIGURATION_BYTES = 4096;
     private static final List<String> LIST_OPTIONS =
             List.of("prefix", "max-buckets", "continuation-token", "bucket-region");
     private static final List<String> CREATE_OPTIONS =
@@ -89,7 +90,7 @@ final class ServiceOperations {
             throw S3Error.ACCESS_DENIED.with("The access key " + key + " is not allowed to create the bucket " + name
                     + ". Create it with `statemesh buckets create`.");
         }
-        byte[] document = Call.document(Payload.of(request, caller, true), Call.MAX_SETTING_BYTES);
+        byte[] document = Call.document(Payload.of(request, caller, true), MAX_CONFIGURATION_BYTES);
         if (document.length > 0) {
             Xml.parse(document, "CreateBucketConfiguration").only("LocationConstraint");
         }

@@ -77,6 +77,8 @@ final class Database implements AutoCloseable {
             Thread.ofPlatform().name("objects-commit").daemon().unstarted(this::commitUntilClosed);
     private final CompletableFuture<Throwable> failure = new CompletableFuture<>();
     private volatile boolean isClosed;
+    /** Only the committer uses it. */
+    private boolean hasShrunk;
 
     /** The caller closes the connections after this database. */
     Database(Path file, boolean hasDataFiles, Parts connections) throws IOException {
@@ -142,6 +144,14 @@ final class Database implements AutoCloseable {
         });
     }
 
+    /** Returns free pages to the file system, which happens only when the log is emptied. */
+    void shrink(int pages) {
+        change(sql -> {
+            sql.script("PRAGMA incremental_vacuum(" + pages + ")");
+            hasShrunk = true;
+        });
+    }
+
     private void commitUntilClosed() {
         List<Job<?>> batch = new ArrayList<>();
         while (!isClosed || !jobs.isEmpty()) {
@@ -174,7 +184,8 @@ final class Database implements AutoCloseable {
 
     /** Overlapping readers can keep SQLite from ever restarting its log. This checkpoint waits for them. */
     private void limitLog() throws SQLException {
-        if (log.length() > MAX_LOG_BYTES) {
+        if (hasShrunk || log.length() > MAX_LOG_BYTES) {
+            hasShrunk = false;
             writer.script("PRAGMA wal_checkpoint(TRUNCATE)");
         }
     }

@@ -17,6 +17,9 @@ public final class Listings {
     static final long BEFORE_ALL = Long.MIN_VALUE;
 
     private static final long AFTER_ALL = Long.MAX_VALUE;
+    /** A page of very long keys ends early, because escaping can make its document five times as large. */
+    private static final int MAX_PAGE_KEY_BYTES = 256 << 10;
+
     private static final String OBJECTS =
             VersionRows.SELECT_SUMMARY + " INDEXED BY live" + RANGE + " AND replaced = 0 AND content != 0" + ORDER;
     private static final String VERSIONS = VersionRows.SELECT_SUMMARY + RANGE + ORDER;
@@ -85,6 +88,7 @@ public final class Listings {
         private long seekPosition;
         private @Nullable String last;
         private @Nullable T lastEntry;
+        private int keyBytes;
         private boolean isTruncated;
 
         Scan(Query query, Sql.Row<T> mapper, long markerPosition) {
@@ -109,11 +113,13 @@ public final class Listings {
         }
 
         private boolean visit(ResultSet row) throws SQLException {
-            if (entries.size() + prefixes.size() == query.limit) {
+            if (entries.size() + prefixes.size() == query.limit || keyBytes > MAX_PAGE_KEY_BYTES) {
                 isTruncated = true;
                 return false;
             }
-            String key = new String(row.getBytes(1), UTF_8);
+            byte[] bytes = row.getBytes(1);
+            keyBytes += bytes.length;
+            String key = new String(bytes, UTF_8);
             int cut = query.delimiter.isEmpty() ? -1 : key.indexOf(query.delimiter, query.prefix.length());
             if (cut < 0) {
                 last = key;

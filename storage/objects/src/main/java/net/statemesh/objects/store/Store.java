@@ -15,7 +15,7 @@ import net.statemesh.machine.Parts;
 
 /** One data folder, which this process uses alone. */
 public final class Store implements AutoCloseable {
-    /** Free database pages beyond this number are returned to the file system, this many per commit. */
+    /** The database keeps this many free pages unless a write lacks space. It returns others in steps of the same size. */
     private static final int SPARE_PAGES = 1024;
 
     private final Parts parts;
@@ -106,11 +106,12 @@ public final class Store implements AutoCloseable {
         } while (shrinkDatabase() || expiry.eraseSome());
     }
 
-    private boolean shrinkDatabase() {
-        if (database.read(sql -> sql.number("PRAGMA freelist_count")) <= SPARE_PAGES) {
+    private boolean shrinkDatabase() throws IOException {
+        long freePages = database.read(sql -> sql.number("PRAGMA freelist_count"));
+        if (freePages == 0 || (freePages <= SPARE_PAGES && space.wantedBytes() == 0)) {
             return false;
         }
-        database.change(sql -> sql.script("PRAGMA incremental_vacuum(" + SPARE_PAGES + ")"));
+        database.shrink(SPARE_PAGES);
         return true;
     }
 
