@@ -40,6 +40,11 @@
     </dependency>
     <dependency>
       <groupId>net.statemesh</groupId>
+      <artifactId>objects</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>net.statemesh</groupId>
       <artifactId>kube-embedded</artifactId>
       <scope>test</scope>
     </dependency>

@@ -93,6 +93,14 @@
       <type>test-jar</type>
     </dependency>
     <dependency>
+      <groupId>net.statemesh</groupId>
+      <artifactId>objects</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>software.amazon.awssdk</groupId>
+      <artifactId>s3</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-jdk14</artifactId>
       <scope>runtime</scope>
