@@ -58,6 +58,16 @@ public final class FilesDriver implements AutoCloseable {
                 .start();
     }
 
+    /** Returns the folder for the disk caches, given that of the node's storage service. */
+    public static Path cacheBeside(Path storage) {
+        return storage.resolveSibling("file-cache");
+    }
+
+    /** Ends all mounts of a node whose pods are gone, and deletes their keys and caches. No kubelet is left to ask for that. */
+    public static void removeMounts(Path cache) throws IOException {
+        new PodMounts(STATE, cache, 0, new FuseMounter("")).removeAll();
+    }
+
     private static int maxMounts() throws IOException {
         String total = Files.readAllLines(Path.of("/proc/meminfo")).getFirst();
         long memoryBytes = Long.parseLong(total.replaceAll("\\D", "")) << 10;

@@ -91,6 +91,12 @@ final class PodMounts {
                 : Optional.of("the process that held it has exited");
     }
 
+    void removeAll() throws IOException {
+        for (Path state : entries(states)) {
+            remove(state);
+        }
+    }
+
     private synchronized void reserve(Path state) throws IOException, StatusException {
         if (entries(states).size() >= maxMounts) {
             throw Status.RESOURCE_EXHAUSTED

@@ -108,6 +108,18 @@ class NodeCallsTest {
     }
 
     @Test
+    void leavingNodeKeepsNoMountKeyOrCache() throws IOException {
+        publish(request("a"));
+        publish(request("b"));
+
+        new PodMounts(folder.resolve("state"), folder.resolve("cache"), 0, mounter).removeAll();
+
+        assertThat(mounter.running).isEmpty();
+        assertThat(folder.resolve("state")).isEmptyDirectory();
+        assertThat(folder.resolve("cache")).isEmptyDirectory();
+    }
+
+    @Test
     void existingObjectsAndReadOnlyClaimsAreMountedReadOnly() {
         publish(request("a").removeSecrets("service"));
         Csi.PublishRequest.Builder flagged = request("b");

@@ -13,6 +13,7 @@ import net.statemesh.launcher.folder.PrivateFile;
 import net.statemesh.launcher.process.Command;
 import net.statemesh.machine.Ipv4Range;
 import net.statemesh.mesh.Mesh;
+import net.statemesh.mounts.FilesDriver;
 import net.statemesh.node.service.NetworkService;
 import net.statemesh.node.volume.Mount;
 
@@ -62,6 +63,7 @@ record EnrolledLeave(Membership membership, Steps steps, boolean force) {
             throws IOException, InterruptedException {
         services.remove(NodeServices.KUBELET);
         steps.attempt("pods", force, Kubelet::removePods);
+        FilesDriver.removeMounts(FilesDriver.cacheBeside(Places.DATA.resolve("storage")));
         removeFolder(Places.KUBELET);
         List.of(
                         NodeServices.STORAGE,

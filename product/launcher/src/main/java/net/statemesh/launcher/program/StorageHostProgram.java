@@ -53,7 +53,7 @@ final class StorageHostProgram implements Program {
                         storage.node(),
                         storage.address(),
                         storage.pluginFolder(),
-                        options.file("--data").resolveSibling("file-cache"));
+                        FilesDriver.cacheBeside(options.file("--data")));
                 Enrolment enrolment = new Enrolment(
                         () -> new KubernetesClientBuilder()
                                 .withConfig(KubeconfigAccess.of(options))

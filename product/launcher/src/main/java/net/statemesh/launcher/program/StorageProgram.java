@@ -143,7 +143,7 @@ public final class StorageProgram implements Program {
                         config.node(),
                         Transport.socket(config.address()).getHostString(),
                         config.pluginFolder(),
-                        config.folder().resolveSibling("file-cache"));
+                        FilesDriver.cacheBeside(config.folder()));
                 Metrics metrics = new Metrics(service);
                 StatusPages _ = StatusPages.start(
                         Transport.socket(config.statusAddress()),
