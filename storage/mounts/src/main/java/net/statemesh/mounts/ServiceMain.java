@@ -1,12 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.mounts;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import net.statemesh.api.error.ErrorCode;
 import net.statemesh.api.error.ErrorKind;
@@ -15,6 +18,7 @@ import net.statemesh.api.files.ServicePod;
 import net.statemesh.files.FileSystems;
 import net.statemesh.files.FilesMain;
 import net.statemesh.files.config.ConfigFiles;
+import net.statemesh.files.config.Failure;
 import net.statemesh.files.config.FileSystemAccess;
 import net.statemesh.files.config.FilesErrors;
 import net.statemesh.files.config.ServiceConfig;
@@ -26,6 +30,7 @@ import net.statemesh.files.model.Quota;
  * <ul>
  *   <li>{@code serve QUOTA_BYTES} and {@code rebuild QUOTA_BYTES} run the service.
  *   <li>{@code check} lists a bucket of existing objects, and becomes ready if that works.
+ *   <li>{@code probe} tests the bucket's key, which a service that has started before does not need in order to become ready.
  *   <li>Any other command, such as {@code fsck}, is passed to {@link FilesMain} with the address of the running service.
  * </ul>
  */
@@ -41,6 +46,7 @@ public final class ServiceMain {
             switch (words.getFirst()) {
                 case "serve", "rebuild" -> serve(words.getFirst().equals("rebuild"), Long.parseLong(words.get(1)));
                 case "check" -> check();
+                case "probe" -> System.out.println(new String(ConfigFiles.bytes(probe()), UTF_8));
                 default -> System.exit(administer(words));
             }
         } catch (StateMeshException e) {
@@ -75,12 +81,24 @@ public final class ServiceMain {
 
     /** The master stops the pod once it has been ready. */
     private static void check() throws IOException {
-        FileSystems.checkReadable(ConfigFiles.read(Path.of(ServicePod.ACCESS), FileSystemAccess.class));
+        FileSystems.checkReadable(access());
         try (ServerSocket readiness = new ServerSocket(ServicePod.PORT)) {
             while (readiness.isBound()) {
                 readiness.accept().close();
             }
         }
+    }
+
+    private static Object probe() {
+        try {
+            return Map.of("content", FileSystems.check(access()));
+        } catch (StateMeshException e) {
+            return Failure.of(e);
+        }
+    }
+
+    private static FileSystemAccess access() {
+        return ConfigFiles.read(Path.of(ServicePod.ACCESS), FileSystemAccess.class);
     }
 
     private static int administer(List<String> words) {

@@ -143,6 +143,15 @@ abstract class FileSystemLife extends ZoneSubject<EmbeddedZone> {
         String fill = "busybox dd if=/dev/urandom of=/data/large bs=1M count=16 conv=fsync";
         assertThat(replica.attempt(fill).err()).containsPattern("quota exceeded|No space left");
         replica.run("busybox rm /data/large");
+
+        assertThat(ok("volumes", "list")).doesNotContain("shared.media");
+        assertThat(zone.statemesh("files", "update", "media", "--metadata-size", "2Gi")
+                        .err())
+                .contains("cannot shrink");
+        assertThat(files("wrong-key", "", "update", "media", "--keys").err())
+                .contains("InvalidAccessKeyId", "previous key");
+        await().untilAsserted(() ->
+                assertThat(ok("files", "gc", "media", "--dry-run")).contains("would delete"));
     }
 
     @Test

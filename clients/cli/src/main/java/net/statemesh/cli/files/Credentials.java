@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import net.statemesh.api.files.FileSystemNames;
+import net.statemesh.api.files.FileSystemSpec;
 import net.statemesh.api.volume.BackupAccess;
 import net.statemesh.cli.volumes.BucketOptions;
 
@@ -36,6 +37,18 @@ record Credentials(Map<String, String> variables) {
                 FileSystemNames.SECRET_KEY, access.secretKey(),
                 FileSystemNames.SESSION_TOKEN, access.sessionToken(),
                 FileSystemNames.CA_BUNDLE, access.caBundle());
+    }
+
+    /** The inverse of {@link #entries}. */
+    static BackupAccess stored(FileSystemSpec.OwnBucket bucket, Map<String, String> entries) {
+        return new BackupAccess(
+                bucket.region(),
+                entries.getOrDefault(FileSystemNames.ACCESS_KEY, ""),
+                entries.getOrDefault(FileSystemNames.SECRET_KEY, ""),
+                "",
+                entries.getOrDefault(FileSystemNames.SESSION_TOKEN, ""),
+                entries.getOrDefault(FileSystemNames.CA_BUNDLE, ""),
+                bucket.virtualHosted());
     }
 
     /** A file of variables that was saved on Windows leaves a carriage return on each value. */

@@ -13,7 +13,6 @@ import net.statemesh.cli.Session;
 import net.statemesh.cli.WaitOptions;
 import net.statemesh.cli.output.Console;
 import net.statemesh.cli.volumes.BucketOptions;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -44,30 +43,25 @@ final class UpdateFileSystem extends FilesVerb {
 
     @Override
     int run(ProjectFileSystems fileSystems, Console console) {
-        FileSystemSpec spec = sizes.applyTo(fileSystems.find(name).spec());
+        FileSystemSpec before = fileSystems.find(name).spec();
+        FileSystemSpec spec = sizes.applyTo(before);
         SizeOptions.validate(name, spec);
         if (!keys && (connection.isGiven() || !sizes.isGiven())) {
             throw FileSystemErrors.of(
                     FileSystemErrors.INVALID,
                     "Give --size, --metadata-size or --keys. --ca-bundle and --addressing-style need --keys.");
         }
-        ObjectNode patch = FileSystemView.JSON.createObjectNode();
-        ObjectNode change =
-                patch.putObject("spec").putPOJO("size", spec.size()).putPOJO("metadataSize", spec.metadataSize());
-        if (keys) {
-            replaceKeys(fileSystems, spec.bucket(), change);
+        if (spec.metadataSizeOrDefault().compareTo(before.metadataSizeOrDefault()) < 0) {
+            throw FileSystemErrors.of(
+                    FileSystemErrors.INVALID,
+                    "--metadata-size is " + spec.metadataSize() + ": the accepted value is at least "
+                            + before.metadataSizeOrDefault() + ", because a volume cannot shrink.");
         }
-        FileSystemView result = new FileSystemView(fileSystems.api().mergePatch(fileSystems.path(name), patch));
-        if (wait.wanted()) {
-            result = fileSystems.await(name, wait.timeout(), console);
-            if (!result.isReady()) {
-                throw new StateMeshException(
-                        FileSystemErrors.FAILED,
-                        "The metadata service of '" + name + "' cannot start with this change.",
-                        List.of(result.state()),
-                        List.of("correct the cause, and run the command again"));
-            }
-        }
+        ObjectNode change = FileSystemView.JSON
+                .createObjectNode()
+                .putPOJO("size", spec.size())
+                .putPOJO("metadataSize", spec.metadataSize());
+        FileSystemView result = keys ? replaceKeys(fileSystems, spec, change) : apply(fileSystems, change);
         console.done("updated  file system " + name);
         if (keys) {
             console.progress("Running mounts keep the previous key. Restart their workloads before you revoke it.");
@@ -76,23 +70,62 @@ final class UpdateFileSystem extends FilesVerb {
         return 0;
     }
 
-    private void replaceKeys(
-            ProjectFileSystems fileSystems, FileSystemSpec.@Nullable OwnBucket bucket, ObjectNode change) {
+    private FileSystemView apply(ProjectFileSystems fileSystems, ObjectNode change) {
+        FileSystemView result = patch(fileSystems, change);
+        if (wait.wanted()) {
+            result = fileSystems.await(name, wait.timeout(), session.console());
+            if (!result.isReady()) {
+                throw new StateMeshException(
+                        FileSystemErrors.FAILED,
+                        "The metadata service of '" + name + "' cannot start with this change.",
+                        List.of(result.state()),
+                        List.of("correct the cause, and run the command again"));
+            }
+        }
+        return result;
+    }
+
+    private FileSystemView patch(ProjectFileSystems fileSystems, ObjectNode change) {
+        return new FileSystemView(fileSystems
+                .api()
+                .mergePatch(
+                        fileSystems.path(name),
+                        FileSystemView.JSON.createObjectNode().set("spec", change)));
+    }
+
+    /** Only a pod can test a key, so the key is stored first. If the bucket refuses it, the previous one is restored. */
+    private FileSystemView replaceKeys(ProjectFileSystems fileSystems, FileSystemSpec spec, ObjectNode change) {
+        FileSystemSpec.OwnBucket bucket = spec.bucket();
         if (bucket == null) {
             throw FileSystemErrors.of(
                     FileSystemErrors.INVALID, "--keys needs your own bucket, and '" + name + "' uses one of the zone.");
         }
-        String caBundle = fileSystems
-                .secret(FileSystemNames.keysSecret(name))
-                .orElse(Map.of())
-                .getOrDefault(FileSystemNames.CA_BUNDLE, "");
-        BackupAccess access = new Credentials(session.environment().variables())
-                .bucket(
-                        connection,
-                        bucket.url(),
-                        new BackupAccess(bucket.region(), "", "", "", "", caBundle, bucket.virtualHosted()));
+        Map<String, String> stored =
+                fileSystems.secret(FileSystemNames.keysSecret(name)).orElse(Map.of());
+        BackupAccess previous = Credentials.stored(bucket, stored);
+        BackupAccess defaults =
+                new BackupAccess(bucket.region(), "", "", "", "", previous.caBundle(), bucket.virtualHosted());
+        BackupAccess next =
+                new Credentials(session.environment().variables()).bucket(connection, bucket.url(), defaults);
+        try {
+            FileSystemView result = apply(fileSystems, store(fileSystems, next, change));
+            if (wait.wanted() && !bucket.existingObjects()) {
+                new MetadataService(fileSystems, name).run(List.of("probe"));
+            }
+            return result;
+        } catch (StateMeshException e) {
+            if (!e.code().equals(FileSystemErrors.TIMEOUT)) {
+                patch(fileSystems, store(fileSystems, previous, FileSystemView.JSON.createObjectNode()));
+                session.console().progress("  ! The previous key of '" + name + "' is restored.");
+            }
+            throw e;
+        }
+    }
+
+    /** Stores a key, and adds its settings to the change. The nonce makes the master read the Secret at once. */
+    private ObjectNode store(ProjectFileSystems fileSystems, BackupAccess access, ObjectNode change) {
         fileSystems.storeKeys(name, Credentials.entries(access));
-        change.put("restartNonce", UUID.randomUUID().toString());
         change.putObject("bucket").put("region", access.region()).put("virtualHosted", access.virtualHosted());
+        return change.put("restartNonce", UUID.randomUUID().toString());
     }
 }

@@ -42,6 +42,10 @@ public record FileSystemSpec(
         return bucket != null && bucket.existingObjects();
     }
 
+    public Quantity metadataSizeOrDefault() {
+        return Absent.or(metadataSize, new Quantity("4Gi"));
+    }
+
     public FileSystemSpec withSize(@Nullable Quantity newSize) {
         return new FileSystemSpec(newSize, metadataSize, bucket, rebuild, restartNonce);
     }

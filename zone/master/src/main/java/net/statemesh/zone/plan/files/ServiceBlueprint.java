@@ -6,7 +6,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.UUID;
 import net.statemesh.api.Quantities;
-import net.statemesh.api.application.Absent;
 import net.statemesh.api.application.ApplicationSpec;
 import net.statemesh.api.application.ApplicationSpecBuilder;
 import net.statemesh.api.application.ComputeResources;
@@ -22,7 +21,6 @@ import net.statemesh.api.files.ServicePod;
 
 /** Builds the Application of a file system. For existing objects, its only task is to check the bucket from inside the zone. */
 final class ServiceBlueprint {
-    private static final Quantity DEFAULT_METADATA_SIZE = new Quantity("4Gi");
     private static final ComputeResources RESOURCES = new ComputeResources(
             new ComputeResources.Amounts(new Quantity("50m"), new Quantity("256Mi")),
             new ComputeResources.Amounts(null, new Quantity("1Gi")));
@@ -49,10 +47,7 @@ final class ServiceBlueprint {
                 .automaticRollback(false);
         if (!spec.showsExistingObjects()) {
             application.volumes(List.of(new Mounts.Volume(
-                    FileSystemNames.METADATA_VOLUME,
-                    ServicePod.VOLUME,
-                    Absent.or(spec.metadataSize(), DEFAULT_METADATA_SIZE),
-                    null)));
+                    FileSystemNames.METADATA_VOLUME, ServicePod.VOLUME, spec.metadataSizeOrDefault(), null)));
         }
         return application.build();
     }
