@@ -26,11 +26,12 @@ public record Digest(String value) {
         return ofHash(sha256().digest(content));
     }
 
-    static Digest finish(MessageDigest sha256) {
+    /** The digest of what {@code sha256} has been given. */
+    public static Digest finish(MessageDigest sha256) {
         return ofHash(sha256.digest());
     }
 
-    static MessageDigest sha256() {
+    public static MessageDigest sha256() {
         try {
             return MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException e) {

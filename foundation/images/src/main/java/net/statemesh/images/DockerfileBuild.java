@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.images;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import net.statemesh.api.error.StateMeshException;
 import org.jspecify.annotations.Nullable;
 
@@ -44,6 +46,25 @@ public final class DockerfileBuild {
         /** An image that declares no volumes. */
         public Built(String name, List<Integer> exposedPorts, List<String> warnings) {
             this(name, exposedPorts, warnings, List.of());
+        }
+
+        /** Reads the ports and volumes from the field {@code config} of the image's configuration. */
+        public static Built of(String name, JsonNode config, List<String> warnings) {
+            List<Integer> ports = config.path("ExposedPorts")
+                    .propertyStream()
+                    .map(Map.Entry::getKey)
+                    .filter(port -> port.matches("\\d{1,5}(/tcp)?"))
+                    .map(port -> Integer.valueOf(port.replace("/tcp", "")))
+                    .sorted()
+                    .toList();
+            return new Built(
+                    name,
+                    ports,
+                    warnings,
+                    config.path("Volumes")
+                            .propertyStream()
+                            .map(Map.Entry::getKey)
+                            .toList());
         }
     }
 

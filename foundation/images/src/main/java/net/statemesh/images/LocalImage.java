@@ -81,12 +81,11 @@ record LocalImage(String id, String repository, JsonNode config, List<String> wa
         if (!push.problem().isEmpty()) {
             throw Buildah.pushFailed(registry, repository, push);
         }
-        return new Built(
+        return Built.of(
                 registry + "/" + repository + "@"
                         + new Digest(Files.readString(digest).strip()),
-                exposedPorts(),
-                warnings,
-                config.path("Volumes").propertyStream().map(Map.Entry::getKey).toList());
+                config,
+                warnings);
     }
 
     void export(Path target) throws IOException {
@@ -105,17 +104,6 @@ record LocalImage(String id, String repository, JsonNode config, List<String> wa
         } finally {
             buildah.attempt("rm", container);
         }
-    }
-
-    private List<Integer> exposedPorts() {
-        List<Integer> ports = new ArrayList<>();
-        config.path("ExposedPorts").fieldNames().forEachRemaining(port -> {
-            if (port.matches("\\d{1,5}(/tcp)?")) {
-                ports.add(Integer.valueOf(port.replace("/tcp", "")));
-            }
-        });
-        ports.sort(null);
-        return List.copyOf(ports);
     }
 
     private static void write(Path file, @Nullable String text) throws IOException {

@@ -64,7 +64,7 @@ public record SourceArchive(BuildSettings settings, List<Entry> entries, boolean
                 .sum();
     }
 
-    /** Writes a tar archive and closes the stream. It has no owners or times, so equal sources give equal images. */
+    /** Writes a tar archive and closes the stream. It has no owners or times. */
     public void writeTo(OutputStream out) throws IOException {
         TarArchiveOutputStream tar = new TarArchiveOutputStream(out, StandardCharsets.UTF_8.name());
         tar.setLongFileMode(TarArchiveOutputStream.LONGFILE_POSIX);

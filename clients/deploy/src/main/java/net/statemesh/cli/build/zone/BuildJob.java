@@ -16,6 +16,7 @@ import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.application.DeployListener;
 import net.statemesh.cli.build.BuildErrors;
 import net.statemesh.cli.build.BuildRequest;
+import net.statemesh.cli.build.protocol.BuilderPod;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.client.ApiPaths;
 import net.statemesh.cli.manifest.PodTrouble;
@@ -23,9 +24,6 @@ import net.statemesh.cli.source.PlanText;
 
 /** The Job of one build. Closing deletes it. If the client dies instead, the pod exits and the zone deletes the Job. */
 record BuildJob(ApiClient api, String project, String name) implements AutoCloseable {
-    static final String CONTAINER = "builder";
-
-    private static final Duration DEADLINE = Duration.ofHours(1);
     private static final Duration KEPT = Duration.ofSeconds(30);
     private static final Duration START_TIMEOUT = Duration.ofMinutes(5);
     private static final Duration PAUSE = Duration.ofMillis(200);
@@ -80,18 +78,25 @@ record BuildJob(ApiClient api, String project, String name) implements AutoClose
                 .set("labels", labels);
         job.putObject("spec")
                 .put("backoffLimit", 0)
-                .put("activeDeadlineSeconds", DEADLINE.toSeconds())
+                .put("activeDeadlineSeconds", BuilderPod.TIME_LIMIT.toSeconds())
                 .put("ttlSecondsAfterFinished", KEPT.toSeconds());
         job.withObject("/spec/template/metadata").set("labels", labels);
-        ObjectNode container = job.withObject("/spec/template/spec")
+        job.withObject("/spec/template/spec")
                 .put("restartPolicy", "Never")
                 .put("automountServiceAccountToken", false)
                 .put("enableServiceLinks", false)
+                .put("shareProcessNamespace", true)
                 .put("terminationGracePeriodSeconds", 1)
                 .putArray("containers")
-                .addObject()
-                .put("name", CONTAINER)
-                .put("image", image);
+                .add(container(BuilderPod.BUILD_CONTAINER, image, size.withoutTools()))
+                .add(container(BuilderPod.TOOLS_CONTAINER, image, BuildSize.TOOLS));
+        return job;
+    }
+
+    private static ObjectNode container(String name, String image, BuildSize size) {
+        ObjectNode container =
+                JsonNodeFactory.instance.objectNode().put("name", name).put("image", image);
+        container.putArray("command").add(BuilderPod.HOLD).add(name);
         container
                 .putObject("securityContext")
                 .put("allowPrivilegeEscalation", false)
@@ -101,13 +106,13 @@ record BuildJob(ApiClient api, String project, String name) implements AutoClose
                 .withObject("/resources/requests")
                 .put("cpu", size.cpu())
                 .put("memory", size.memory())
-                .put("ephemeral-storage", "1Gi");
+                .put("ephemeral-storage", "512Mi");
         container
                 .withObject("/resources/limits")
                 .put("cpu", size.cpu())
                 .put("memory", size.memory())
                 .put("ephemeral-storage", "10Gi");
-        return job;
+        return container;
     }
 
     /** Returns the name of the pod once it runs. */
@@ -118,7 +123,7 @@ record BuildJob(ApiClient api, String project, String name) implements AutoClose
             Optional<JsonNode> pod = pod();
             if (pod.isEmpty()) {
                 rejectIfRefused();
-            } else if (pod.get().at("/status/containerStatuses/0/state/running").isObject()) {
+            } else if (runs(pod.get())) {
                 return pod.get().at("/metadata/name").asText();
             } else if (hasEnded(pod.get())) {
                 throw notStarted(causes(pod.get()));
@@ -154,8 +159,8 @@ record BuildJob(ApiClient api, String project, String name) implements AutoClose
             Optional<JsonNode> pod = pod();
             if (pod.isEmpty() || hasEnded(pod.get())) {
                 evidence = pod.map(BuildJob::causes)
-                        .orElse(List.of("its pod was deleted, or it exceeded the limit of " + DEADLINE.toMinutes()
-                                + " minutes"));
+                        .orElse(List.of("its pod was deleted, or it exceeded the limit of "
+                                + BuilderPod.TIME_LIMIT.toMinutes() + " minutes"));
                 break;
             }
             LockSupport.parkNanos(PAUSE.toNanos());
@@ -172,8 +177,19 @@ record BuildJob(ApiClient api, String project, String name) implements AutoClose
         return api.list(ApiPaths.pods(project, "job-name=" + name)).stream().findFirst();
     }
 
+    private static boolean runs(JsonNode pod) {
+        JsonNode containers = pod.at("/status/containerStatuses");
+        return containers.size() == pod.at("/spec/containers").size()
+                && containers
+                        .valueStream()
+                        .allMatch(container -> container.path("state").has("running"));
+    }
+
     private static boolean hasEnded(JsonNode pod) {
-        return pod.at("/status/phase").asText().matches("Failed|Succeeded");
+        return pod.at("/status/phase").asText().matches("Failed|Succeeded")
+                || pod.at("/status/containerStatuses")
+                        .valueStream()
+                        .anyMatch(container -> container.path("state").has("terminated"));
     }
 
     private static List<String> causes(JsonNode pod) {

@@ -19,6 +19,9 @@ import org.jspecify.annotations.Nullable;
 public record BuildSize(long cpuMillis, long memoryBytes) {
     public static final BuildSize AUTOMATIC = new BuildSize(0, 0);
 
+    /** The part that goes to the container with the builder's files, where only a shell waits. */
+    static final BuildSize TOOLS = new BuildSize(50, 32L << 20);
+
     private static final BuildSize DEFAULT = new BuildSize(1000, 2L << 30);
     private static final BuildSize SMALLEST = new BuildSize(100, 256L << 20);
 
@@ -75,6 +78,10 @@ public record BuildSize(long cpuMillis, long memoryBytes) {
                     List.of("for example: --build-cpu 2 --build-memory 4Gi"));
         }
         return value;
+    }
+
+    BuildSize withoutTools() {
+        return new BuildSize(cpuMillis - TOOLS.cpuMillis, memoryBytes - TOOLS.memoryBytes);
     }
 
     String cpu() {

@@ -36,7 +36,8 @@ final class PodConnection implements AutoCloseable {
         try {
             command = RemoteCommand.start(
                     api,
-                    new RemoteCommand.Call(project, pod, BuildJob.CONTAINER, List.of(BuilderPod.CONNECT), true, false),
+                    new RemoteCommand.Call(
+                            project, pod, BuilderPod.BUILD_CONTAINER, List.of(BuilderPod.CONNECT), true, false),
                     Channels.newOutputStream(fromPod.sink()),
                     OutputStream.nullOutputStream());
         } catch (StateMeshException e) {

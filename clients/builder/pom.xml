@@ -1,0 +1,37 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>net.statemesh</groupId>
+    <artifactId>statemesh</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+  <artifactId>builder</artifactId>
+  <name>builder</name>
+  <description>Builds an image from source code inside an unprivileged pod.</description>
+
+  <dependencies>
+    <dependency>
+      <groupId>net.statemesh</groupId>
+      <artifactId>deploy</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>net.statemesh</groupId>
+      <artifactId>images</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>net.statemesh</groupId>
+      <artifactId>machine</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.fasterxml.jackson.core</groupId>
+      <artifactId>jackson-databind</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.commons</groupId>
+      <artifactId>commons-compress</artifactId>
+    </dependency>
+  </dependencies>
+</project>

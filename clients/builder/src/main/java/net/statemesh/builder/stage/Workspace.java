@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.builder.stage;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.stream.Collectors;
+import net.statemesh.builder.rootfs.RootFolder;
+
+/**
+ * Where a build keeps its files.
+ *
+ * @param root the only folder in which commands can run; the build replaces all of its files
+ * @param aside a reserved folder of {@code root}, so that files can be renamed between the two
+ * @param layers for layer files and downloads
+ */
+public record Workspace(RootFolder root, Path aside, Path layers) {
+    /** The build leaves the {@code mountPoints} in {@code root} alone. */
+    public static Workspace create(Path root, Collection<String> mountPoints, Path layers) throws IOException {
+        Path aside = root.resolve(".statemesh");
+        Set<Path> reserved = new HashSet<>(Set.of(aside));
+        mountPoints.stream()
+                .filter(name -> !name.equals("/"))
+                .forEach(name -> reserved.add(root.resolve(name.substring(1))));
+        Files.setPosixFilePermissions(Files.createDirectories(aside), PosixFilePermissions.fromString("rwx--x--x"));
+        // Every path is compared with these, so those below another one are left out.
+        return new Workspace(
+                new RootFolder(
+                        root,
+                        reserved.stream()
+                                .filter(path -> reserved.stream()
+                                        .noneMatch(other -> !other.equals(path) && path.startsWith(other)))
+                                .collect(Collectors.toUnmodifiableSet())),
+                aside,
+                Files.createDirectories(layers));
+    }
+
+    /** Returns an unused path in {@link #aside}, which only root can reach. */
+    Path newPlace() throws IOException {
+        return Files.createTempDirectory(aside, "").resolve("files");
+    }
+
+    RootFolder newRoot() throws IOException {
+        return new RootFolder(Files.createDirectory(newPlace()));
+    }
+}
