@@ -23,6 +23,7 @@ import net.statemesh.evm.crypto.SigningKey;
 import net.statemesh.evm.type.Address;
 import net.statemesh.evm.type.Word;
 import net.statemesh.machine.AtomicFile;
+import net.statemesh.machine.OperatingSystem;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -141,7 +142,8 @@ public final class KeyFile {
 
     private static void restrict(Path file, Consumer<String> warnings) {
         try {
-            if (Files.isRegularFile(file)
+            if (OperatingSystem.hasModes(file)
+                    && Files.isRegularFile(file)
                     && Files.getPosixFilePermissions(file).stream().anyMatch(TOO_OPEN::contains)) {
                 Files.setPosixFilePermissions(file, AtomicFile.OWNER_ONLY);
                 warnings.accept("Other users had access to the unencrypted key '" + file

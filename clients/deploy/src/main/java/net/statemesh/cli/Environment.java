@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli;
 
+import java.io.Console;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -10,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import net.statemesh.machine.OperatingSystem;
 
 /**
  * What surrounds a command: variables, streams, and whether a person looks at them.
@@ -52,15 +54,22 @@ public record Environment(
     }
 
     private boolean movesCursor() {
-        return !variables.getOrDefault("TERM", "").equals("dumb");
+        // The old console of Windows prints escape sequences as text. Windows Terminal sets WT_SESSION.
+        boolean isOldConsole = OperatingSystem.isWindows() && !variables.containsKey("WT_SESSION");
+        return !variables.getOrDefault("TERM", isOldConsole ? "dumb" : "").equals("dumb");
     }
 
     private static PrintStream stream(FileDescriptor descriptor) {
         return new PrintStream(new FileOutputStream(descriptor), false, StandardCharsets.UTF_8);
     }
 
-    /** Asks the kernel: the JDK's console would load a line editor. */
+    /** On Linux it asks the kernel, because the JDK's console would load a line editor. */
     private static boolean isTerminal(int descriptor) {
+        if (!OperatingSystem.isLinux()) {
+            // The JDK has a console only if both input and output are terminals.
+            Console console = System.console();
+            return console != null && console.isTerminal();
+        }
         Path link = Path.of("/proc/self/fd/" + descriptor);
         try {
             String target = Files.readSymbolicLink(link).toString();

@@ -48,7 +48,7 @@ public final class AtomicFile {
 
     /** Fails when the file's folder is missing: somebody may have removed it on purpose. */
     public static void replace(Path file, byte[] content, Set<PosixFilePermission> permissions) throws IOException {
-        replace(file, out -> out.write(content), permissions);
+        replace(file, out -> out.write(content), OperatingSystem.hasModes(file) ? permissions : null);
     }
 
     /** The same for a file that people name: the umask says who may read it. */
@@ -112,7 +112,12 @@ public final class AtomicFile {
 
     /** Of a folder, too: names in one that is not written are lost in a power cut. */
     public static void sync(Path path) throws IOException {
-        try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
+        boolean isUnix = OperatingSystem.hasModes(path);
+        if (!isUnix && Files.isDirectory(path)) {
+            return; // Windows cannot open a folder, and flushes a file only if it is open for writing.
+        }
+        try (FileChannel channel =
+                FileChannel.open(path, isUnix ? StandardOpenOption.READ : StandardOpenOption.WRITE)) {
             channel.force(true);
         }
     }

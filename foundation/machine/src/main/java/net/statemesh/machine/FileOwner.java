@@ -17,6 +17,9 @@ public final class FileOwner {
 
     /** Gives what this process has just made to the owner of {@code folder}; of two ordinary users each keeps his own. */
     public static void follow(Path made, Path folder) throws IOException {
+        if (!OperatingSystem.hasModes(made)) {
+            return;
+        }
         Path owned = folder.toRealPath();
         int user = number(owned, USER);
         if (!isRoots(made) || user == ROOT) {

@@ -46,8 +46,13 @@ public final class Quantities {
     }
 
     private static long rounded(BigDecimal value) {
-        return value.setScale(0, RoundingMode.CEILING)
-                .min(BigDecimal.valueOf(Long.MAX_VALUE))
+        // Rounding 1e99999999 or 1e-99999999 would first compute all of their digits.
+        if (value.abs().compareTo(BigDecimal.ONE) < 0) {
+            return Math.max(0, value.signum());
+        }
+        return value.min(BigDecimal.valueOf(Long.MAX_VALUE))
+                .max(BigDecimal.valueOf(Long.MIN_VALUE))
+                .setScale(0, RoundingMode.CEILING)
                 .longValue();
     }
 }

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.CliErrors;
+import net.statemesh.machine.OperatingSystem;
 import net.statemesh.machine.SystemProgram;
 
 /** This process's terminal without line editing and echo, until it is closed. Uses stty, which every Unix has. */
@@ -28,6 +29,13 @@ public final class RawTerminal implements AutoCloseable {
     }
 
     public static RawTerminal enter() {
+        if (OperatingSystem.isWindows()) {
+            throw new StateMeshException(
+                    CliErrors.USAGE,
+                    "The CLI has no interactive terminal on Windows.",
+                    List.of(),
+                    List.of("statemesh console, which has one in the browser"));
+        }
         RawTerminal terminal = new RawTerminal(stty("-g").strip());
         Runtime.getRuntime().addShutdownHook(terminal.restoring);
         stty("raw", "-echo");

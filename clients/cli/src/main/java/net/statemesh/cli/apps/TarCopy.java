@@ -8,6 +8,8 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import net.statemesh.cli.source.folder.FileModes;
+import net.statemesh.machine.OperatingSystem;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 import org.apache.commons.compress.archivers.tar.TarConstants;
@@ -58,7 +60,10 @@ final class TarCopy {
             TarArchiveEntry entry = new TarArchiveEntry(file.toFile(), name);
             entry.setIds(0, 0);
             entry.setNames("", "");
-            entry.setMode((int) Files.getAttribute(file, "unix:mode") & PERMISSIONS);
+            entry.setMode(
+                    OperatingSystem.hasModes(file)
+                            ? (int) Files.getAttribute(file, "unix:mode") & PERMISSIONS
+                            : FileModes.of(file));
             tar.putArchiveEntry(entry);
             if (isRegular(file)) {
                 Files.copy(file, tar);

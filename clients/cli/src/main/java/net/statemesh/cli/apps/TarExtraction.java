@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.CliErrors;
+import net.statemesh.machine.OperatingSystem;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.apache.commons.compress.archivers.tar.TarConstants;
@@ -160,7 +161,9 @@ final class TarExtraction {
                 permissions.add(all.get(bit));
             }
         }
-        Files.setPosixFilePermissions(path, permissions);
+        if (OperatingSystem.hasModes(path)) {
+            Files.setPosixFilePermissions(path, permissions);
+        }
         Files.setLastModifiedTime(path, time);
     }
 

@@ -4,8 +4,10 @@ package net.statemesh.cli.users;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 import net.statemesh.api.error.StateMeshException;
+import net.statemesh.machine.OperatingSystem;
 import net.statemesh.machine.SystemProgram;
 
 /** Reads a line from the terminal without echo. It leaves canonical mode too, in which Linux truncates a line after 4,095 characters. */
@@ -15,6 +17,10 @@ final class HiddenLine {
     private HiddenLine() {}
 
     static String read(InputStream terminal, int maxBytes) throws IOException {
+        if (OperatingSystem.isWindows()) {
+            char[] line = Objects.requireNonNull(System.console()).readPassword();
+            return line == null ? "" : new String(line);
+        }
         String settings = stty("-g");
         Thread restore = new Thread(() -> stty(settings));
         Runtime.getRuntime().addShutdownHook(restore);

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 import net.statemesh.api.application.Mounts;
+import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.build.BuildSettings;
 import net.statemesh.cli.build.BuildSource;
 import net.statemesh.cli.deploy.AppSettings;
@@ -25,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Turns the body of a plan or a deploy into a request of the deploy library. */
 final class DeployBody {
+    private static final int MAX_COMPOSE_BYTES = 128 << 10;
     private static final String COMPOSE_FILE = "compose.yaml";
     private static final List<String> OF_COMPOSE = List.of("compose", "files", "variables", "onlyNew");
     private static final List<String> OF_APPLICATION = List.of(
@@ -57,7 +59,18 @@ final class DeployBody {
         if (files.put(COMPOSE_FILE, fields.required("compose").getBytes(UTF_8)) != null) {
             throw ConsoleErrors.invalid("files", "without " + COMPOSE_FILE + ", which is the field 'compose'");
         }
-        Upload upload = new Upload(files, Set.of(), fields.textsByName("variables"));
+        Map<String, String> variables = fields.textsByName("variables");
+        if (files.values().stream().mapToLong(content -> content.length).sum()
+                        + variables.values().stream().mapToLong(String::length).sum()
+                > MAX_COMPOSE_BYTES) {
+            throw new StateMeshException(
+                    ConsoleErrors.TOO_LARGE,
+                    "The compose file, its files and its variables exceed the console's limit of "
+                            + (MAX_COMPOSE_BYTES >> 10) + " KiB.",
+                    List.of(),
+                    List.of("statemesh deploy -f compose.yaml"));
+        }
+        Upload upload = new Upload(files, Set.of(), variables);
         return DeployRequest.files(upload.files(List.of(COMPOSE_FILE)), FileSettings.DEFAULT);
     }
 

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.Environment;
+import net.statemesh.machine.OperatingSystem;
 import net.statemesh.machine.SystemProgram;
 import org.jspecify.annotations.Nullable;
 
@@ -40,7 +41,9 @@ record CredentialProgram(Path kubeconfig, JsonNode exec, JsonNode cluster) {
                 && Environment.ofProcess().inIsTerminal();
         ProcessBuilder builder = new ProcessBuilder(command()).redirectError(ProcessBuilder.Redirect.INHERIT);
         builder.redirectInput(
-                interactive ? ProcessBuilder.Redirect.INHERIT : ProcessBuilder.Redirect.from(new File("/dev/null")));
+                interactive
+                        ? ProcessBuilder.Redirect.INHERIT
+                        : ProcessBuilder.Redirect.from(new File(OperatingSystem.isWindows() ? "NUL" : "/dev/null")));
         for (JsonNode variable : exec.path("env")) {
             builder.environment()
                     .put(variable.path("name").asText(), variable.path("value").asText());

@@ -29,6 +29,9 @@ public final class ComposeProject {
             "docker-compose.override.yml",
             "docker-compose.override.yaml");
 
+    /** Of a project on the user's own machine, with its aliases, variables and files. */
+    static final long MAX_CHARS = 128 << 20;
+
     private static final String NAME_VARIABLE = "COMPOSE_PROJECT_NAME";
 
     private final String name;
@@ -76,7 +79,12 @@ public final class ComposeProject {
 
     /** Throws for what is no YAML; all else that is wrong is among the findings of {@link Translation}. */
     public static ComposeProject read(Input input, FileTree tree) {
-        ProjectFiles files = new ProjectFiles(tree, input.folder(), input.home(), new Findings());
+        return read(input, tree, MAX_CHARS);
+    }
+
+    /** The same, but reading and translating also throw if aliases, variables and files give more than {@code maxChars} characters. */
+    public static ComposeProject read(Input input, FileTree tree, long maxChars) {
+        ProjectFiles files = new ProjectFiles(tree, input.folder(), input.home(), new Findings(maxChars));
         Loader loader = new Loader(files);
         List<Loader.Source> sources = input.texts().entrySet().stream()
                 .map(file -> new Loader.Source(file.getValue(), new Place(file.getKey(), 0, "", input.folder())))
@@ -86,16 +94,17 @@ public final class ComposeProject {
         input.environment().forEach((variable, value) -> shell.put(variable, Value.text(start, value)));
         Map<String, Value> variables = loader.variables(
                 shell, input.envFiles().isEmpty() ? loader.defaultEnvFile(input.folder()) : input.envFiles(), start);
-        String name = name(sources, variables, input.folder());
+        String name = name(sources, variables, input.folder(), new Findings(maxChars));
         variables.put(NAME_VARIABLE, Value.text(start, name));
         return new ComposeProject(name, loader.load(sources, variables), variables, files);
     }
 
     /** It is a variable itself, so it is looked for before the files are read in earnest. */
-    private static String name(List<Loader.Source> sources, Map<String, Value> variables, Path folder) {
+    private static String name(
+            List<Loader.Source> sources, Map<String, Value> variables, Path folder, Findings ignored) {
         String name = String.valueOf(folder.getFileName());
         for (Loader.Source source : sources) {
-            for (Value document : ComposeYaml.documents(source.text(), source.start(), variables, new Findings())) {
+            for (Value document : ComposeYaml.documents(source.text(), source.start(), variables, ignored)) {
                 name = document.get("name").text().isEmpty()
                         ? name
                         : document.get("name").text();
@@ -155,6 +164,7 @@ public final class ComposeProject {
         Map<String, Value> all = new TreeMap<>(envFiles(service));
         all.putAll(service.get("environment").fields());
         all.values().removeIf(value -> !value.isGiven());
+        all.values().forEach(findings()::count);
         return all;
     }
 }

@@ -56,6 +56,7 @@ final class ComposeYaml {
                     "let no anchor hold an alias of itself");
             return Value.nothing(place);
         }
+        findings.count(place, place.path().length());
         Value value = switch (node) {
             case MappingNode mapping -> mapping(mapping, place, depth);
             case SequenceNode sequence -> {

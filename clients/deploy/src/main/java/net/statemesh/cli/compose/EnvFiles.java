@@ -19,7 +19,7 @@ public final class EnvFiles {
      * @param folder file names in messages are relative to it
      */
     public static Map<String, String> read(List<Path> paths, Path folder, FileTree tree) {
-        Findings findings = new Findings();
+        Findings findings = new Findings(ComposeProject.MAX_CHARS);
         Map<String, Value> read = new Loader(new ProjectFiles(tree, folder, folder, findings))
                 .variables(Map.of(), paths, new Place("--env-file", 0, "", folder));
         Map<String, String> variables = new TreeMap<>();

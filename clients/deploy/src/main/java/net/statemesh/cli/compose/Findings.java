@@ -7,13 +7,35 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import net.statemesh.cli.text.Nearest;
+import net.statemesh.cli.yaml.ExpansionLimit;
 
 /** Collects findings, so that all are told at once. */
 final class Findings {
     private static final int MAX_FINDINGS = 1000;
 
     private final Set<Finding> found = new LinkedHashSet<>();
+    private final ExpansionLimit limit;
     private boolean stopped;
+
+    /** @param maxChars of everything that is {@linkplain #count counted} */
+    Findings(long maxChars) {
+        limit = new ExpansionLimit(maxChars);
+    }
+
+    /** Counts a text that reading has produced. Past the limit it throws, because further findings would take more memory. */
+    void count(Place at, long chars) {
+        limit.count(chars, at.file());
+    }
+
+    /** Counts a value that is used once more, with everything in it. */
+    void count(Value value) {
+        count(value.place(), value.text().length());
+        value.items().forEach(this::count);
+        value.fields().forEach((name, field) -> {
+            count(value.place(), name.length());
+            count(field);
+        });
+    }
 
     void stop(Value at, String why, String next) {
         stop(at.place(), why, next);

@@ -28,7 +28,9 @@ final class Interpolation {
 
     static Value of(String text, Place place, Function<String, Optional<Value>> variables, Findings findings) {
         Interpolation interpolation = new Interpolation(variables, place, findings);
-        return Value.scalar(Value.Kind.TEXT, place, interpolation.expand(text, 0), interpolation.used);
+        String expanded = interpolation.expand(text, 0);
+        findings.count(place, expanded.length());
+        return Value.scalar(Value.Kind.TEXT, place, expanded, interpolation.used);
     }
 
     private String expand(String text, int depth) {

@@ -138,6 +138,7 @@ final class Loader {
             return service;
         }
         Value below = Merge.settled(extended(base, home.get(), variables, with(chain, step)));
+        findings.count(below);
         Map<String, Value> fields = new LinkedHashMap<>(Merge.of(below, service).fields());
         fields.remove("extends");
         return service.withFields(fields);

@@ -56,6 +56,7 @@ record ProjectFiles(FileTree tree, Path root, Path home, Findings findings) {
 
     Optional<String> text(Path path, Place named) {
         return file(path, named).flatMap(file -> {
+            findings.count(named, file.content().length);
             try {
                 return Optional.of(Encodings.text(file.content()));
             } catch (CharConversionException e) {

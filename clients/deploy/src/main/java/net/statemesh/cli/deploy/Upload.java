@@ -38,6 +38,7 @@ public final class Upload {
     public static final int MAX_FILES = 10_000;
     public static final long MAX_BYTES = 64 << 20;
 
+    private static final long MAX_EXPANDED_CHARS = 2 << 20;
     private static final int MAX_PATH_CHARS = 1024;
     private static final Pattern PART = Pattern.compile("(?!\\.\\.?$)[^\\p{Cc}\\\\]+");
 
@@ -146,7 +147,9 @@ public final class Upload {
         @Override
         public ComposeProject compose() {
             return ComposeProject.read(
-                    new ComposeProject.Input(texts, folder, List.of(), variables, UploadTree.HOME), tree);
+                    new ComposeProject.Input(texts, folder, List.of(), variables, UploadTree.HOME),
+                    tree,
+                    MAX_EXPANDED_CHARS);
         }
 
         @Override

@@ -16,6 +16,7 @@ import net.statemesh.cli.build.LayerRecipe;
 import net.statemesh.cli.compose.Build;
 import net.statemesh.images.BuildOptions;
 import net.statemesh.images.WorkFolder;
+import net.statemesh.machine.OperatingSystem;
 
 /** Builds an image that adds the files of large bind mounts to a service's image. */
 final class FileLayer {
@@ -47,8 +48,7 @@ final class FileLayer {
         try (Stream<Path> all = Files.walk(real)) {
             for (Path from : all.toList()) {
                 Path to = Files.copy(from, target.resolve(real.relativize(from)), LinkOption.NOFOLLOW_LINKS);
-                if (!Files.isSymbolicLink(to)
-                        && to.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+                if (!Files.isSymbolicLink(to) && OperatingSystem.hasModes(to)) {
                     Files.setPosixFilePermissions(
                             to, PosixFilePermissions.fromString(Files.isExecutable(from) ? "rwxr-xr-x" : "rw-r--r--"));
                 }

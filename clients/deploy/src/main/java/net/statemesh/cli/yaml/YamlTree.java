@@ -38,6 +38,10 @@ public record YamlTree(JsonNode value, Map<String, Integer> lines) {
     private static final int MAX_DEPTH = 64;
     private static final int MAX_ALIASES = 50;
     private static final int MAX_NODES = 200_000;
+
+    /** Of all values with their paths, relative to the text. */
+    private static final long MAX_GROWTH = 32;
+
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
 
     /** All documents that are not empty. {@code source} names the text in errors. */
@@ -55,9 +59,10 @@ public record YamlTree(JsonNode value, Map<String, Integer> lines) {
     /** The same for callers that have a limit of their own. */
     public static List<YamlTree> parseAnySize(String text, String source) {
         Scalars scalars = new Scalars(new LoaderOptions());
+        ExpansionLimit limit = new ExpansionLimit(MAX_CHARS + MAX_GROWTH * text.length());
         return documents(text, source, MAX_ALIASES, node -> {
                     Map<String, Integer> lines = new HashMap<>();
-                    return new YamlTree(new Reader(source, scalars, lines).tree(node, "", 0), lines);
+                    return new YamlTree(new Reader(source, scalars, lines, limit).tree(node, "", 0), lines);
                 })
                 .stream()
                 .filter(document -> !document.value().isNull())
@@ -69,7 +74,9 @@ public record YamlTree(JsonNode value, Map<String, Integer> lines) {
         return documents(text, source, Integer.MAX_VALUE, node -> node);
     }
 
-    private static <T> List<T> documents(String text, String source, int maxAliases, Function<Node, T> reader) {
+    /** One text at a time, because the parser can need a hundred times its size, and a server reads those of many users. */
+    private static synchronized <T> List<T> documents(
+            String text, String source, int maxAliases, Function<Node, T> reader) {
         LoaderOptions options = new LoaderOptions();
         options.setMaxAliasesForCollections(maxAliases);
         options.setNestingDepthLimit(MAX_DEPTH);
@@ -133,8 +140,14 @@ public record YamlTree(JsonNode value, Map<String, Integer> lines) {
     }
 
     /** Makes the tree of one document. */
-    private record Reader(String source, Scalars scalars, Map<String, Integer> lines) {
+    private record Reader(String source, Scalars scalars, Map<String, Integer> lines, ExpansionLimit limit) {
         JsonNode tree(Node node, String path, int depth) {
+            limit.count(
+                    path.length()
+                            + (node instanceof ScalarNode scalar
+                                    ? scalar.getValue().length()
+                                    : 0),
+                    source);
             int line = line(node.getStartMark());
             lines.putIfAbsent(path, line);
             if (depth > MAX_DEPTH || lines.size() > MAX_NODES) {

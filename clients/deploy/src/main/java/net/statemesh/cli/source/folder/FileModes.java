@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import net.statemesh.machine.OperatingSystem;
 
 /** The Unix mode that a local file gets in a container. */
 public final class FileModes {
@@ -17,9 +18,12 @@ public final class FileModes {
 
     /** Windows has no executable bit, so there a file is executable if it begins like a script or a Linux program. */
     public static int of(Path file) throws IOException {
-        if (file.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+        if (OperatingSystem.hasModes(file)) {
             String letters = PosixFilePermissions.toString(Files.getPosixFilePermissions(file));
             return Integer.parseInt(letters.replaceAll("[rwx]", "1").replace('-', '0'), 2);
+        }
+        if (Files.isDirectory(file)) {
+            return EXECUTABLE;
         }
         try (InputStream content = Files.newInputStream(file)) {
             String start = new String(content.readNBytes(4), StandardCharsets.ISO_8859_1);

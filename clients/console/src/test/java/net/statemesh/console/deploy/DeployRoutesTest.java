@@ -1,0 +1,207 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.console.deploy;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.SocketTimeoutException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import net.statemesh.cli.client.ApiPaths;
+import net.statemesh.console.TestBrowser;
+import net.statemesh.console.TestConsole;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The zone has no nodes, so the applications have no replicas. The end-to-end tests cover builds and rollouts. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class DeployRoutesTest {
+    private static final String CANARY = "of-the-server";
+
+    private final TestConsole console = TestConsole.reset();
+    private final String name = console.name("owner");
+    private final TestBrowser owner = console.signedIn(name);
+    private final String project = console.project(name);
+    private final String base = "/api/projects/" + project;
+
+    @Test
+    void planChangesNothingAndDeletionRemovesTheSecretsOfADeploy() {
+        Map<String, Object> request =
+                Map.of("name", "shop", "image", "nginx:1", "replicas", 0, "secretEnv", Map.of("KEY", "hidden"));
+
+        TestBrowser.Response plan = owner.post(base + "/plan", request).expect(200);
+        assertThat(plan.at("/applications/0/change")).isEqualTo("created");
+        assertThat(plan.text()).doesNotContain("hidden");
+        assertThat(objects()).isEmpty();
+
+        List<String> lines =
+                owner.post(base + "/deploy", request).expect(200).text().lines().toList();
+        assertThat(lines.getFirst()).contains("\"type\":\"progress\"");
+        assertThat(lines.getLast()).contains("\"type\":\"result\"", "\"change\":\"created\"");
+        assertThat(objects()).hasSize(2);
+
+        owner.post(base + "/deploy", Map.of("name", "shop", "image", "nginx:2", "onlyNew", true))
+                .expect(409);
+        owner.post(base + "/rollback", Map.of("name", "unknown")).expect(404);
+        owner.delete(base + "/applications/shop").expect(204);
+        assertThat(objects()).isEmpty();
+    }
+
+    @Test
+    void viewerAndStrangerAreRefused() {
+        String member = console.name("viewer");
+        TestBrowser viewer = console.signedIn(member);
+        owner.send("PUT", base + "/members/" + member, Map.of("role", "viewer")).expect(204);
+
+        for (TestBrowser browser : List.of(viewer, console.signedIn(console.name("stranger")))) {
+            for (String verb : List.of("/plan", "/deploy", "/rollback")) {
+                browser.post(base + verb, Map.of("name", "shop")).expect(403);
+            }
+            browser.delete(base + "/applications/shop").expect(403);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            []                                                                       | is not an object
+            {"image": "a"}                                                           | 'name'
+            {"name": "a", "image": "a", "replica": 2}                                | 'replica'
+            {"name": "a", "image": "a", "port": "80"}                                | 'port'
+            {"name": "a", "image": "a", "env": {"A": 1}}                             | 'env'
+            {"name": "a", "image": "a", "git": "https://git.example/a"}              | 'git'
+            {"name": "a", "image": "a", "volumes": [{"name": "d"}]}                  | 'volumes[0].path'
+            {"name": "a", "image": "a", "cpu": "1e99999999"}                         | cpu
+            {"name": "a", "image": "a", "memory": "much"}                            | memory
+            {"name": "../a", "image": "a"}                                           | ../a
+            {"compose": "services: {}", "files": {"../.env": ""}}                    | ../.env
+            """)
+    @Timeout(30)
+    void mistakeIsNamed(String body, String named) {
+        assertThat(owner.post(base + "/plan", body).expect(400).text()).contains(named);
+    }
+
+    @Test
+    void composeSeesOnlyTheVariablesOfTheRequest() {
+        String compose = """
+                services:
+                  web: {image: nginx, command: ['${PATH:-no path}', '${HOME:-no home}', '$GIVEN', '$IN_FILE'], environment: [PATH]}
+                """;
+
+        TestBrowser.Response plan = owner.post(
+                        base + "/plan",
+                        Map.of(
+                                "compose",
+                                compose,
+                                "variables",
+                                Map.of("GIVEN", "given"),
+                                "files",
+                                Map.of(".env", "IN_FILE=in-file")))
+                .expect(200);
+
+        assertThat(plan.text())
+                .contains("no path", "no home", "given", "in-file")
+                .doesNotContain(System.getenv("PATH"));
+    }
+
+    /** Every file exists and is valid, so the CLI would accept each of these. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "services: {web: {image: nginx, env_file: '@/.env'}}",
+                "services: {web: {image: nginx, env_file: '../../..@/.env'}}",
+                "include: ['@/compose.yaml']",
+                "services: {web: {extends: {file: '@/compose.yaml', service: web}}}",
+                "services: {web: {build: '@'}}",
+                "services: {web: {build: {context: ., dockerfile: '@/Dockerfile'}}}",
+                "services: {web: {image: nginx, volumes: ['../../..@/.env:/etc/a.conf:ro']}}",
+                "{services: {web: {image: nginx, secrets: [key]}}, secrets: {key: {file: '@/.env'}}}",
+                "{services: {web: {image: nginx, configs: [key]}}, configs: {key: {file: '@/.env'}}}"
+            })
+    void composeCannotReadTheServersFiles(String compose, @TempDir Path disk) throws IOException {
+        Files.writeString(disk.resolve(".env"), "A=" + CANARY);
+        Files.writeString(disk.resolve("compose.yaml"), "services: {web: {image: " + CANARY + "}}");
+        Files.writeString(disk.resolve("Dockerfile"), "FROM " + CANARY);
+
+        String response = owner.post(base + "/plan", Map.of("compose", compose.replace("@", disk.toString())))
+                .expect(400)
+                .text();
+
+        assertThat(response).contains("does not exist").doesNotContain(CANARY);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "/srv/repository",
+                "./repository",
+                "file:///srv/repository",
+                "ssh://git.example/a",
+                "git@git.example:a"
+            })
+    void gitAddressMustBeOneOfHttp(String address) {
+        assertThat(owner.post(base + "/deploy", Map.of("name", "web", "git", address))
+                        .expect(400)
+                        .at("/message"))
+                .contains("accepts only https://");
+    }
+
+    @Test
+    void serverConnectsToNoAddressOfARequest() throws IOException {
+        try (ServerSocket listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
+            String address = "127.0.0.1:" + listener.getLocalPort();
+            for (Map<String, Object> request : List.<Map<String, Object>>of(
+                    Map.of("name", "far", "image", address + "/image:1", "replicas", 0),
+                    Map.of("name", "far", "git", "http://" + address + "/a.git"),
+                    Map.of("compose", "include: ['http://" + address + "/compose.yaml']"),
+                    Map.of("compose", "services: {far: {build: 'http://" + address + "/a.git'}}"))) {
+                owner.post(base + "/plan", request);
+                owner.post(base + "/deploy", request);
+            }
+            owner.delete(base + "/applications/far").expect(204);
+
+            listener.setSoTimeout(1);
+            assertThatThrownBy(listener::accept).isInstanceOf(SocketTimeoutException.class);
+        }
+    }
+
+    @Test
+    void smallFilesCannotExpandWithoutLimit() {
+        String large = "x".repeat(40_000);
+        String many =
+                IntStream.range(0, 1_000).mapToObj(i -> "k" + i + ": %1$s").collect(Collectors.joining(", ", "{", "}"));
+        for (String compose : List.of(
+                "services: {web: {image: a, environment: " + many.formatted("$LARGE") + "}}",
+                "{x-large: &large " + large + ", x-many: " + many.formatted("*large ") + "}",
+                "services: " + many.formatted("{image: a, env_file: .env}"),
+                "services: " + many.formatted("{image: a, environment: [LARGE]}"),
+                "{services: " + many.formatted("{image: a, secrets: [s]}") + ", secrets: {s: {environment: LARGE}}}",
+                "{kind: ConfigMap, large: &large " + large + ", data: " + many.formatted("*large ") + "}")) {
+            assertThat(owner.post(base + "/plan", Map.of("compose", compose, "files", Map.of(".env", "LARGE=" + large)))
+                            .expect(400)
+                            .at("/message"))
+                    .contains("exceeds the limit");
+        }
+        owner.post(base + "/plan", Map.of("compose", large.repeat(4))).expect(413);
+    }
+
+    private List<JsonNode> objects() {
+        return Stream.of(ApiPaths.applications(project), "/api/v1/namespaces/" + project + "/secrets")
+                .flatMap(path -> console.administrator().list(path).stream())
+                .filter(object -> object.at("/metadata/name").asText().contains("shop"))
+                .toList();
+    }
+}
