@@ -3,8 +3,10 @@ package net.statemesh.cli;
 
 import net.statemesh.api.error.ErrorCode;
 import net.statemesh.api.error.ErrorKind;
+import org.jspecify.annotations.NullMarked;
 
 /** The error codes of the command line itself. */
+@NullMarked // Its package is declared in clients/cli.
 public final class CliErrors {
     /** Unknown command or option, missing or malformed argument. */
     public static final ErrorCode USAGE = new ErrorCode("SM-CLI-001", ErrorKind.USER);

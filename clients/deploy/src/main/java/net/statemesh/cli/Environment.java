@@ -12,12 +12,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import net.statemesh.machine.OperatingSystem;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * What surrounds a command: variables, streams, and whether a person looks at them.
  *
  * @param home folder that holds {@code .statemesh}
  */
+@NullMarked // Its package is declared in clients/cli.
 public record Environment(
         Map<String, String> variables,
         Path home,
@@ -64,6 +66,7 @@ public record Environment(
     }
 
     /** On Linux it asks the kernel, because the JDK's console would load a line editor. */
+    @SuppressWarnings("SystemConsoleNull") // JDK 25 returns null again.
     private static boolean isTerminal(int descriptor) {
         if (!OperatingSystem.isLinux()) {
             // The JDK has a console only if both input and output are terminals.

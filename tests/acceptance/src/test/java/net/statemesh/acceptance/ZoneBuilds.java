@@ -175,6 +175,17 @@ abstract class ZoneBuilds extends ZoneSubject<EmbeddedZone> {
         assertThat(fitted.err()).contains("with 700m CPU and 512Mi of memory", "The build cannot pull the image");
     }
 
+    @Test
+    @Order(8)
+    void replicaGetsTheQuotaThatItsBuildHasUsedUp() {
+        String folder = site(zone.home().resolve("tight"), "it fits");
+
+        Shell.Result deployed =
+                cli.run("deploy", "tight", "-p", "small", "--path", folder, "--builder", "zone", "--memory", "400Mi");
+
+        assertServes(deployed.succeeded().strip(), "it fits");
+    }
+
     /** Git can fetch from a plain web server, and only pods of the project can resolve this one's name. */
     private void serveRepository() throws IOException {
         Path sources = folder(

@@ -7,6 +7,7 @@ import com.tngtech.archunit.core.domain.JavaAccess;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
 
 /** What a customer sends to the console's deploy requests must not reach the server's environment, disk, programs or network (ADR 111). */
 class ServerDeployTest {

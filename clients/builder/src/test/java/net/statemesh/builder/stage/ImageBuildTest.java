@@ -21,6 +21,8 @@ import net.statemesh.cli.application.DeployListener;
 import net.statemesh.images.LayeredImage;
 import net.statemesh.machine.SystemProgram;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 

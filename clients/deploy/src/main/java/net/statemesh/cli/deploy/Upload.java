@@ -159,6 +159,7 @@ public final class Upload {
             if (layer == null) {
                 Optional<SourceArchive.Entry> dockerfile =
                         tree.entries(build.options().dockerfile(), SourceArchive.OUTSIDE_DOCKERFILE).stream()
+                                .filter(_ -> !build.options().dockerfile().startsWith(build.context()))
                                 .findFirst();
                 return builder.apply(
                         new Folder(name, () -> tree.entries(build.context(), SourceArchive.FOLDER), dockerfile),

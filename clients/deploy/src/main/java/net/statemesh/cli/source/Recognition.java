@@ -49,7 +49,11 @@ public final class Recognition {
                 Optional.ofNullable(overrides.dockerfile()).or(() -> top.first("Dockerfile"));
         if (kind == SourceKind.DOCKERFILE || (kind == null && dockerfile.isPresent())) {
             String file = dockerfile.or(() -> top.first("Containerfile")).orElse("Dockerfile");
-            return asItIs(SourceKind.DOCKERFILE, file, besideDockerfile(top), overrides);
+            return asItIs(
+                    SourceKind.DOCKERFILE,
+                    file,
+                    overrides.dockerfile() == null ? besideDockerfile(top) : List.of(),
+                    overrides);
         }
         if (kind == SourceKind.PAGES) {
             ServerCode code = ServerCode.in(published.get());

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.application.DeployListener;
@@ -22,10 +23,17 @@ import net.statemesh.cli.client.ApiPaths;
 import net.statemesh.cli.manifest.PodTrouble;
 import net.statemesh.cli.source.PlanText;
 
-/** The Job of one build. Closing deletes it. If the client dies instead, the pod exits and the zone deletes the Job. */
-record BuildJob(ApiClient api, String project, String name) implements AutoCloseable {
+/**
+ * The Job of one build. Closing deletes it. If the client dies instead, the pod exits and the zone deletes the Job.
+ *
+ * @param usedBefore the usage of the project's quotas without this Job
+ */
+record BuildJob(ApiClient api, String project, String name, BuildSize size, List<JsonNode> usedBefore)
+        implements AutoCloseable {
     private static final Duration KEPT = Duration.ofSeconds(30);
     private static final Duration START_TIMEOUT = Duration.ofMinutes(5);
+    private static final Duration RELEASE_TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration QUOTA_DELAY = Duration.ofSeconds(3);
     private static final Duration PAUSE = Duration.ofMillis(200);
     private static final int LOOKS_FOR_CAUSE = 15;
     private static final int MAX_NAME_PART = 40;
@@ -57,9 +65,11 @@ record BuildJob(ApiClient api, String project, String name) implements AutoClose
         }
     }
 
-    static BuildJob create(ApiClient api, BuildRequest request, String image, BuildSize size) {
+    static BuildJob create(ApiClient api, BuildRequest request, String image, BuildSize wanted) {
+        List<JsonNode> quotas = quotas(api, request.project());
+        BuildSize size = wanted.within(quotas);
         JsonNode job = api.create(jobs(request.project()), manifest(request.application(), image, size));
-        return new BuildJob(api, request.project(), job.at("/metadata/name").asText());
+        return new BuildJob(api, request.project(), job.at("/metadata/name").asText(), size, usage(quotas));
     }
 
     /** The pod is root in its container, as any pod can be, and has no service account token, Secret or volume. */
@@ -171,6 +181,28 @@ record BuildJob(ApiClient api, String project, String name) implements AutoClose
                 evidence,
                 List.of("deploy again", "if it ran out of memory: --build-memory 4Gi"),
                 cause);
+    }
+
+    /** After closing, waits until the pod's share of the node and of the quota is free, because the rollout may need it. */
+    void awaitRelease() {
+        pauseWhile(() -> pod().isPresent(), RELEASE_TIMEOUT);
+        // Other workloads change the usage too, so this wait is short.
+        pauseWhile(() -> !usage(quotas(api, project)).equals(usedBefore), QUOTA_DELAY);
+    }
+
+    private static void pauseWhile(BooleanSupplier condition, Duration limit) {
+        Instant deadline = Instant.now().plus(limit);
+        while (condition.getAsBoolean() && Instant.now().isBefore(deadline)) {
+            LockSupport.parkNanos(PAUSE.toNanos());
+        }
+    }
+
+    private static List<JsonNode> quotas(ApiClient api, String project) {
+        return api.listIfAllowed("/api/v1/namespaces/" + project + "/resourcequotas");
+    }
+
+    private static List<JsonNode> usage(List<JsonNode> quotas) {
+        return quotas.stream().map(quota -> quota.at("/status/used")).toList();
     }
 
     private Optional<JsonNode> pod() {

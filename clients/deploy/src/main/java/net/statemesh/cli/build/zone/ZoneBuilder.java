@@ -50,19 +50,21 @@ public record ZoneBuilder(ApiClient api, BuildSize size) implements SourceBuilde
                 api.who().authorityPem());
         BuildJob.requirePermission(api, request.project());
         String image = BuilderImage.await(api, registry, listener);
-        BuildSize fitted =
-                size.within(api.listIfAllowed("/api/v1/namespaces/" + request.project() + "/resourcequotas"));
-        try (BuildJob job = BuildJob.create(api, request, image, fitted);
+        BuildJob job = BuildJob.create(api, request, image, size);
+        BuiltImage built;
+        try (job;
                 Registry tokens = registry.open()) {
-            listener.progress("  building in the zone, as job/" + job.name() + " with " + fitted);
+            listener.progress("  building in the zone, as job/" + job.name() + " with " + job.size());
             String pod = job.awaitPod(listener);
             try (PodConnection connection = PodConnection.open(api, request.project(), pod)) {
-                return new BuildConversation(connection.channel(), order, tokens::token, listener)
+                built = new BuildConversation(connection.channel(), order, tokens::token, listener)
                         .run(archive, connection::abort);
             } catch (IOException e) {
                 throw job.lost(e);
             }
         }
+        job.awaitRelease();
+        return built;
     }
 
     private static void check(BuildRequest request) {

@@ -16,6 +16,7 @@ import net.statemesh.cli.build.BuiltImage;
 import net.statemesh.cli.build.protocol.BuildChannel;
 import net.statemesh.cli.build.protocol.BuildOrder;
 import net.statemesh.cli.build.protocol.Frame;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
