@@ -66,6 +66,7 @@
     <module>money/billing</module>
     <module>money/metering</module>
     <module>clients/deploy</module>
+    <module>clients/builder</module>
     <module>clients/cli</module>
     <module>clients/console</module>
     <module>product/launcher</module>
@@ -378,6 +379,11 @@
       <dependency>
         <groupId>net.statemesh</groupId>
         <artifactId>cli</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>net.statemesh</groupId>
+        <artifactId>builder</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -122,6 +122,7 @@ class LayersTest {
                             "metering",
                             "payments",
                             "vdf")),
+            Map.entry("builder", List.of("api.error", "cli", "images", "machine")),
             Map.entry(
                     "console",
                     List.of(
@@ -139,6 +140,7 @@ class LayersTest {
             Map.entry(
                     "launcher",
                     List.of(
+                            "builder",
                             "console",
                             "api",
                             "api.error",

@@ -275,8 +275,7 @@ final class ServiceMounts {
         } else {
             findings.note(
                     mount,
-                    tooLarge
-                            + ", so this one is added to the image with buildah. Changes made in the container are not kept",
+                    tooLarge + ", so this one is added to the image. Changes made in the container are not kept",
                     "");
             layer.put(target, copies.source());
         }
@@ -343,6 +342,7 @@ final class ServiceMounts {
     }
 
     private void file(String path, byte[] content, String mode, boolean confidential) {
+        findings.count(service.place(), content.length);
         String text = new String(content, StandardCharsets.UTF_8);
         files.remove(path);
         secrets.remove(path);

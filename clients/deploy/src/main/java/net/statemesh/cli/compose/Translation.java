@@ -117,6 +117,7 @@ public final class Translation {
     }
 
     private Workload workload(String name, Value service) {
+        findings.count(service);
         Unsupported.check(service, "services.*", findings);
         networks.check(name);
         Optional<Build> build = Build.of(project, service);

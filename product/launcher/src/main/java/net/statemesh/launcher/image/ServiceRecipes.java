@@ -5,7 +5,7 @@ import java.util.List;
 
 /** The service images that a zone can provide. */
 final class ServiceRecipes {
-    static final List<ServiceRecipe> ALL = List.of(new ObjectsRecipe(), new FilesRecipe());
+    static final List<ServiceRecipe> ALL = List.of(new ObjectsRecipe(), new FilesRecipe(), new BuilderRecipe());
 
     private ServiceRecipes() {}
 }
