@@ -27,6 +27,9 @@ class OneWayTest {
     private static final Set<String> STARTERS = Set.of(
             DetachedProcess.class.getName(),
             "net.statemesh.anvil.Anvil",
+            "net.statemesh.cli.users.Browser",
+            "net.statemesh.files.Mount",
+            "net.statemesh.files.database.PrivateDatabase",
             "net.statemesh.machines.runner.Guest",
             "net.statemesh.launcher.command.DevNodeExec",
             "net.statemesh.launcher.power.NamespaceMachine");

@@ -22,7 +22,8 @@ final class PackageCycles {
      * Each of these assembles a module from its packages, and shares its own package with types that those packages use. It therefore counts as
      * a package by itself; a dependency on it is still part of a cycle.
      */
-    private static final Set<String> ENTRY_POINTS = Set.of("cli.Commands", "launcher.Main", "node.Agent");
+    private static final Set<String> ENTRY_POINTS =
+            Set.of("cli.Commands", "cli.PortableMain", "launcher.Main", "node.Agent");
 
     private PackageCycles() {}
 
