@@ -14,12 +14,15 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import net.statemesh.files.config.FilesErrors;
 import net.statemesh.files.model.Errno;
 import net.statemesh.files.model.FsckReport;
+import net.statemesh.files.model.ObjectId;
 import net.statemesh.files.store.BackupName;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -116,6 +119,21 @@ class MaintenanceTest {
 
         assertThat(service.admin.gc(false, Duration.ZERO).deletedObjects()).isEqualTo(1);
         assertThat(bucket.dataObjects()).hasSize(2).contains("data/report.pdf");
+        assertThat(service.problems()).isEmpty();
+    }
+
+    @Test
+    @Tag("long")
+    void gcOfALargeBucketTakesSeveralPassesAndVisitsEachObjectOnce() {
+        IntStream.range(0, 450_000).forEach(i -> bucket.objects.put("data/foreign-" + i, new byte[0]));
+        IntStream.range(0, 256)
+                .forEach(i -> bucket.objects.put(new ObjectId(1, (long) i << 56).objectName(), new byte[1]));
+        IntStream.range(0, 20).forEach(i -> client.write("live-" + i, 0, noise(200_000)));
+
+        assertThat(service.admin.gc(false, Duration.ZERO).waitingObjects()).isEqualTo(256);
+        assertThat(service.admin.gc(false, Duration.ZERO).deletedObjects()).isEqualTo(256);
+
+        assertThat(bucket.dataObjects().size()).isEqualTo(450_020);
         assertThat(service.problems()).isEmpty();
     }
 

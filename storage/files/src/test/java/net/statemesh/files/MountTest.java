@@ -15,6 +15,7 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -126,6 +127,20 @@ class MountTest {
                     .isEqualTo("True");
             assertThat(waiter.receive()).isEqualTo("ok");
         }
+    }
+
+    @Test
+    void manyLargeTransfersAtOnceFitIntoTheHeap() throws Exception {
+        List<Optional<ProcessHandle>> daemons =
+                List.of(one.control().daemon(), two.control().daemon());
+        Path source = Files.write(fs.folder.resolve("source"), noise(5_000_000));
+
+        one.sh("mkdir many; seq 64 | xargs -P 64 -I N cp %s many/N".formatted(source));
+        two.sh(
+                "seq 16 | xargs -P 16 -I N cp %1$s many/more-N & seq 64 | xargs -P 64 -I N cmp %1$s many/N; wait $!; rm -r many"
+                        .formatted(source));
+
+        assertThat(List.of(one.control().daemon(), two.control().daemon())).isEqualTo(daemons);
     }
 
     @Test

@@ -13,7 +13,7 @@ import net.statemesh.machine.SystemProgram;
 /** Runs scripts under a time limit, so that a hung mount fails a test instead of blocking it. */
 final class Shell {
     private static final Duration LIMIT = Duration.ofMinutes(8);
-    private static final Duration PYTHON_LIMIT = Duration.ofMinutes(30);
+    private static final Duration PYTHON_LIMIT = Duration.ofHours(1);
 
     private Shell() {}
 

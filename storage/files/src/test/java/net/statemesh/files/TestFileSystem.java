@@ -28,10 +28,10 @@ import net.statemesh.machine.Parts;
 final class TestFileSystem implements AutoCloseable {
     static final String PASSPHRASE = "correct horse";
 
-    /** The processes start often and run briefly. */
+    /** The processes start often and run briefly. They have the heap that they have in a zone. */
     static final List<String> JAVA = Stream.concat(
                     Stream.of(Mount.javaCommand().getFirst(), "-XX:TieredStopAtLevel=1"),
-                    Mount.javaCommand().stream().skip(1))
+                    Mount.javaCommand().stream().skip(1).map(word -> word.startsWith("-Xmx") ? "-Xmx256m" : word))
             .toList();
 
     private static final int CHEAP_ITERATIONS = 1000;

@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
 /** Returns plain blocks from memory, from the disk cache or from the bucket. Concurrent reads of one block share a request. */
 public final class BlockCache {
     private static final int MAX_PREFETCHES = 8;
+    private static final int MAX_DOWNLOADS = 12;
+    private static final int MAX_DISK_READS = 4;
     private static final int ENTRY_BYTES = 150;
 
     /** Where an immutable block comes from. */
@@ -33,6 +35,11 @@ public final class BlockCache {
     private final Map<Bytes, CompletableFuture<byte[]>> loading = new HashMap<>();
     private final DiskCache disk;
     private final Transfers transfers;
+
+    /** Separate from the downloads, so that cached reads continue while those hang. */
+    private final TransferLimit diskReads = new TransferLimit(MAX_DISK_READS);
+
+    private final TransferLimit downloads = new TransferLimit(MAX_DOWNLOADS);
 
     public BlockCache(long memoryBytes, DiskCache disk, Transfers transfers) {
         this.memoryBytes = memoryBytes;
@@ -89,14 +96,20 @@ public final class BlockCache {
     }
 
     private byte[] fetch(Source source) throws IOException {
-        Optional<byte[]> cached = disk.get(source.id());
-        if (cached.isPresent()) {
-            try {
-                return source.open(cached.get());
-            } catch (DamagedBlockException _) {
-                // The bucket's copy replaces it.
-            }
+        Optional<byte[]> cached = diskReads.run(() -> readFromDisk(source));
+        return cached.isPresent() ? cached.get() : downloads.run(() -> download(source));
+    }
+
+    private Optional<byte[]> readFromDisk(Source source) {
+        Optional<byte[]> sealed = disk.get(source.id());
+        try {
+            return sealed.isEmpty() ? sealed : Optional.of(source.open(sealed.get()));
+        } catch (DamagedBlockException _) {
+            return Optional.empty(); // The block in the bucket replaces it.
         }
+    }
+
+    private byte[] download(Source source) throws IOException {
         byte[] sealed = source.fetch();
         byte[] plain = source.open(sealed);
         disk.put(source.id(), sealed);

@@ -17,7 +17,7 @@ import net.statemesh.files.model.ErrnoException;
 import net.statemesh.files.store.DamagedBlockException;
 import net.statemesh.s3.S3Failure;
 
-/** Runs requests to the bucket on other threads, and repeats them until a deadline. The callers limit how many run at once. */
+/** Runs requests to the bucket on other threads, and repeats them until a deadline. The callers apply a {@link TransferLimit}. */
 public final class Transfers {
     private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(100), Duration.ofSeconds(2));
 

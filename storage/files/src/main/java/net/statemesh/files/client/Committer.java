@@ -12,6 +12,7 @@ import java.util.Queue;
 import java.util.concurrent.Future;
 import java.util.stream.IntStream;
 import net.statemesh.files.cache.BlockCache;
+import net.statemesh.files.cache.TransferLimit;
 import net.statemesh.files.cache.Transfers;
 import net.statemesh.files.model.Block;
 import net.statemesh.files.model.Errno;
@@ -23,14 +24,16 @@ import net.statemesh.files.store.Blocks;
 import net.statemesh.files.store.Pack;
 
 /** Makes buffered pieces durable: first the data, then in one transaction the extents and the size. */
-record Committer(ServiceLink link, Blocks blocks, BlockCache cache, Transfers transfers) {
+record Committer(ServiceLink link, Blocks blocks, BlockCache cache, Transfers transfers, TransferLimit uploadLimit) {
     /** A smaller commit travels with its metadata, which saves a request to the bucket. The service packs it into a shared object later. */
     private static final int MAX_STAGED_COMMIT_BYTES = 128 << 10;
 
     /** When an overwrite splits a staged block, each part stores the whole block. Small blocks limit that cost. */
     private static final int STAGED_BLOCK_BYTES = 16 << 10;
 
-    private static final int MAX_UPLOADS = 4;
+    /** For all files together. */
+    static final int MAX_UPLOADS = 6;
+
     private static final int MAX_ATTEMPTS = 3;
 
     void commit(WriteBuffer buffer, List<Piece> pieces) {
@@ -78,7 +81,7 @@ record Committer(ServiceLink link, Blocks blocks, BlockCache cache, Transfers tr
                 bytes += pieces.get(to).length;
             }
             List<Piece> group = pieces.subList(from, to);
-            uploads.add(transfers.start(() -> uploadObject(group)));
+            uploads.add(transfers.start(() -> uploadLimit.run(() -> uploadObject(group))));
             if (uploads.size() == MAX_UPLOADS) {
                 extents.addAll(transfers.await(uploads.remove()));
             }

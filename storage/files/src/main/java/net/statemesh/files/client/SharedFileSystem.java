@@ -15,6 +15,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import net.statemesh.files.cache.BlockCache;
 import net.statemesh.files.cache.DiskCache;
+import net.statemesh.files.cache.TransferLimit;
 import net.statemesh.files.cache.Transfers;
 import net.statemesh.files.fuse.KernelCache;
 import net.statemesh.files.fuse.Operations;
@@ -62,7 +63,7 @@ public final class SharedFileSystem implements Operations, AutoCloseable {
         BlockCache cache = new BlockCache(local.heapBytes() / 8, local.disk(), transfers);
         reader = new FileReader(metadata, blocks, cache);
         writes = new WriteBack(
-                new Committer(link, blocks, cache, transfers),
+                new Committer(link, blocks, cache, transfers, new TransferLimit(Committer.MAX_UPLOADS)),
                 handles,
                 local.heapBytes() / 6,
                 timeout,

@@ -29,6 +29,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Checks one snapshot against itself and against the bucket, and names the path of each damaged file. An instance makes one run. */
 final class Checker {
+    /** Bounds the memory. Each further object costs a request. */
+    private static final int MAX_LISTED_OBJECTS = 500_000;
+
     private record Visit(String path, long inode, long parent) {}
 
     private final Records snapshot;
@@ -57,7 +60,7 @@ final class Checker {
         Visit start = resolve(path);
         blocks.store().list(ObjectId.FOLDER, false, listed -> {
             ObjectId.parse(listed.name()).ifPresent(object -> objectSizes.put(object, listed.sizeBytes()));
-            return true;
+            return objectSizes.size() < MAX_LISTED_OBJECTS;
         });
         pending.push(start);
         while (!pending.isEmpty()) {
@@ -155,11 +158,13 @@ final class Checker {
     private @Nullable String damageOf(Extent extent) throws IOException {
         Block block = requireNonNull(extent.block());
         ObjectId object = block.object();
-        if (object != null && objectSizes.getOrDefault(object, 0L) < (long) block.offset() + block.storedBytes()) {
-            return "the object " + object.objectName()
-                    + (objectSizes.containsKey(object) ? " is too short" : " is missing");
-        }
+        int last = block.offset() + block.storedBytes() - 1;
         try {
+            if (object != null
+                    && objectSizes.getOrDefault(object, 0L) <= last
+                    && blocks.fetch(new Block(block.id(), 1, object, last, null)).length == 0) {
+                return "the object " + object.objectName() + " is too short";
+            }
             return readData && blocks.read(block).length < extent.skip() + extent.length()
                     ? "its block is too short"
                     : null;

@@ -27,7 +27,7 @@ import net.statemesh.files.model.ObjectId;
 import net.statemesh.files.store.ObjectStore;
 
 /**
- * Deletes the data objects that no file refers to. An instance makes one run, in which every step that can fail precedes the first deletion:
+ * Deletes the data objects that no file refers to. An instance makes one pass over a range of objects, in which every step that can fail precedes the first deletion:
  *
  * <ol>
  *   <li>It stores a horizon, after which the service refuses new references to older objects.
@@ -46,6 +46,7 @@ final class GarbageCollector {
     private final Engine engine;
     private final ObjectStore store;
     private final Backups backups;
+    private final ObjectRange range;
     private final long nowMillis;
     private final long horizon;
 
@@ -61,11 +62,18 @@ final class GarbageCollector {
     private long doomedBytes;
 
     GarbageCollector(
-            RecordStore records, Engine engine, ObjectStore store, Backups backups, long nowMillis, long graceMillis) {
+            RecordStore records,
+            Engine engine,
+            ObjectStore store,
+            Backups backups,
+            ObjectRange range,
+            long nowMillis,
+            long graceMillis) {
         this.records = records;
         this.engine = engine;
         this.store = store;
         this.backups = backups;
+        this.range = range;
         this.nowMillis = nowMillis;
         horizon = nowMillis - graceMillis;
     }
@@ -82,16 +90,17 @@ final class GarbageCollector {
                                             .orElse(0L))));
         }
         records.snapshot(this::mark);
-        store.list(ObjectId.FOLDER, false, entry -> {
-            ObjectId.parse(entry.name()).filter(listed::add).ifPresent(object -> classify(object, entry.sizeBytes()));
-            return true;
+        range.list(store, (object, sizeBytes) -> {
+            if (listed.add(object)) {
+                classify(object, sizeBytes);
+            }
         });
         List<ObjectId> missing = referencedBytes.keySet().stream()
                 .filter(object -> !listed.contains(object))
                 .toList();
         if (!missing.isEmpty()) {
             throw new IOException("the bucket's listing lacks " + missing.size() + " objects that files need, such as "
-                    + missing.getFirst().objectName() + ", so nothing was deleted; fsck names those files");
+                    + missing.getFirst().objectName() + ", so the collection has stopped; fsck names those files");
         }
         if (!dryRun) {
             backups.run(true);
@@ -111,11 +120,15 @@ final class GarbageCollector {
                 countedInSlot.clear();
             }
             Block block = requireNonNull(extent.block());
-            if (block.object() != null && countedInSlot.add(block.id())) {
+            if (block.object() != null && range.contains(block.object()) && countedInSlot.add(block.id())) {
                 referencedBytes.merge(block.object(), (long) block.storedBytes(), Long::sum);
             }
         }
-        snapshot.all(RecordKeys.DEAD_OBJECTS).forEach(row -> deadSince.put(row.key(), row.decode(Long.class)));
+        for (Row row : snapshot.all(RecordKeys.DEAD_OBJECTS)) {
+            if (range.contains(new ObjectId(RecordKeys.number(row.key(), 0), RecordKeys.number(row.key(), 1)))) {
+                deadSince.put(row.key(), row.decode(Long.class));
+            }
+        }
         return true;
     }
 

@@ -40,6 +40,9 @@ public final class Maintenance {
     private static final Duration COMPACTION_LIMIT = Duration.ofSeconds(30);
     private static final long COMPACT_AT_STAGED_BYTES = 16L << 20;
 
+    /** Garbage collection needs about 200 bytes of memory for each. */
+    private static final int MAX_OBJECTS_PER_PASS = 200_000;
+
     private interface Work<T> {
         T run() throws IOException;
     }
@@ -167,11 +170,15 @@ public final class Maintenance {
         if (request.graceMillis() < 0) {
             throw Errno.EINVAL.because("the grace period is negative");
         }
-        return exclusively(() -> recorded(
-                "Garbage collection",
-                () -> new GarbageCollector(
-                                records, engine, blocks.store(), backups, clock.millis(), request.graceMillis())
-                        .run(request.dryRun())));
+        return exclusively(() -> recorded("Garbage collection", () -> {
+            GcReport total = new GcReport(0, 0, 0, 0, 0, 0, request.dryRun());
+            for (ObjectRange range : ObjectRange.split(blocks.store(), MAX_OBJECTS_PER_PASS)) {
+                total = total.plus(new GarbageCollector(
+                                records, engine, blocks.store(), backups, range, clock.millis(), request.graceMillis())
+                        .run(request.dryRun()));
+            }
+            return total;
+        }));
     }
 
     private <T> T exclusively(Supplier<T> work) {

@@ -15,4 +15,15 @@ public record GcReport(
         long waitingBytes,
         long deletedObjects,
         long deletedBytes,
-        boolean dryRun) {}
+        boolean dryRun) {
+    public GcReport plus(GcReport other) {
+        return new GcReport(
+                objects + other.objects,
+                liveBytes + other.liveBytes,
+                waitingObjects + other.waitingObjects,
+                waitingBytes + other.waitingBytes,
+                deletedObjects + other.deletedObjects,
+                deletedBytes + other.deletedBytes,
+                dryRun);
+    }
+}

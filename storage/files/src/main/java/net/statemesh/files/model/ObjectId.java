@@ -27,6 +27,11 @@ public record ObjectId(long createdMillis, long random) {
                 : Optional.empty();
     }
 
+    /** Returns the number of the object's subfolder, from 0 to 255. */
+    public int subfolder() {
+        return (int) (random >>> (Long.SIZE - Byte.SIZE));
+    }
+
     /** The random part comes first, which spreads the load over the store's partitions. */
     public String objectName() {
         String hex = HexFormat.of().toHexDigits(random);
