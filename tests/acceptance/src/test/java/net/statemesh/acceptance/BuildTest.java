@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Tag;
 class BuildTest extends ZoneSubjects<EmbeddedZone> {
     @Override
     EmbeddedZone start() {
-        return EmbeddedZone.startWith("--nodes=1", "--validators=0", "--no-elections", "--no-billing");
+        return EmbeddedZone.startWith("--nodes=1", "--validators=0", "--no-elections");
     }
 
     @Nested

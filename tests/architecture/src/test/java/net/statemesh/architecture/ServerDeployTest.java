@@ -49,7 +49,8 @@ class ServerDeployTest {
 
     @Test
     void rulesFindWhatTheCliDoes() {
-        CallGraph cli = new CallGraph(Rooms.CLASSES, type -> type.getName().equals("net.statemesh.cli.apps.Deploy"));
+        CallGraph cli =
+                new CallGraph(Rooms.CLASSES, type -> type.getName().matches("net.statemesh.cli.(apps.Deploy|Session)"));
 
         assertThat(cli.callers(MACHINE)).containsKeys("DiskTree", "Git", "Buildah");
         assertThat(cli.callers(NETWORK)).containsKey("PublicRequest");

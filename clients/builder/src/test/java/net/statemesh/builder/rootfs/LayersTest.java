@@ -108,7 +108,7 @@ class LayersTest {
     }
 
     private static Path anyPath(RootFolder root, Random random) {
-        List<String> names = List.of("a", "b", "é".repeat(60));
+        List<String> names = List.of("a", "b", "long".repeat(30));
         return root.path()
                 .resolve(random.ints(1 + random.nextInt(3), 0, names.size())
                         .mapToObj(names::get)

@@ -43,7 +43,7 @@ class ImageBuildTest {
             Files.createDirectories(context.resolve(name).getParent());
             Files.writeString(context.resolve(name), name);
         }
-        Files.createSymbolicLink(context.resolve("lib"), Path.of("/usr/lib"));
+        Files.createSymbolicLink(context.resolve("lib"), Path.of("/image/lib"));
         Files.createSymbolicLink(context.resolve("out"), Files.writeString(folder.resolve("outside"), "of the node"));
         images.put("base", build("""
                 FROM scratch
@@ -54,7 +54,7 @@ class ImageBuildTest {
                 COPY <<END /etc/group
                 audio:x:29:other,app
                 END
-                WORKDIR /usr/lib
+                WORKDIR /image/lib
                 COPY . /
                 ENV KEPT=base
                 CMD ["base"]
@@ -88,8 +88,8 @@ class ImageBuildTest {
     @Test
     void followsLinksInsideTheImageAndNeverOutOfTheContext() throws IOException {
         assertThat(files(build("FROM base\nCOPY a.txt /lib/", Map.of())))
-                .containsKey("/usr/lib/a.txt")
-                .containsEntry("/lib", "-> /usr/lib");
+                .containsKey("/image/lib/a.txt")
+                .containsEntry("/lib", "-> /image/lib");
         for (String source : List.of("out", "../outside", folder + "/outside")) {
             assertThatThrownBy(() -> build("FROM scratch\nCOPY " + source + " /stolen", Map.of()))
                     .hasMessageContaining("does not exist");
@@ -122,7 +122,7 @@ class ImageBuildTest {
         Commands.Call call = calls.getFirst();
         assertThat(call.command()).containsExactly("/bin/sh", "-c", "make all");
         assertThat(call.user()).isEqualTo(new Account(1000, 1001, List.of(29), "/home/app"));
-        assertThat(call.folder()).isEqualTo("/usr/lib");
+        assertThat(call.folder()).isEqualTo("/image/lib");
         assertThat(call.environment())
                 .containsOnlyKeys("GLOBAL", "KEPT", "TOKEN", "HOME", "PATH")
                 .containsAllEntriesOf(Map.of("GLOBAL", "global", "KEPT", "base", "TOKEN", "secret"));

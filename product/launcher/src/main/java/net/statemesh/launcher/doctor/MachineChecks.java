@@ -136,6 +136,6 @@ final class MachineChecks {
     static Finding optional(String searchPath) {
         return RequiredPackage.isOnPath("buildah", searchPath)
                 ? Finding.good("build", "buildah builds Dockerfiles and sources")
-                : Finding.good("build", "static sites only; Dockerfiles and sources need the package buildah");
+                : Finding.good("build", "Dockerfiles and sources are built in the zone, because buildah is missing");
     }
 }

@@ -163,7 +163,7 @@ record BuildJob(ApiClient api, String project, String name, BuildSize size, List
     }
 
     /** Explains a broken connection. The node needs a moment to report why a pod has ended. */
-    StateMeshException lost(IOException cause) {
+    StateMeshException lost(IOException cause, List<String> builderErrors) {
         List<String> evidence = List.of(Objects.toString(cause.getMessage(), "the connection to its pod ended"));
         for (int look = 0; look < LOOKS_FOR_CAUSE && !Thread.currentThread().isInterrupted(); look++) {
             Optional<JsonNode> pod = pod();
@@ -178,7 +178,7 @@ record BuildJob(ApiClient api, String project, String name, BuildSize size, List
         return new StateMeshException(
                 BuildErrors.LOST,
                 "The build ended without a result, and nothing was deployed.",
-                evidence,
+                Stream.concat(evidence.stream(), builderErrors.stream()).toList(),
                 List.of("deploy again", "if it ran out of memory: --build-memory 4Gi"),
                 cause);
     }

@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.build.zone;
 
+import java.io.ByteArrayOutputStream;
 import java.io.Closeable;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.Pipe;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.CompletionException;
 import net.statemesh.api.error.StateMeshException;
@@ -13,15 +14,20 @@ import net.statemesh.cli.build.protocol.BuildChannel;
 import net.statemesh.cli.build.protocol.BuilderPod;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.client.RemoteCommand;
+import net.statemesh.cli.source.PlanText;
 
 /** A {@link BuildChannel} to a builder's pod, over the API server's exec endpoint. */
 final class PodConnection implements AutoCloseable {
+    private static final int MAX_ERROR_BYTES = 1 << 10;
+
     private final Pipe toPod;
     private final Pipe fromPod;
     private final RemoteCommand command;
+    private final ByteArrayOutputStream errors;
     private final BuildChannel channel;
 
-    private PodConnection(Pipe toPod, Pipe fromPod, RemoteCommand command) {
+    private PodConnection(Pipe toPod, Pipe fromPod, RemoteCommand command, ByteArrayOutputStream errors) {
+        this.errors = errors;
         this.toPod = toPod;
         this.fromPod = fromPod;
         this.command = command;
@@ -32,6 +38,12 @@ final class PodConnection implements AutoCloseable {
     static PodConnection open(ApiClient api, String project, String pod) throws IOException {
         Pipe toPod = Pipe.open();
         Pipe fromPod = Pipe.open();
+        ByteArrayOutputStream errors = new ByteArrayOutputStream() {
+            @Override
+            public synchronized void write(byte[] bytes, int offset, int length) {
+                super.write(bytes, offset, Math.min(length, MAX_ERROR_BYTES - size()));
+            }
+        };
         RemoteCommand command;
         try {
             command = RemoteCommand.start(
@@ -39,7 +51,7 @@ final class PodConnection implements AutoCloseable {
                     new RemoteCommand.Call(
                             project, pod, BuilderPod.BUILD_CONTAINER, List.of(BuilderPod.CONNECT), true, false),
                     Channels.newOutputStream(fromPod.sink()),
-                    OutputStream.nullOutputStream());
+                    errors);
         } catch (StateMeshException e) {
             close(toPod.sink(), toPod.source(), fromPod.sink(), fromPod.source());
             throw e;
@@ -54,11 +66,19 @@ final class PodConnection implements AutoCloseable {
                 close(fromPod.sink(), toPod.source());
             }
         });
-        return new PodConnection(toPod, fromPod, command);
+        return new PodConnection(toPod, fromPod, command, errors);
     }
 
     BuildChannel channel() {
         return channel;
+    }
+
+    /** The beginning of the builder's standard error, which says why it has crashed. */
+    List<String> errors() {
+        return errors.toString(StandardCharsets.UTF_8)
+                .lines()
+                .map(PlanText::printable)
+                .toList();
     }
 
     /** Makes every send and receive fail. */

@@ -57,10 +57,14 @@ public record ZoneBuilder(ApiClient api, BuildSize size) implements SourceBuilde
             listener.progress("  building in the zone, as job/" + job.name() + " with " + job.size());
             String pod = job.awaitPod(listener);
             try (PodConnection connection = PodConnection.open(api, request.project(), pod)) {
-                built = new BuildConversation(connection.channel(), order, tokens::token, listener)
-                        .run(archive, connection::abort);
+                try {
+                    built = new BuildConversation(connection.channel(), order, tokens::token, listener)
+                            .run(archive, connection::abort);
+                } catch (IOException e) {
+                    throw job.lost(e, connection.errors());
+                }
             } catch (IOException e) {
-                throw job.lost(e);
+                throw job.lost(e, List.of());
             }
         }
         job.awaitRelease();
