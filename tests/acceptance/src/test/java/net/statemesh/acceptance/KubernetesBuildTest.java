@@ -13,7 +13,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 class KubernetesBuildTest extends ZoneSubjects<EmbeddedZone> {
     @Override
     EmbeddedZone start() {
-        return EmbeddedZone.startWith(EmbeddedZone.onKubernetes("--nodes=1", "--validators=0", "--no-elections"));
+        return EmbeddedZone.startWith(EmbeddedZone.onKubernetes("--nodes=1", "--no-elections"));
     }
 
     @Nested
