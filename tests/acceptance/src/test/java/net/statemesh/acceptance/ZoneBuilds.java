@@ -186,6 +186,15 @@ abstract class ZoneBuilds extends ZoneSubject<EmbeddedZone> {
         assertServes(deployed.succeeded().strip(), "it fits");
     }
 
+    @Test
+    @Order(9)
+    void portableCliSaysThatItCannotStartAZone() {
+        Shell.Result refused = cli.run("up", "--detach");
+
+        assertThat(refused.exitCode()).isEqualTo(1);
+        assertThat(refused.err()).contains("the portable CLI does not have it");
+    }
+
     /** Git can fetch from a plain web server, and only pods of the project can resolve this one's name. */
     private void serveRepository() throws IOException {
         Path sources = folder(
