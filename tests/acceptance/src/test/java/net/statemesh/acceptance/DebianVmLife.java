@@ -56,7 +56,7 @@ abstract class DebianVmLife extends VmGuarantees {
                         "--disk=1Gi",
                         "--uefi",
                         "--port=80",
-                        "--port=7000/tcp",
+                        "--port=echo.local-1.statemesh.localhost:7000/tcp",
                         "--port=7001/udp")
                 .succeeded();
         guest.awaitPage(PAGE);

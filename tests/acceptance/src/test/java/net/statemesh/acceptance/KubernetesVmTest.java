@@ -15,7 +15,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 class KubernetesVmTest extends ZoneSubjects<EmbeddedZone> {
     @Override
     EmbeddedZone start() {
-        return EmbeddedZone.startWith(EmbeddedZone.onKubernetes("--no-elections", "--validators=0"));
+        return EmbeddedZone.startWith(EmbeddedZone.onKubernetes("--no-elections"));
     }
 
     @BeforeAll

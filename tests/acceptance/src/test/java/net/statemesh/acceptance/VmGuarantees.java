@@ -58,11 +58,12 @@ abstract class VmGuarantees extends ZoneSubject<EmbeddedZone> {
         zone.admin().ok("node", "uncordon", node);
         guest.awaitPage(page);
 
+        assertThat(guest.bootId()).isEqualTo(boot);
         assertThat(guest.ssh("""
             touch stop; until [ -s last ]; do sleep 1; done
             sync; echo 3 | $(command -v sudo) tee /proc/sys/vm/drop_caches >/dev/null
-            seq $(cat last) | cmp - counter && cat /proc/sys/kernel/random/boot_id
-            """)).isEqualTo(boot);
+            seq $(cat last) | cmp - counter && echo complete
+            """)).isEqualTo("complete");
         await().untilAsserted(
                         () -> assertThat(Replicas.names(zone, guest.name())).hasSize(1));
         assertThat(ok("history", guest.name())).contains("MigrationStarted", "Migrated");

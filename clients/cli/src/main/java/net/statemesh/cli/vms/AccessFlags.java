@@ -30,8 +30,9 @@ final class AccessFlags {
 
     @Option(
             names = "--port",
-            paramLabel = "PORT[/PROTOCOL]",
-            description = "Publish a guest port with http (default), tcp, passthrough or udp. Repeatable.")
+            paramLabel = "[HOST:]PORT[/PROTOCOL]",
+            description =
+                    "Publish a guest port with http (default), tcp, passthrough or udp. A host name serves only one port, so further ones need a HOST. Repeatable.")
     private List<String> publicPorts = new ArrayList<>();
 
     @Option(
@@ -48,10 +49,18 @@ final class AccessFlags {
                 .map(line -> line.replace("\uFEFF", "").strip())
                 .filter(line -> !line.isEmpty() && !line.startsWith("#"))
                 .forEach(spec.putArray("sshKeys")::add);
-        publicPorts.forEach(typed -> spec.withArrayProperty("entrypoints")
-                .add(port("--port", typed, List.of("HTTP", "TCP", "Passthrough", "UDP"))));
+        publicPorts.forEach(typed -> spec.withArrayProperty("entrypoints").add(entrypoint(typed)));
         internalPorts.forEach(
                 typed -> spec.withArrayProperty("ports").add(port("--internal-port", typed, List.of("TCP", "UDP"))));
+    }
+
+    private static ObjectNode entrypoint(String typed) {
+        int colon = typed.indexOf(':');
+        // In Docker's form 8080:80, the first number is not a host name.
+        boolean hasHost = colon > 0 && !typed.substring(0, colon).matches("[\\d.]+");
+        ObjectNode entrypoint = port(
+                "--port", hasHost ? typed.substring(colon + 1) : typed, List.of("HTTP", "TCP", "Passthrough", "UDP"));
+        return hasHost ? entrypoint.put("host", typed.substring(0, colon)) : entrypoint;
     }
 
     /** The first protocol is the default. */

@@ -25,6 +25,12 @@ final class QemuCommand {
     /** RFC 5737 reserves this range, so it hides no address that a guest might need. */
     private static final String GUEST_NETWORK = "192.0.2.0/24";
 
+    /**
+     * Before version 9.0, QEMU's emulator loses writes that the guest makes during a migration, which corrupts the guest's memory. The
+     * faulty code runs only if the size of the memory is a multiple of 256 KiB.
+     */
+    private static final int UNALIGNED_KIBIBYTES = 8;
+
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final RunnerConfig config;
@@ -77,7 +83,7 @@ final class QemuCommand {
         add("-accel", config.kvm() ? "kvm" : "tcg,tb-size=64");
         add("-cpu", config.kvm() ? "host,vmx=off,svm=off" : "max");
         add("-smp", Integer.toString(config.cpus()));
-        add("-m", (config.memoryBytes() >> 20) + "M");
+        add("-m", ((config.memoryBytes() >> 20 << 10) + (config.kvm() ? 0 : UNALIGNED_KIBIBYTES)) + "K");
         add("-uuid", UUID.nameUUIDFromBytes(config.instanceId().getBytes(UTF_8)).toString());
         // This tells cloud-init to use the seed instead of looking for a metadata server.
         add("-smbios", "type=1,manufacturer=StateMesh,serial=ds=nocloud");

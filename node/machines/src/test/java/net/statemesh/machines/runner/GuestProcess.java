@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.RandomAccessFile;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.Channels;
 import java.nio.channels.SocketChannel;
@@ -17,6 +18,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.zip.CRC32C;
 import net.statemesh.api.application.PortSpec;
 import net.statemesh.api.vm.RunnerConfig;
 import net.statemesh.api.vm.RunnerPod;
@@ -28,6 +30,8 @@ import net.statemesh.machines.image.RunnerImage;
 /** The runner with real QEMU, in an empty network namespace. */
 record GuestProcess(PodFiles files, Process process, Path log) implements AutoCloseable {
     private static final Duration LIMIT = Duration.ofMinutes(8);
+
+    private static final int MEMORY_MEBIBYTES = 256;
 
     static PodFiles podFiles(Path root) throws IOException {
         PodFiles files = new PodFiles(root);
@@ -44,7 +48,7 @@ record GuestProcess(PodFiles files, Process process, Path log) implements AutoCl
                 "shop",
                 "demo",
                 1,
-                256 << 20,
+                MEMORY_MEBIBYTES << 20,
                 firmware,
                 false,
                 image,
@@ -113,6 +117,31 @@ record GuestProcess(PodFiles files, Process process, Path log) implements AutoCl
 
     private boolean hasOwnNetwork() throws IOException {
         return !Files.isSameFile(Path.of("/proc/" + process.pid() + "/ns/net"), Path.of("/proc/self/ns/net"));
+    }
+
+    /** Reads the memory of a paused guest from QEMU's address space, in which it is the only writable mapping of that size. */
+    long memoryChecksum() throws IOException {
+        Path qemu =
+                Path.of("/proc/" + process.children().findFirst().orElseThrow().pid());
+        List<Long> starts = new ArrayList<>();
+        for (String line : Files.readAllLines(qemu.resolve("maps"))) {
+            String[] fields = line.split("[- ]", 4);
+            long start = Long.parseUnsignedLong(fields[0], 16);
+            if (fields[2].equals("rw") && (Long.parseUnsignedLong(fields[1], 16) - start) >> 20 == MEMORY_MEBIBYTES) {
+                starts.add(start);
+            }
+        }
+        assertThat(starts).hasSize(1);
+        CRC32C checksum = new CRC32C();
+        try (RandomAccessFile memory = new RandomAccessFile(qemu.resolve("mem").toFile(), "r")) {
+            memory.seek(starts.getFirst());
+            byte[] mebibyte = new byte[1 << 20];
+            for (int i = 0; i < MEMORY_MEBIBYTES; i++) {
+                memory.readFully(mebibyte);
+                checksum.update(mebibyte);
+            }
+        }
+        return checksum.getValue();
     }
 
     int exitCode() throws InterruptedException {

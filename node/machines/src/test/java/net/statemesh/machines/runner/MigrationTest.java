@@ -51,12 +51,13 @@ class MigrationTest {
         Identity identity = identity();
         try (GuestProcess source = GuestProcess.start(files, FIRMWARE)) {
             source.awaitConsole("demo is ready.*# ");
-            source.type("memory=kept; echo synced >/root/file; sync");
+            source.type("memory=kept; echo synced >/root/file; sync; while sleep 0.05; do echo >>/run/busy; done &");
             store(identity, files.at(RunnerPod.OUTGOING_IDENTITY));
 
             try (GuestProcess stranger = target(source, 1, identity());
                     GuestProcess dying = target(source, 2, identity)) {
                 awaitTakeOver(dying);
+                assertThat(dying.memoryChecksum()).isEqualTo(source.memoryChecksum());
                 assertThat(stranger.files().at(RunnerPod.CONSOLE)).doesNotExist();
             }
             source.awaitLog("the guest continues on this node");
@@ -66,6 +67,7 @@ class MigrationTest {
 
             try (GuestProcess late = target(source, 3, identity)) {
                 awaitTakeOver(late);
+                assertThat(late.memoryChecksum()).isEqualTo(source.memoryChecksum());
                 Path copy = copyVolume(source, late);
                 Files.delete(copy.resolve("migration-ticket"));
                 mount(copy, late);

@@ -12,6 +12,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.locks.LockSupport;
 import net.statemesh.api.vm.RunnerPod;
 import net.statemesh.identity.AlternativeNames;
 import net.statemesh.identity.CertificateAuthority;
@@ -20,11 +21,14 @@ import net.statemesh.identity.PemFiles;
 import net.statemesh.identity.Subject;
 import net.statemesh.identity.Usage;
 import net.statemesh.zone.exact.ExactPatch;
+import net.statemesh.zone.install.ServicePermissions;
 import net.statemesh.zone.plan.vm.MigrationPods;
 
 /** Prepares the source pod of a live migration for a new target pod. */
 record MigrationWriter(KubernetesClient client, Clock clock) {
     private static final Duration VALIDITY = Duration.ofDays(365);
+    private static final int MAX_ATTEMPTS = 10;
+    private static final Duration RETRY_INTERVAL = Duration.ofMillis(200);
 
     /** Also the name of the issuer, because a TLS client offers only a certificate whose issuer the server names. */
     private static final String NAME = "migration";
@@ -34,19 +38,32 @@ record MigrationWriter(KubernetesClient client, Clock clock) {
         replicas.stream()
                 .filter(source -> MigrationPods.isTargetOf(target, source))
                 .forEach(source -> {
-                    try {
-                        client.resource(secret(source)).create();
-                    } catch (KubernetesClientException e) {
-                        if (e.getCode() != HttpURLConnection.HTTP_CONFLICT) {
-                            throw e;
-                        }
-                    }
+                    ServicePermissions.grant(client, source.getMetadata().getNamespace());
+                    create(secret(source));
                     // The change also makes a kubelet refresh the pod's volumes now.
                     ExactPatch.annotate(
                             client,
                             source,
                             Map.of(MigrationPods.ATTEMPTS, Integer.toString(MigrationPods.attempts(source) + 1)));
                 });
+    }
+
+    /** An earlier attempt may have created it. The API server denies the request until its cache has the new role binding. */
+    private void create(Secret secret) {
+        for (int attempt = 1; ; attempt++) {
+            try {
+                client.resource(secret).create();
+                return;
+            } catch (KubernetesClientException e) {
+                if (e.getCode() == HttpURLConnection.HTTP_CONFLICT) {
+                    return;
+                }
+                if (e.getCode() != HttpURLConnection.HTTP_FORBIDDEN || attempt == MAX_ATTEMPTS) {
+                    throw e;
+                }
+                LockSupport.parkNanos(RETRY_INTERVAL.toNanos());
+            }
+        }
     }
 
     /** Both runners trust only this certificate. It is deleted with the source pod, so no node keeps a key for later migrations. */
