@@ -85,8 +85,6 @@ public final class Roles {
                 // the files and the volumes of applications
                 rule("", List.of("configmaps", "persistentvolumeclaims"), List.of("get", "create", "update")),
                 rule("", "persistentvolumes", "get"),
-                // the certificate of a live migration
-                rule("", "secrets", "create"),
                 wall("", "resourcequotas"),
                 // the project's, and one for each application that says who may connect
                 rule("networking.k8s.io", "networkpolicies", "list", "watch", "create", "patch", "delete"),
