@@ -25,6 +25,7 @@ class RealInstallTest extends InstallContract {
     private static final List<String> PROCESSES = List.of(
             "priorityclass statemesh-system",
             "deployment statemesh-system/statemesh-master",
+            "deployment statemesh-system/statemesh-console",
             "daemonset statemesh-system/statemesh-ingress");
 
     private static final Pattern MADE_BY_CONTROLLERS = Pattern.compile(
@@ -51,7 +52,7 @@ class RealInstallTest extends InstallContract {
                                 .body()
                                 .path("items")
                                 .size()
-                        == 2);
+                        == 3);
         assertThat(install("--image", "registry.invalid/zone:1", "--timeout", "0")
                         .err())
                 .contains("unchanged  zone z");

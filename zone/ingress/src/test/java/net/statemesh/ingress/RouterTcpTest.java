@@ -19,8 +19,11 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.FutureTask;
+import javax.net.ssl.SNIHostName;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSocket;
 import net.statemesh.api.application.Entrypoint;
 import net.statemesh.api.route.RulesJson;
 import net.statemesh.identity.PemFiles;
@@ -110,6 +113,23 @@ class RouterTcpTest extends RoutedTest {
             client.socket.getOutputStream().write(much);
             client.socket.shutdownOutput();
             assertThat(Arrays.mismatch(heard.get(), much)).isEqualTo(-1);
+        }
+    }
+
+    /** A browser would send the requests for all hosts of the wildcard certificate, with the console's cookie, over that connection. */
+    @Test
+    void tcpEntrypointNeverNegotiatesHttp2() throws IOException {
+        relay(Entrypoint.Protocol.TCP, null, "{}", fixture.backend(ECHO).port());
+
+        try (SSLSocket socket =
+                (SSLSocket) fixture.sslContext().getSocketFactory().createSocket("127.0.0.1", fixture.port())) {
+            SSLParameters parameters = socket.getSSLParameters();
+            parameters.setServerNames(List.of(new SNIHostName(RouterFixture.SHOP)));
+            parameters.setApplicationProtocols(new String[] {"h2", "http/1.1"});
+            socket.setSSLParameters(parameters);
+            socket.startHandshake();
+
+            assertThat(socket.getApplicationProtocol()).isEmpty();
         }
     }
 

@@ -20,12 +20,14 @@ import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Supplier;
 import net.statemesh.api.Condition;
 import net.statemesh.api.ConditionTypes;
 import net.statemesh.api.Hostnames;
 import net.statemesh.api.Labels;
 import net.statemesh.api.Reason;
 import net.statemesh.api.SystemNames;
+import net.statemesh.api.access.ConsoleNames;
 import net.statemesh.api.application.Application;
 import net.statemesh.api.application.ApplicationSpec;
 import net.statemesh.api.application.ApplicationStatus;
@@ -248,6 +250,30 @@ class RouterWatchTest {
         assertThat(waiting.read().body()).isEqualTo("hello");
     }
 
+    @Test
+    void consolesHostLeadsOnlyToItsPodInTheZonesNamespace() {
+        String host = ConsoleNames.host(RouterFixture.ZONE);
+        String pod = """
+                {apiVersion: v1, kind: Pod, metadata: {namespace: %s, name: console, labels: {app.kubernetes.io/name: statemesh-console}},
+                 spec: {containers: [{name: console, image: zone, ports: [{name: status, containerPort: 1}, {name: http, containerPort: %d}]}]}}""";
+        Supplier<RawClient.Answer> page = () -> fixture.connect(host)
+                .send("GET / HTTP/1.1\r\nHost: " + host + "\r\n\r\n")
+                .read();
+        create(pod.formatted(PROJECT, backend.port()));
+        ready("console");
+        deployChart();
+        awaitStatus(200);
+        assertThat(page.get().status()).isEqualTo(404);
+
+        create(pod.formatted(
+                SystemNames.NAMESPACE,
+                fixture.backend(Backend.answering("console")).port()));
+        ready(SystemNames.NAMESPACE, "console");
+
+        await().atMost(Duration.ofSeconds(60))
+                .untilAsserted(() -> assertThat(page.get().body()).isEqualTo("console"));
+    }
+
     private void create(String yaml) {
         client.resource(client.getKubernetesSerialization().<HasMetadata>unmarshal("---\n" + yaml))
                 .create();
@@ -328,7 +354,11 @@ class RouterWatchTest {
     }
 
     private void ready(String name) {
-        Pod pod = client.pods().inNamespace(PROJECT).withName(name).get();
+        ready(PROJECT, name);
+    }
+
+    private void ready(String namespace, String name) {
+        Pod pod = client.pods().inNamespace(namespace).withName(name).get();
         client.resource(new PodBuilder(pod)
                         .editOrNewStatus()
                         .withPhase("Running")

@@ -103,8 +103,15 @@ final class WalletSignIn {
                 .map(node -> {
                     String arguments = HexFormat.of()
                             .formatHex(Abi.encode("(bytes32,bytes)", SignedText.digest(text), Bytes.ofHex(signature)));
-                    Map<String, String> call =
-                            Map.of("to", wallet.toString(), "gas", MAX_GAS, "data", IS_VALID_SIGNATURE + arguments);
+                    Map<String, String> call = Map.of(
+                            "from",
+                            Address.ZERO.toString(),
+                            "to",
+                            wallet.toString(),
+                            "gas",
+                            MAX_GAS,
+                            "data",
+                            IS_VALID_SIGNATURE + arguments);
                     return node.exchange("eth_call", call, "latest")
                             .path("result")
                             .asText()

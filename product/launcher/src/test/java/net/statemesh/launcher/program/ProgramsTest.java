@@ -87,7 +87,7 @@ class ProgramsTest {
     @Test
     void eachProgramOfTheProductHasOptionsForItsRuntime() throws IOException {
         Launch launch = new Launch(site, new Product(root, root, "lib/*"), "/bin");
-        Set<String> wanted = new TreeSet<>(Set.of("supervisor", "controllers", "member"));
+        Set<String> wanted = new TreeSet<>(Set.of("supervisor", "controllers", "member", "console"));
         for (ComponentSpec spec : Programs.supervised(site, launch).components()) {
             spec.command().stream()
                     .filter(word -> word.startsWith("@"))

@@ -18,6 +18,8 @@ public final class ConsoleNames {
     /** The port of the console's pods on an existing cluster. */
     public static final int POD_PORT = 8080;
 
+    public static final String POD_PORT_NAME = "http";
+
     /** The service account, in the zone's namespace, as which an administrator uses the console. The console cannot issue its tokens. */
     public static final String ADMINISTRATOR_ACCOUNT = "console-admin";
 

@@ -113,10 +113,12 @@ final class ConsoleRoutes implements AutoCloseable {
         return pods.stream()
                 .filter(Replicas::isAlive)
                 .filter(wanted)
-                .map(pod -> new Endpoint(
-                        pod.getStatus().getPodIP(),
-                        ConsoleNames.POD_PORT,
-                        pod.getMetadata().getName()))
+                .flatMap(pod -> Replicas.namedPorts(pod)
+                        .filter(port -> port.getName().equals(ConsoleNames.POD_PORT_NAME))
+                        .map(port -> new Endpoint(
+                                pod.getStatus().getPodIP(),
+                                port.getContainerPort(),
+                                pod.getMetadata().getName())))
                 .sorted(Comparator.comparing(Endpoint::replica))
                 .toList();
     }

@@ -53,7 +53,7 @@ public final class ConsoleManifests {
     public static List<HasMetadata> onCluster(String image) {
         Container container = ZonePods.process(image, "console", "10m", "384Mi")
                 .addNewPort()
-                .withName("http")
+                .withName(ConsoleNames.POD_PORT_NAME)
                 .withContainerPort(ConsoleNames.POD_PORT)
                 .withProtocol("TCP")
                 .endPort()

@@ -15,6 +15,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Locale;
 import net.statemesh.api.SystemNames;
+import net.statemesh.api.access.AuditHistories;
 import net.statemesh.api.history.History;
 import net.statemesh.api.history.HistoryEntry;
 import net.statemesh.api.history.HistorySpec;
@@ -102,6 +103,18 @@ class HistoryControllerTest {
         assertThat(history(PROJECT, "application.app-1")).isNotNull();
     }
 
+    @Test
+    void deletedApplicationsDoNotDisplaceTheAuditTrail() {
+        store(AuditHistories.KIND, "current", NOW.minusSeconds(2000));
+        for (int i = 0; i < HistoryPruning.MAX_WITHOUT_SUBJECT; i++) {
+            store("app-" + i, NOW);
+        }
+        prune(NOW);
+        assertThat(history(PROJECT, AuditHistories.name("current"))).isNotNull();
+        prune(NOW.plus(Chronicle.KEPT));
+        assertThat(history(PROJECT, AuditHistories.name("current"))).isNull();
+    }
+
     private HistoryController controller() {
         return new HistoryController(zone.admin(), cache, Clock.systemUTC());
     }
@@ -111,14 +124,18 @@ class HistoryControllerTest {
     }
 
     private void store(String application, Instant last) {
+        store(Subject.APPLICATION, application, last);
+    }
+
+    private void store(String kind, String name, Instant last) {
         History history = new History();
         history.setMetadata(new ObjectMetaBuilder()
                 .withNamespace(PROJECT)
-                .withName(History.nameOf(Subject.APPLICATION, application))
+                .withName(History.nameOf(kind, name))
                 .build());
         history.setSpec(new HistorySpec(
-                Subject.APPLICATION,
-                application,
+                kind,
+                name,
                 List.of(new HistoryEntry(
                         last.toString(), last.toString(), 1, false, "ApplicationDeleted", "a", "b", "c", null)),
                 null,
