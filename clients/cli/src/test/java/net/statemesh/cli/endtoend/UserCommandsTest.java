@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import net.statemesh.api.error.StateMeshException;
+import net.statemesh.cli.access.UserObjects;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.client.ApiPaths;
 import net.statemesh.cli.client.DeployToken;
@@ -217,6 +218,91 @@ class UserCommandsTest extends EndToEndFixture {
                                         .contains("unknown field \"spec.entrypoints[0]." + mistake.getKey() + "\""));
             }
             assertThat(api.get(site).path("spec")).isEqualTo(before);
+        }
+    }
+
+    @Test
+    void membersRoleDecidesWhichCommandsWork() {
+        add("ida", "team");
+        String credentials = add("jo");
+        assertThat(run("members", "add", "jo", "-p", "team", "--role", "boss").err())
+                .contains("'boss'", "owner, developer or viewer");
+        assertThat(run("members", "add", "jo", "-p", "teem").err()).contains("teem");
+        ok(run("members", "add", "jo", "-p", "team", "--role", "developer"));
+        await().atMost(PATIENCE)
+                .untilAsserted(() -> assertThat(login(credentials).err()).contains("project team"));
+
+        ok(user("deploy", "web", "--image", "web:1"));
+        assertThat(ok(user("members", "list"))).containsPattern("ida +owner").containsPattern("jo +developer");
+        assertThat(user("tokens", "create", "ci", "--app", "web").code()).isEqualTo(NOT_AUTHORISED);
+        assertThat(ok(run("tokens", "list", "-p", "team", "-o", "name"))).isEmpty();
+
+        ok(run("members", "add", "jo", "-p", "team"));
+        for (String line : List.of(
+                "apps list",
+                "apps info web",
+                "apps releases web",
+                "apps history web",
+                "volumes list",
+                "domains list",
+                "audit")) {
+            ok(user(line.split(" ", -1)));
+        }
+        for (String line : List.of(
+                "deploy web --image web:2",
+                "apps restart web",
+                "apps delete web --yes",
+                "run web:1",
+                "members add jo --role owner",
+                "projects delete team --yes",
+                "audit --zone-wide",
+                "users logins",
+                "users settings selfService=true")) {
+            assertThat(user(line.split(" ", -1)).code()).as(line).isEqualTo(NOT_AUTHORISED);
+        }
+    }
+
+    @Test
+    void mistakenSignInSettingsChangeNothing() throws IOException {
+        String before = ok(run("users", "settings"));
+        Path notPem = Files.writeString(laptop.resolve("ca.crt"), "text");
+
+        Map.of(
+                        "selfservice=true",
+                        "accepted: wallets, selfService",
+                        "selfService=yes",
+                        "must be true or false",
+                        "memory=4GB",
+                        "such as 4Gi",
+                        "oidcIssuer=http://id.example.test",
+                        "an https URL",
+                        "wallets",
+                        "KEY=VALUE",
+                        "--oidc-ca-file=" + notPem,
+                        "PEM")
+                .forEach((mistake, message) -> assertThat(
+                                run("users", "settings", "pods=1", mistake).err())
+                        .contains(message));
+
+        assertThat(ok(run("users", "settings"))).isEqualTo(before);
+    }
+
+    @Test
+    void revokedWalletIsBlockedAndTheClientSecretLosesItsByteOrderMark() throws IOException {
+        String wallet = "0x" + "ab".repeat(20);
+        ok(run("users", "add", wallet));
+        ok(run("users", "revoke", "0x" + "AB".repeat(20)));
+        Path secret = Files.writeString(laptop.resolve("secret"), "\uFEFFs3cret\r\n");
+
+        assertThat(ok(run("users", "settings", "--oidc-secret-file", secret.toString())))
+                .contains("blocked=" + wallet)
+                .doesNotContain("s3cret");
+        try (ApiClient api = new ApiClient(Kubeconfig.read(zone.folder().resolve("kubeconfig")))) {
+            assertThat(api.get(UserObjects.SECRETS + "/sign-in")
+                            .at("/data/oidcClientSecret")
+                            .binaryValue())
+                    .asString()
+                    .isEqualTo("s3cret");
         }
     }
 
