@@ -14,7 +14,7 @@ class KubernetesFileSystemTest extends ZoneSubjects<EmbeddedZone> {
     @Override
     EmbeddedZone start() {
         return EmbeddedZone.startWith(EmbeddedZone.onKubernetes(
-                "--nodes=" + Integer.getInteger("statemesh.files.nodes", 3), "--no-elections", "--validators=0"));
+                "--nodes=" + Integer.getInteger("statemesh.files.nodes", 3), "--no-elections"));
     }
 
     @Nested
