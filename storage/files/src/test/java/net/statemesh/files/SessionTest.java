@@ -165,6 +165,23 @@ class SessionTest {
     }
 
     @Test
+    void clientThatReachesARestartedServiceLateKeepsItsLock() throws Exception {
+        TestClient late = connect("late");
+        TestClient.OpenFile file = late.open("file");
+        file.lock();
+        late.relay.cut();
+        service.restart();
+        connect("silent").close();
+        service.passTimeUntil(() -> !service.admin.status().mounts().contains("silent"));
+
+        late.relay.restore();
+
+        file.write(0, text("still locked"));
+        file.sync();
+        assertFails(Errno.EAGAIN, connect("rival").open("file")::lock);
+    }
+
+    @Test
     void withoutTheServiceCachedReadsContinueAndWritesWait() throws Exception {
         TestClient client = connect("one");
         client.write("cached", 0, noise(200_000));

@@ -27,7 +27,7 @@ final class Session {
     /** When the service last heard from the client, in monotonic milliseconds. */
     long heard;
 
-    /** Whether the client has announced a new daemon, which has not attached yet. */
+    /** Whether the daemon or the service is being replaced, and the client has not attached again. */
     boolean isHandingOver;
 
     /** When {@link #open} was reported. */
@@ -50,6 +50,7 @@ final class Session {
     static Session load(Records records, Row row, long now) {
         Session session = new Session(
                 RecordKeys.number(row.key(), 0), row.decode(Stored.class).clientName(), now);
+        session.isHandingOver = true;
         records.scan(RecordKeys.responses(session.id), REMEMBERED_RESPONSES).stream()
                 .map(response -> response.decode(Response.class))
                 .sorted(Comparator.comparingLong(Response::count))

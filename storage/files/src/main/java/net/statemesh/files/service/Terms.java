@@ -12,7 +12,7 @@ import java.time.Duration;
 public record Terms(Duration cache, Duration session) {
     public static final Terms DEFAULT = new Terms(Duration.ofSeconds(3), Duration.ofSeconds(15));
 
-    /** How long a session waits for its next daemon, whose JVM may start slowly on a busy node. */
+    /** How long a session waits after a restart. A daemon may start slowly, and the route to a new service takes time to reach all nodes. */
     Duration handOver() {
         return session.multipliedBy(4);
     }
