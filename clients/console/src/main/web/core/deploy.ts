@@ -22,8 +22,13 @@ export function suggestName(source: string): string {
     .replace(/-+$/, "");
 }
 
-/** The request for a form, or nothing while a required field is empty. Empty settings keep their current or default values. */
-export function deployRequest(source: Source, fields: Fields, existing?: string): object | undefined {
+export type DeployRequest = { name?: string } & Record<string, unknown>;
+
+/**
+ * The request for a form, or nothing while a required field is empty. Empty settings keep their current or default values.
+ * A new application never replaces one of the same name, unless a failed attempt of this form has left it behind.
+ */
+export function deployRequest(source: Source, fields: Fields, existing?: string, attempted?: string): DeployRequest | undefined {
   const text = (name: string) => fields[name]?.trim() || undefined;
   const number = (name: string) => (text(name) === undefined ? undefined : Number(text(name)));
   if (source === "compose") {
@@ -31,8 +36,9 @@ export function deployRequest(source: Source, fields: Fields, existing?: string)
   }
   const origin = text(source);
   if (!origin && !existing) return undefined;
+  const name = existing ?? text("name") ?? suggestName(origin ?? "");
   return {
-    name: existing ?? text("name") ?? suggestName(origin ?? ""),
+    name,
     [source]: origin,
     port: number("port"),
     replicas: number("replicas"),
@@ -42,6 +48,6 @@ export function deployRequest(source: Source, fields: Fields, existing?: string)
     secretEnv: parseVariables("Secrets", fields.secretEnv ?? ""),
     unsetEnv: text("unsetEnv")?.split(/[\s,]+/),
     volumes: text("volumePath") && [{ name: "data", path: text("volumePath"), size: text("volumeSize") ?? "1Gi" }],
-    onlyNew: !existing,
+    onlyNew: !existing && name !== attempted,
   };
 }

@@ -11,8 +11,11 @@ export function parseVariables(field: string, text: string): Record<string, stri
     const place = `${field}, line ${index + 1},`;
     if (!name) throw new Problem(`${place} does not have the form NAME=value.`);
     if (variables.has(name)) throw new Problem(`${place} sets ${name} a second time.`);
-    const quoted = /^(["'])(.*)\1$/.exec(value);
+    const quoted = /^(["'])(.*?)\1(?:\s+#.*)?$/.exec(value);
     if (!quoted && /^["']/.test(value)) throw new Problem(`${place} starts with a quote, but does not end with it.`);
+    if (!quoted && /\s#/.test(line)) {
+      throw new Problem(`${place} has a # that may start a comment.`, { next: ["remove the comment, or put the value in quotes"] });
+    }
     variables.set(name, quoted?.[2] ?? value);
   });
   return Object.fromEntries(variables);

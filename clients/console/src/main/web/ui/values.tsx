@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 import type { ComponentChildren } from "preact";
+import { useState } from "preact/hooks";
 import type { Resource } from "../api/resources";
 import { isWebUrl, relativeTime, short, words } from "../core/format";
 import { asProblem } from "../core/problem";
 import { Store } from "../core/store";
-import { notify, report } from "./feedback";
+import { report } from "./feedback";
 import { useStore } from "./hooks";
 import { Icon } from "./Icon";
 
@@ -56,16 +57,23 @@ export const WebLink = ({ url }: { url: string }) =>
 
 /** Text with a button that copies all of it. */
 export function Copyable({ text, label, children }: { text: string; label: string; children?: ComponentChildren }) {
+  const [copied, setCopied] = useState(false);
   const copy = () =>
     navigator.clipboard.writeText(text).then(
-      () => notify(`Copied the ${label}.`),
+      () => setCopied(true),
       (thrown) => report(asProblem(thrown)),
     );
   return (
     <span class="copyable">
       <code>{children ?? text}</code>
-      <button type="button" class="quiet" aria-label={`Copy the ${label}`} onClick={copy}>
-        <Icon name="copy" />
+      <button
+        type="button"
+        class="quiet"
+        aria-label={`${copied ? "Copied" : "Copy"} the ${label}`}
+        onClick={copy}
+        onBlur={() => setCopied(false)}
+      >
+        <Icon name={copied ? "check" : "copy"} />
       </button>
     </span>
   );

@@ -8,7 +8,7 @@ interface Provider {
 }
 
 export interface Wallet {
-  info: { uuid: string; name: string; icon: string; rdns: string };
+  info: { uuid: string; name: string; icon?: string; rdns: string };
   provider: Provider;
 }
 
@@ -22,15 +22,20 @@ const MAX_WALLETS = 16;
 const REFUSED = 4001;
 const UNKNOWN_CHAIN = 4902;
 
+/** Older wallets, and the browsers inside many mobile wallets, only set `window.ethereum`. */
+const UNANNOUNCED = { uuid: "", name: "Browser Wallet", rdns: "" };
+
 export const wallets = new Store<Wallet[]>([]);
 
 export function discoverWallets(): void {
   addEventListener("eip6963:announceProvider", (event) => {
     const found = (event as CustomEvent<Wallet>).detail;
-    const known = wallets.value;
+    const known = wallets.value.filter(({ info }) => info !== UNANNOUNCED);
     if (known.length < MAX_WALLETS && !known.some(({ info }) => info.uuid === found.info.uuid)) wallets.set([...known, found]);
   });
   dispatchEvent(new Event("eip6963:requestProvider"));
+  const provider = (globalThis as { ethereum?: Provider }).ethereum;
+  if (provider && wallets.value.length === 0) wallets.set([{ info: UNANNOUNCED, provider }]);
 }
 
 /** One account of a wallet. */
@@ -92,7 +97,11 @@ export class Signer {
 
 const hexId = (network: Network) => `0x${network.chainId.toString(16)}`;
 
-const codeOf = (thrown: unknown) => (thrown as { code?: number } | undefined)?.code;
+/** MetaMask's mobile app wraps the error that has the code. */
+function codeOf(thrown: unknown): number | undefined {
+  const error = thrown as { code?: number; data?: { originalError?: { code?: number } } } | undefined;
+  return error?.data?.originalError?.code ?? error?.code;
+}
 
 const explained = (wallet: Wallet, thrown: unknown) =>
   codeOf(thrown) === REFUSED

@@ -114,6 +114,26 @@ scenario("a new customer goes from a wallet to a running, paid application", asy
     notEqual(await customer.figure("Release").innerText(), "1");
   });
 
+  await step("a failed deploy shows its cause, and is corrected in the same form", async () => {
+    const image = await exampleImage();
+    await customer.go(`/projects/${project}/deploy`);
+    await customer.fill({ Image: image.replace(/\/.*/, `/${project}/missing:1`), Name: "menu" });
+    await customer.sees("menu will be created");
+    await customer.press("Deploy");
+    await page
+      .getByRole("alert")
+      .getByText(/missing:1/)
+      .first()
+      .waitFor({ timeout: 4 * MINUTES });
+    await customer.inspect("deploy-failed");
+    await customer.fill({ Image: image });
+    await customer.press("Deploy");
+    await page
+      .locator(".page-head")
+      .getByText("Serving")
+      .waitFor({ timeout: 3 * MINUTES });
+  });
+
   await step("a Git repository is priced before it is built", async () => {
     await customer.go(`/projects/${project}/deploy`);
     await page.getByLabel("Git repository").check();

@@ -17,7 +17,7 @@ scenario("customers are isolated from each other and from their applications", a
 
   await step("markup in errors, variables, logs and names stays text", async () => {
     await owner.go(`/projects/${project}/deploy`);
-    await owner.fill({ Image: "nginx", Name: MARKUP });
+    await owner.fill({ Image: await exampleImage(), Name: MARKUP });
     await showsAsText();
     await owner.page.getByLabel("Compose file").check();
     const script = `echo 'listening on port 8080'; echo "$$NOTE"; while sleep 1; do echo "tick $$((n += 1))"; done`;

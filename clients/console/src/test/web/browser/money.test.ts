@@ -68,6 +68,12 @@ scenario("the customer is billed, and an operator claims the earnings", async (s
     equal((await micros("In the wallet")) - held, (await micros("Claimed")) - claimed);
   });
 
+  await step("an owner turns on automatic claims", async () => {
+    await customer.link("Earnings").click();
+    await customer.submit("Claim automatically", { "Threshold in dollars": "5" });
+    await customer.sees("Automatic from $5.00");
+  });
+
   await step("everyone sees prices, blocks and transactions", async () => {
     await operator.link("Zones and prices").click();
     match(await operator.row("vCPU-hour").innerText(), /\$0\.0035/);

@@ -55,7 +55,9 @@ scenario("the console recovers from a lost connection and an ended login", async
     await customer.go(`/projects/${project}/deploy`);
     await customer.fill({ Variables: "DRAFT=kept" });
     const login = await page.evaluate(async () => (await (await fetch("/api/session")).json()).login);
-    const elsewhere = await Visitor.withWallet(new TestWallet(key), "/account");
+    const elsewhere = await Visitor.open(Object.assign(new TestWallet(key), { announces: false }));
+    await elsewhere.go("/account");
+    await elsewhere.press("Continue with Browser Wallet");
     await elsewhere.button("Revoke").first().waitFor();
     await elsewhere.inspect("account");
     equal(await elsewhere.status("DELETE", `/logins/${login}`), 204);
@@ -65,7 +67,7 @@ scenario("the console recovers from a lost connection and an ended login", async
     await page.getByRole("dialog").waitFor({ state: "detached" });
     equal(await page.getByLabel("Variables").inputValue(), "DRAFT=kept");
     await elsewhere.press("Sign out");
-    await elsewhere.button("Continue with Test Wallet").waitFor();
+    await elsewhere.button("Continue with Browser Wallet").waitFor();
     equal(await elsewhere.status("GET", "/projects"), 401);
   });
 

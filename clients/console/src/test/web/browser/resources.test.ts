@@ -22,7 +22,7 @@ scenario("a customer manages domains, storage and virtual machines", async (step
   await step("a virtual machine boots, and its serial console takes input", async () => {
     await statemesh("vms", "enable", "--emulation");
     await customer.link("Virtual machines").click();
-    await customer.submit("New machine", { Name: "oven", Image: "tiny" });
+    await customer.submit("New machine", { Name: "oven", Image: "tiny", Port: "80" });
     await customer.sees("Connected.", 4 * MINUTES);
     const screen = page.locator(".xterm-accessibility-tree");
     await screen
@@ -31,6 +31,7 @@ scenario("a customer manages domains, storage and virtual machines", async (step
       .waitFor({ timeout: 3 * MINUTES });
     await page.keyboard.type("echo baked $((6 * 7))\n");
     await screen.getByText("baked 42").waitFor();
+    await customer.figure("Address").getByRole("link").waitFor();
     await customer.inspect("machine");
     await customer.submit("Stop");
     await page

@@ -12,6 +12,8 @@ const refusal = (code: number, message: string) => Object.assign(new Error(messa
 export class TestWallet {
   signer: Wallet;
   declines = false;
+  /** If false, the page finds the wallet only as `window.ethereum`. */
+  announces = true;
   private chainId = 1;
   private readonly networks = new Map<number, string>();
 
@@ -34,8 +36,11 @@ export class TestWallet {
       const info = { uuid: crypto.randomUUID(), name: "Test Wallet", rdns: "test.wallet", icon: "https://icon.invalid/not-a-data-url.png" };
       const request = ({ method, params }) => testWallet(method, params).then(({ result, error }) => (error ? Promise.reject(error) : result));
       const announce = () => dispatchEvent(new CustomEvent("eip6963:announceProvider", { detail: { info, provider: { request } } }));
-      addEventListener("eip6963:requestProvider", announce);
-      announce();
+      window.ethereum = { request };
+      if (${this.announces}) {
+        addEventListener("eip6963:requestProvider", announce);
+        announce();
+      }
     }`);
   }
 

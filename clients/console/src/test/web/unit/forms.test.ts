@@ -5,7 +5,7 @@ import { deployRequest, suggestName } from "../../../main/web/core/deploy";
 import { decodeFile, parseVariables } from "../../../main/web/core/variables";
 
 test("variables are read as .env files have them", () => {
-  equal(parseVariables("Variables", '\ufeff# note\r\nexport A=1\r\n\r\nB = "two words"\rC=a=b#c\nD='), {
+  equal(parseVariables("Variables", '\ufeff# note\r\nexport A=1\r\n\r\nB = "two words" # "note"\rC=a=b#c\nD='), {
     A: "1",
     B: "two words",
     C: "a=b#c",
@@ -18,11 +18,17 @@ test("a wrong variable is refused by its line, without its value", () => {
   throws(() => parseVariables("Secrets", "A=1\nhunter2"), refusal("does not have the form NAME=value."));
   throws(() => parseVariables("Secrets", "A=1\nA=2"), refusal("sets A a second time."));
   throws(() => parseVariables("Secrets", 'A=1\nB="open'), refusal("starts with a quote, but does not end with it."));
+  throws(() => parseVariables("Secrets", "A=1\nB=one # note"), refusal("has a # that may start a comment."));
 });
 
 test("files are read as editors save them", () => {
   for (const encoding of ["utf8", "utf16le"] as const) is(decodeFile("a", Buffer.from("\ufeffgröße", encoding)), "größe");
   throws(() => decodeFile("a.yaml", Buffer.from("größe", "latin1")), /a.yaml is not UTF-8/);
+});
+
+test("only the form's own failed attempt may be replaced", () => {
+  const onlyNew = (attempted?: string) => deployRequest("image", { image: "shop:2" }, undefined, attempted)?.onlyNew;
+  equal([undefined, "blog", "shop"].map(onlyNew), [true, true, false]);
 });
 
 test("a name is suggested from the source", () => {

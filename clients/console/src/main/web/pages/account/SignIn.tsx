@@ -83,7 +83,7 @@ export function SignInMethods({ zone, done }: { zone: Zone; done?: () => void })
               aria-disabled={busy}
               onClick={() => busy || run(() => byWallet(wallet).then(done))}
             >
-              {wallet.info.icon.startsWith("data:image/") && <img src={wallet.info.icon} alt="" />}
+              {wallet.info.icon?.startsWith("data:image/") && <img src={wallet.info.icon} alt="" />}
               Continue with {wallet.info.name}
             </button>
           ))}

@@ -2,7 +2,7 @@
 import { useEffect, useRef, useState } from "preact/hooks";
 import { rollOut } from "../../api/deploy";
 import type { Application } from "../../api/resources";
-import { deployRequest, type Fields, type Source } from "../../core/deploy";
+import { type DeployRequest, deployRequest, type Fields, type Source } from "../../core/deploy";
 import { link } from "../../core/route";
 import { go } from "../../shell/location";
 import type { Scope } from "../../shell/scope";
@@ -27,17 +27,21 @@ export function DeployForm({ scope, application }: { scope: Scope; application?:
   const [source, setSource] = useState<Source>("image");
   const [fields, setFields] = useState<Fields>({});
   const [progress, setProgress] = useState<string[]>([]);
+  const [attempted, setAttempted] = useState<string>();
   const [leaving] = useState(() => new AbortController());
   const { busy, problem, run } = useAction();
-  const plan = usePlan(scope.name, () => deployRequest(source, fields, existing));
+  const plan = usePlan(scope.name, () => deployRequest(source, fields, existing, attempted));
   const read = () => void (form.current && setFields(fieldsOf(form.current)));
   useEffect(read, [source]);
   useEffect(() => () => leaving.abort(), []);
 
-  async function deploy(request: object) {
+  async function deploy(request: DeployRequest) {
     setProgress(["Starting…"]);
     const report = (line: string) => setProgress((lines) => [...lines.slice(-MAX_PROGRESS_LINES), line]);
-    const { applications } = await rollOut(scope.name, "deploy", request, report, leaving.signal);
+    const { applications } = await rollOut(scope.name, "deploy", request, report, leaving.signal).catch((thrown) => {
+      setAttempted(request.name);
+      throw thrown;
+    });
     const names = applications.map(({ name }) => name);
     notify(`Deployed ${names.join(", ") || "the file"}.`);
     go(link("projects", scope.name, "apps", ...(names.length === 1 ? names : [])));

@@ -3,6 +3,7 @@ import { useEffect, useState } from "preact/hooks";
 import { request as send } from "../../api/http";
 import { recovered } from "../../api/state";
 import type { Plan } from "../../api/types";
+import type { DeployRequest } from "../../core/deploy";
 import { dollars } from "../../core/money";
 import { asProblem } from "../../core/problem";
 import { link, pathOf } from "../../core/route";
@@ -12,10 +13,10 @@ import { type Remote, useStore } from "../../ui/hooks";
 const TYPING_PAUSE_MILLIS = 500;
 const HOURS_IN_30_DAYS = 720n;
 
-type Planned = Remote<Plan> & { request?: object };
+type Planned = Remote<Plan> & { request?: DeployRequest };
 
 /** Has the server validate and price a request whenever the user pauses. A plan for older input is never returned. */
-export function usePlan(project: string, build: () => object | undefined): Planned {
+export function usePlan(project: string, build: () => DeployRequest | undefined): Planned {
   let input: Planned;
   try {
     input = { request: build() };

@@ -16,13 +16,14 @@ import { Phase, Time } from "../../ui/values";
 
 export const sizeOf = ({ spec }: VirtualMachine) => `${spec.cpus ?? 1} vCPU, ${bytes(quantity(spec.memory ?? "1Gi"))}`;
 
-async function createMachine(project: string, { name = "", image = "", cpus, memory, disk, sshKeys = "", uefi }: Fields) {
+async function createMachine(project: string, { name = "", image = "", cpus, memory, disk, port, sshKeys = "", uefi }: Fields) {
   const isTiny = image.trim() === "tiny";
   await create(project, "VirtualMachine", name, {
     image: { source: image.trim() },
     cpus: Number(cpus || 1),
     memory: memory || (isTiny ? "256Mi" : "1Gi"),
     disks: [{ name: "root", size: disk || (isTiny ? "256Mi" : "10Gi") }],
+    entrypoints: port ? [{ port: Number(port) }] : undefined,
     firmware: uefi ? "UEFI" : "BIOS",
     sshKeys: sshKeys.split("\n").flatMap((key) => key.trim() || []),
   });
@@ -46,8 +47,10 @@ export function Machines({ scope }: { scope: Scope }) {
         <SizeField label="Memory" name="memory" placeholder="1Gi" />
         <SizeField label="Disk" name="disk" placeholder="10Gi" />
       </div>
+      <Field label="Port" name="port" type="number" min={1} max={65535} hint="Optional. A port of the guest to publish over HTTPS." />
       <TextField label="SSH public keys" name="sshKeys" hint="One on each line." />
       <Checkbox name="uefi" label="Boot with UEFI" />
+      <p class="muted">Its CPUs and memory are charged while it runs, and its disk until you delete it.</p>
     </FormButton>
   );
   return (

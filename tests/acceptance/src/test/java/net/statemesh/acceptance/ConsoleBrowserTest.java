@@ -4,6 +4,7 @@ package net.statemesh.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import net.statemesh.machine.FreePorts;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
@@ -17,7 +18,11 @@ import org.junit.jupiter.api.TestMethodOrder;
 class ConsoleBrowserTest extends ZoneSubjects<EmbeddedZone> {
     @Override
     EmbeddedZone start() {
-        return EmbeddedZone.startWith("--billing", "--bridge", "--nodes=1");
+        // Volumes need two nodes. The zone is its own resolver, so that checking a domain sends no query to another
+        // machine.
+        int dnsPort = FreePorts.one();
+        return EmbeddedZone.startWith(
+                "--billing", "--bridge", "--nodes=2", "--dns-port=" + dnsPort, "--resolver=127.0.0.1:" + dnsPort);
     }
 
     @Test
