@@ -117,7 +117,7 @@ scenario("customers are isolated from each other and from their applications", a
     deepEqual(await guest.page.locator(".tabs a").allInnerTexts(), ["Overview", "Logs", "Metrics", "Releases"]);
     for (const section of ["apps/shop/releases", "vms", "domains", "volumes", "buckets", "files", "billing", "members"]) {
       await guest.go(`/projects/${project}/${section}`);
-      await guest.page.locator("main :is(table, .empty, .stats)").first().waitFor();
+      await guest.page.locator("main :is(table, .empty, .facts)").first().waitFor();
       deepEqual(await guest.page.locator("main button:not(.quiet)").allInnerTexts(), [], section);
     }
     const attempts: [string, string, object?][] = [

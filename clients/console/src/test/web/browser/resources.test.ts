@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 import { MINUTES, scenario, Visitor } from "./Visitor";
 import { TestWallet } from "./wallet";
-import { savedCustomer, statemesh } from "./zone";
+import { savedCustomer, serveEmptyDns, statemesh } from "./zone";
 
 scenario("a customer manages domains, storage and virtual machines", async (step) => {
   const { key, project } = savedCustomer();
@@ -9,11 +9,12 @@ scenario("a customer manages domains, storage and virtual machines", async (step
   const { page } = customer;
 
   await step("a domain lists its DNS records", async () => {
+    serveEmptyDns();
     await customer.press("Add domain");
     await customer.fill({ Domain: "https://Bakery.Example/" });
     await page.getByLabel("Application", { exact: true }).selectOption("shop");
     await customer.confirm();
-    await customer.figure("Status").getByText("Waiting").waitFor();
+    await customer.figure("DNS records to set").getByText("bakery.example").waitFor();
     await customer.inspect("domains");
     await customer.submit("Delete", { "Type bakery.example to confirm": "bakery.example" });
     await customer.sees("No domains yet");
@@ -44,12 +45,13 @@ scenario("a customer manages domains, storage and virtual machines", async (step
 
   await step("a volume takes a snapshot and grows, and is not deleted under its machine", async () => {
     await customer.link("Volumes").click();
-    await customer.submit("Snapshot", { Name: "before-upgrade" });
+    const card = page.getByRole("region", { name: "oven-root" });
+    await customer.submit("Snapshot", { Name: "before-upgrade" }, card);
     await customer.row("before-upgrade").waitFor();
-    await customer.submit("Grow", { "New size": "512Mi" });
-    await customer.figure("Size").getByText("784 MiB").waitFor();
+    await customer.submit("Grow", { "New size": "512Mi" }, card);
+    await card.getByText("784 MiB").waitFor();
     await customer.inspect("volumes");
-    await customer.press("Delete");
+    await customer.press("Delete", card);
     await customer.fill({ "Type oven-root to confirm": "oven-root" });
     await customer.press("Delete volume");
     await customer.sees("because oven uses this volume");

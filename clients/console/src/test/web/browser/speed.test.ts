@@ -11,6 +11,14 @@ const ROUNDS = 5;
 const figure = (name: string, value: number, unit: string) => console.log(`console-${name} ${Math.round(value * 10) / 10} ${unit}`);
 const median = (values: number[]) => values.sort((a, b) => a - b)[values.length >> 1] ?? Number.NaN;
 
+/** Returns a function that reads the CPU time of a page's main thread, which depends little on other load. */
+async function cpuClock(page: Page): Promise<() => Promise<number>> {
+  const session = await page.context().newCDPSession(page);
+  await session.send("Performance.enable", { timeDomain: "threadTicks" });
+  return async () =>
+    1000 * ((await session.send("Performance.getMetrics")).metrics.find(({ name }) => name === "ThreadTime")?.value ?? Number.NaN);
+}
+
 /** Loads a page in a new profile, and returns when its heading appeared and how many bytes it transferred. */
 async function coldLoad(url: string): Promise<{ millis: number; bytes: number }> {
   const context = (await Visitor.open()).page.context();
@@ -25,8 +33,10 @@ async function coldLoad(url: string): Promise<{ millis: number; bytes: number }>
   return { millis, bytes };
 }
 
-/** The median time from an event in the page to the end of the rendering that it causes. */
-async function reaction(page: Page, scripts: string[]): Promise<number> {
+/** Prints the median time from an event in the page to the end of the rendering that it causes, and the mean CPU time. */
+async function reaction(page: Page, name: string, scripts: string[]): Promise<void> {
+  const cpu = await cpuClock(page);
+  const before = await cpu();
   const times: number[] = [];
   for (const script of scripts) {
     const painted = "await new Promise((done) => requestAnimationFrame(() => setTimeout(done)))";
@@ -36,16 +46,19 @@ async function reaction(page: Page, scripts: string[]): Promise<number> {
       ),
     );
   }
-  return median(times);
+  figure(name, median(times), "ms");
+  figure(`${name}-cpu`, ((await cpu()) - before) / scripts.length, "ms");
 }
 
 const typing = (...texts: string[]) =>
   texts.map((text) => `const box = document.querySelector("[type=search]"); box.value = "${text}"; box.dispatchEvent(new Event("input"))`);
 
-async function timed(name: string, work: () => Promise<unknown>): Promise<void> {
-  const start = performance.now();
+async function timed(page: Page, name: string, work: () => Promise<unknown>): Promise<void> {
+  const cpu = await cpuClock(page);
+  const [before, start] = [await cpu(), performance.now()];
   await work();
   figure(name, performance.now() - start, "ms");
+  figure(`${name}-cpu`, (await cpu()) - before, "ms");
 }
 
 async function apply(specs: [name: string, spec: object][]): Promise<void> {
@@ -84,15 +97,15 @@ scenario("the console is small, and stays fluent with much data", async (step) =
     await visitor.sees("order 100000", 2 * MINUTES);
     await page.reload();
     await visitor.sees("order 100000");
-    await timed("logs-100000-load", async () => {
+    await timed(page, "logs-100000-load", async () => {
       await page.getByLabel("Lines of each replica").selectOption("100000");
       await page.locator("small").getByText("100,000 lines").waitFor();
     });
     const jumps = [0.1, 0.9, 0.3, 0.7, 0.5].map((share) => `document.querySelector(".logs").scrollTop = ${share * 2_000_000}`);
-    figure("logs-100000-scroll", await reaction(page, jumps), "ms");
+    await reaction(page, "logs-100000-scroll", jumps);
     await visitor.sees(/order 50001$/);
     ok((await page.locator(".logs .line").count()) < 150);
-    figure("logs-100000-filter", await reaction(page, typing("o", "order", "order 7", "order 777", "order 77777")), "ms");
+    await reaction(page, "logs-100000-filter", typing("o", "order", "order 7", "order 777", "order 77777"));
     equal(await page.locator(".logs .line").count(), 1);
   });
 
@@ -102,11 +115,13 @@ scenario("the console is small, and stays fluent with much data", async (step) =
     await visitor.go("/projects/default/apps");
     await visitor.fill({ "Filter applications": "app-999 Stopped" });
     await visitor.link("app-999").waitFor({ timeout: 4 * MINUTES });
-    await timed("applications-1000-load", async () => {
-      await page.reload();
+    await visitor.link("Projects").click();
+    await visitor.link("default").waitFor();
+    await timed(page, "applications-1000-load", async () => {
+      await visitor.link("Applications").click();
       await visitor.sees(/1 to 50 of 1,00\d/);
     });
-    figure("applications-1000-filter", await reaction(page, typing("app-1", "app-2", "app-3", "app-", "app-777")), "ms");
+    await reaction(page, "applications-1000-filter", typing("app-1", "app-2", "app-3", "app-", "app-777"));
     equal(await page.locator("tbody tr").count(), 1);
     figure("load-average", loadavg()[0] ?? 0, "");
   });

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 import { execFile } from "node:child_process";
+import { createSocket } from "node:dgram";
 import { readFileSync, writeFileSync } from "node:fs";
 import { promisify } from "node:util";
 
@@ -30,6 +31,16 @@ export const shareExampleWith = (project: string) =>
     "--clusterrole=statemesh-image-puller",
     `--group=system:serviceaccounts:${project}`,
   );
+
+/** Plays the zone's resolver until the scenario ends. It returns each query with the flags of a response that says NXDOMAIN. */
+export function serveEmptyDns(): void {
+  const socket = createSocket("udp4", (query, { port, address }) => {
+    query.writeUInt16BE(0x8183, 2);
+    socket.send(query, port, address);
+  });
+  const [host, port] = zoneFile("edge.json").resolver.split(":");
+  socket.bind(Number(port), host).unref();
+}
 
 /** What the first scenario leaves for the others. */
 export interface Customer {

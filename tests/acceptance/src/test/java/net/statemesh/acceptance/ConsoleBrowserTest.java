@@ -18,11 +18,8 @@ import org.junit.jupiter.api.TestMethodOrder;
 class ConsoleBrowserTest extends ZoneSubjects<EmbeddedZone> {
     @Override
     EmbeddedZone start() {
-        // Volumes need two nodes. The zone is its own resolver, so that checking a domain sends no query to another
-        // machine.
-        int dnsPort = FreePorts.one();
-        return EmbeddedZone.startWith(
-                "--billing", "--bridge", "--nodes=2", "--dns-port=" + dnsPort, "--resolver=127.0.0.1:" + dnsPort);
+        // Volumes need two nodes. The scenario that adds a domain serves the resolver's port.
+        return EmbeddedZone.startWith("--billing", "--bridge", "--nodes=2", "--resolver=127.0.0.1:" + FreePorts.one());
     }
 
     @Test
