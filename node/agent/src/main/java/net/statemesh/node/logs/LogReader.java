@@ -2,6 +2,7 @@
 package net.statemesh.node.logs;
 
 import com.google.protobuf.ByteString;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.FileSystems;
 import java.nio.file.Path;
@@ -20,6 +21,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LogReader {
     private static final long LOOK_AGAIN_MILLIS = 1_000;
+    /** Every proxy on the way to the client handles each piece separately, so a piece for each line would be slow. */
+    private static final int PIECE_BYTES = 32 << 10;
+
     private static final ByteString LINE_END = ByteString.copyFromUtf8("\n");
 
     private final LogOptions options;
@@ -35,6 +39,7 @@ public final class LogReader {
             send(LINE_END);
         }
     });
+    private final ByteArrayOutputStream unsent = new ByteArrayOutputStream();
     private long leftBytes;
 
     public LogReader(LogOptions options, Receiver receiver) {
@@ -65,6 +70,7 @@ public final class LogReader {
             }
         }
         lines.end();
+        flush();
     }
 
     /**
@@ -98,6 +104,7 @@ public final class LogReader {
                 lines.accept(line.get());
             }
         }
+        flush();
     }
 
     private void follow(Path log, LogFile begun, BooleanSupplier running) throws IOException, InterruptedException {
@@ -144,8 +151,17 @@ public final class LogReader {
     private void send(ByteString text) throws IOException {
         int length = (int) Math.min(text.size(), leftBytes);
         leftBytes -= length;
-        if (length > 0) {
-            receiver.accept(text.substring(0, length).toByteArray());
+        text.substring(0, length).writeTo(unsent);
+        if (unsent.size() >= PIECE_BYTES) {
+            flush();
+        }
+    }
+
+    private void flush() throws IOException {
+        if (unsent.size() > 0) {
+            byte[] piece = unsent.toByteArray();
+            unsent.reset();
+            receiver.accept(piece);
         }
     }
 }

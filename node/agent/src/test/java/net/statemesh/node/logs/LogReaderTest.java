@@ -13,6 +13,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,6 +27,19 @@ class LogReaderTest {
     void textComesWithoutTheHeadOfEachEntry() throws Exception {
         write("0.log", "1 stdout F one", "2 stderr F two");
         assertThat(read(LogOptions.ALL)).isEqualTo("one\ntwo\n");
+    }
+
+    @Test
+    void longLogComesInFewPiecesOfBoundedSize() throws Exception {
+        Path log = folder.resolve("0.log");
+        Files.writeString(log, "2026-01-01T00:00:01.5Z stdout F order\n".repeat(20_000));
+        List<String> pieces = new ArrayList<>();
+
+        new LogReader(LogOptions.ALL, bytes -> pieces.add(new String(bytes, StandardCharsets.UTF_8)))
+                .read(log, () -> false);
+
+        assertThat(String.join("", pieces)).isEqualTo("order\n".repeat(20_000));
+        assertThat(pieces).hasSize(4);
     }
 
     @Test
