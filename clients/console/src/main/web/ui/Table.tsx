@@ -8,8 +8,8 @@ const MIN_ROWS_TO_FILTER = 8;
 export interface Column<T> {
   title: string;
   cell: (row: T) => ComponentChildren;
-  /** `wide` columns are left out on phones. `number` and `actions` are aligned to the right. */
-  kind?: "wide" | "number" | "wide number" | "actions";
+  /** `wide` columns are left out on phones. `number` and `actions` are aligned to the right. `words` never breaks inside a word. */
+  kind?: "wide" | "words" | "wide words" | "number" | "wide number" | "actions";
 }
 
 interface Props<T> {

@@ -2,6 +2,7 @@
 import { useState } from "preact/hooks";
 import { request } from "../../api/http";
 import type { Session } from "../../api/types";
+import { short } from "../../core/format";
 import { Form } from "../../ui/actions";
 import { Notice } from "../../ui/feedback";
 import { Field } from "../../ui/fields";
@@ -13,7 +14,7 @@ export function CliApproval({ session, requestId }: { session: Session; requestI
     request("POST", "/cli/approve", { request: requestId, code: code.trim() }).then(() => setApproved(requestId));
   return (
     <div class="narrow">
-      <Page title="Approve a CLI login" about={`statemesh login asks for access as ${session.displayName || session.user}.`}>
+      <Page title="Approve a CLI login" about={`statemesh login asks for access as ${short(session.displayName || session.user)}.`}>
         {approved && approved === requestId ? (
           <Notice tone="good">The CLI is now logged in. You can close this tab and return to your terminal.</Notice>
         ) : (

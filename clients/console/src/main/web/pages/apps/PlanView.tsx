@@ -75,6 +75,7 @@ export function PlanView({ plan: { data, problem, request }, billing }: { plan: 
       {objects.map((object) => (
         <details key={`${"kind" in object && object.kind}/${object.name}`} open={object.change === "updated"}>
           <summary>
+            {"kind" in object && `${object.kind} `}
             <strong>{object.name}</strong> {object.change === "unchanged" ? "stays unchanged" : `will be ${object.change}`}
           </summary>
           <pre class="plain">{"kind" in object ? object.kind : object.changes?.join("\n")}</pre>

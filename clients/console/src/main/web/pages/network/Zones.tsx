@@ -66,12 +66,12 @@ export function Zones() {
                 id={(row) => row.name}
                 text={(row) => `${row.region} ${row.name}`}
                 columns={[
-                  { title: "Region", cell: (row) => row.region || "None" },
+                  { title: "Region", kind: "words", cell: (row) => row.region || "None" },
                   { title: "Zone", cell: (row) => [row.name, row.problem && <p class="muted">{row.problem}</p>] },
                   { title: "Status", cell: (row) => <Status value={row.status.replace(/^./, (letter) => letter.toUpperCase())} /> },
                   { title: "Free CPU", kind: "wide number", cell: ({ capacity }) => capacity && cores(capacity.free.cpuMillis / 1000) },
                   { title: "Free memory", kind: "wide number", cell: ({ capacity }) => capacity && bytes(capacity.free.memoryBytes) },
-                  { title: "vCPU-hour", kind: "number", cell: (row) => priceOf(row, "cpu") },
+                  { title: "vCPU-hour", kind: "wide number", cell: (row) => priceOf(row, "cpu") },
                   { title: "GiB-hour", kind: "wide number", cell: (row) => priceOf(row, "memory") },
                 ]}
                 empty={!problem && <p class="muted">This zone is not part of a region.</p>}

@@ -27,10 +27,26 @@ export function Audit({ scope }: { scope: Scope }) {
             id={(row) => row.index}
             text={(row) => `${row.user} ${row.verb} ${row.resource} ${row.name}`}
             columns={[
-              { title: "Time", cell: (row) => <Time value={row.time} /> },
-              { title: "User", cell: (row) => <Name value={row.user} /> },
-              { title: "Action", cell: (row) => row.verb },
-              { title: "Object", cell: (row) => <code>{[row.resource, row.name].filter(Boolean).join("/")}</code> },
+              {
+                title: "By",
+                kind: "words",
+                cell: (row) => (
+                  <>
+                    <Name value={row.user} />
+                    <p class="muted">
+                      <Time value={row.time} />
+                    </p>
+                  </>
+                ),
+              },
+              {
+                title: "Change",
+                cell: (row) => (
+                  <>
+                    {row.verb} <code>{[row.resource, row.name].filter(Boolean).join("/")}</code>
+                  </>
+                ),
+              },
             ]}
             empty={
               <Empty icon="audit" title="Nothing has been recorded yet">

@@ -33,7 +33,7 @@ export function Members({ scope }: { scope: Scope }) {
   const setRole = (user = "", role = "") => request("PUT", path(user.trim()), { role }).then(() => `${user} now has the role ${role}.`);
   const actions = ({ user }: Member) => (
     <>
-      <FormButton label="Change role" title={`Change the role of ${user}`} submit="Save" work={({ role }) => setRole(user, role)}>
+      <FormButton label="Edit" title={`Change the role of ${user}`} submit="Save" work={({ role }) => setRole(user, role)}>
         <RoleField />
       </FormButton>
       <FormButton label="Remove" title={`Remove ${user}?`} tone="danger" submit="Remove member" work={() => request("DELETE", path(user))}>
@@ -58,7 +58,7 @@ export function Members({ scope }: { scope: Scope }) {
             text={(row) => row.user}
             columns={[
               { title: "User", cell: (row) => <Name value={row.user} /> },
-              { title: "Role", cell: (row) => (row.primary ? "Primary owner" : words(row.role)) },
+              { title: "Role", kind: "words", cell: (row) => (row.primary ? "Primary owner" : words(row.role)) },
               { title: "Actions", kind: "actions", cell: (row) => scope.isOwner && !row.primary && actions(row) },
             ]}
             empty={

@@ -41,7 +41,7 @@ export function Projects({ zone, projects }: { zone: Zone; projects: Remote<{ it
             columns={[
               { title: "Name", cell: (row) => <a href={link("projects", row.metadata.name)}>{titleOf(row)}</a> },
               { title: "Status", cell: (row) => <Status value={row.status?.phase} /> },
-              { title: "Your role", cell: (row) => words(row.role) },
+              { title: "Your role", kind: "words", cell: (row) => words(row.role) },
               { title: "Applications", kind: "wide number", cell: (row) => row.status?.usage?.applications ?? 0 },
               { title: "CPU", kind: "wide number", cell: (row) => usage(row, "cpu", cores) },
               { title: "Memory", kind: "wide number", cell: (row) => usage(row, "memory", bytes) },
