@@ -24,7 +24,7 @@ abstract class BucketFaults extends ZoneSubject<EmbeddedZone> {
 
     @Test
     void noAcknowledgedObjectIsLostOrPartial() throws IOException {
-        ok("buckets", "create", "ledger");
+        ok("buckets", "create", "ledger", "--timeout", "9m");
         BucketClient client = BucketClient.of(zone, "default", "ledger", "default");
         Path journal = Files.createFile(zone.home().resolve("acknowledged"));
         try (Companion _ = client.load(journal)) {

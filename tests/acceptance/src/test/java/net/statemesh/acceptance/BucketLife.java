@@ -29,7 +29,7 @@ abstract class BucketLife extends ZoneSubject<EmbeddedZone> {
 
     @BeforeAll
     void ownerCreatesTheFirstBucketOfTheZone() throws IOException {
-        ok("buckets", "create", "photos");
+        ok("buckets", "create", "photos", "--timeout", "9m");
         photos = BucketClient.of(zone, "default", "photos", "default");
         files = Files.createDirectory(zone.home().resolve("files"));
         byte[] large = new byte[9 << 20];

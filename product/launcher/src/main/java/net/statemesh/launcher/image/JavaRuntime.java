@@ -3,6 +3,7 @@ package net.statemesh.launcher.image;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import net.statemesh.api.error.StateMeshException;
@@ -35,6 +36,9 @@ final class JavaRuntime {
     private static final List<String> SMALL = List.of("--strip-java-debug-attributes");
 
     private static final List<String> QUICK = List.of("-J-XX:TieredStopAtLevel=1", "-J-XX:+UseSerialGC");
+
+    /** Linking takes seconds of CPU time. On a saturated machine, a second attempt would only start from the beginning. */
+    private static final Duration LIMIT = Duration.ofMinutes(15);
 
     private JavaRuntime() {}
 
@@ -82,6 +86,6 @@ final class JavaRuntime {
                 "--output",
                 folder.toString()));
         command.addAll(options);
-        Command.run(command);
+        Command.run(command, "", LIMIT);
     }
 }

@@ -33,7 +33,12 @@ public final class Command {
 
     /** The same with {@code input} on its standard input. */
     public static String run(List<String> command, String input) {
-        Result result = attempt(command, input, TIMEOUT);
+        return run(command, input, TIMEOUT);
+    }
+
+    /** The same, for a command that may take longer than the usual two minutes. */
+    public static String run(List<String> command, String input, Duration timeout) {
+        Result result = attempt(command, input, timeout);
         if (!result.succeeded()) {
             throw failure(command, "exit code " + result.exitCode(), result.output());
         }

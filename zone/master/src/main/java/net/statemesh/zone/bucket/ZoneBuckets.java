@@ -101,7 +101,7 @@ final class ZoneBuckets {
             return new Pass(buckets, volume, server, host, addresses, obstacle).run();
         } catch (IOException e) {
             Obstacle silent = Obstacle.server("The object server does not respond as expected: " + e.getMessage());
-            return withoutServer(buckets, silent, volume);
+            return withoutServer(buckets, obstacle.orElse(silent), volume);
         }
     }
 
