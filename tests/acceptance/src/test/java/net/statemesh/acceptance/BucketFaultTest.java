@@ -12,11 +12,10 @@ import org.junit.jupiter.api.parallel.Isolated;
 class BucketFaultTest extends ZoneSubjects<EmbeddedZone> {
     @Override
     EmbeddedZone start() {
-        String[] options = {"--bare", "--validators=0", "--no-elections"};
         return EmbeddedZone.startWith(
                 "kubernetes".equals(System.getProperty("statemesh.engine"))
-                        ? EmbeddedZone.onKubernetes(options)
-                        : options);
+                        ? EmbeddedZone.onKubernetes("--bare", "--no-elections")
+                        : new String[] {"--bare", "--validators=0", "--no-elections"});
     }
 
     @Nested

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 class KubernetesBucketTest extends ZoneSubjects<EmbeddedZone> {
     @Override
     EmbeddedZone start() {
-        return EmbeddedZone.startWith(EmbeddedZone.onKubernetes("--nodes=2", "--validators=0", "--no-elections"));
+        return EmbeddedZone.startWith(EmbeddedZone.onKubernetes("--nodes=2", "--no-elections"));
     }
 
     @Nested
