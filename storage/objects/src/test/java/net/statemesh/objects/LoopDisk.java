@@ -21,8 +21,14 @@ final class LoopDisk implements AutoCloseable {
         mount();
     }
 
+    /** Takes a new device each time, because a mount namespace that was created meanwhile can keep the previous mount alive. */
     private void mount() throws IOException {
-        run("mount", "-o", "loop", image, root);
+        String device = run("losetup", "--find", "--show", image).strip();
+        try {
+            run("mount", "-o", "nouuid", device, root);
+        } finally {
+            run("losetup", "--detach", device);
+        }
     }
 
     /** Stops the file system at once. It writes neither its log nor dirty pages, and all further I/O fails. */

@@ -10,14 +10,14 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 import net.statemesh.bench.Benchmark;
 import net.statemesh.bench.Figures;
+import net.statemesh.bench.volumes.Commands;
 import net.statemesh.machine.Parts;
 import net.statemesh.storage.cluster.LoopbackZone;
 import net.statemesh.storage.head.VolumeKey;
-import net.statemesh.storage.nbd.NbdServer;
 
 /**
  * A large object on a mounted volume with three replicas, in turns with {@code dd} on a file of the same volume. Writes are synced, and
- * reads begin with an empty page cache. It needs root, {@code nbdfuse} and {@code mkfs.xfs}.
+ * reads begin with an empty page cache. It needs root.
  */
 public final class LargeObjectBenchmark implements Benchmark {
     private static final int MEBIBYTES = Integer.getInteger("statemesh.bench.objects.mebibytes", 512);
@@ -71,28 +71,14 @@ public final class LargeObjectBenchmark implements Benchmark {
     }
 
     private static Path mountVolume(Parts parts) throws Exception {
-        Path folder = Commands.scratchFolder(parts);
+        Path folder = Files.createTempDirectory("statemesh-objects");
+        parts.keep(() -> Commands.run("rm", "-r", "--one-file-system", folder));
         String key = VolumeKey.generate();
         LoopbackZone zone = parts.keep(new LoopbackZone(folder, 3));
         zone.create("volume", 4 * SIZE_BYTES, 3, key);
-        parts.keep(new NbdServer(folder.resolve("nbd"), zone.attach(1, "volume", key)));
-
-        Path fuse = Files.createDirectory(folder.resolve("fuse"));
-        Process client = new ProcessBuilder(
-                        "nbdfuse", fuse.resolve("disk").toString(), "nbd+unix:///?socket=" + folder.resolve("nbd"))
-                .inheritIO()
-                .start();
-        parts.keep(client::destroy);
-        Commands.retry(() -> Files.size(fuse.resolve("disk")));
-        parts.keep(() -> Commands.retry(() -> Commands.run("umount", fuse)));
-        String device = Commands.run(
-                "losetup", "--find", "--show", "--direct-io=on", "--sector-size", 4096, fuse.resolve("disk"));
-        parts.keep(() -> Commands.run("losetup", "--detach", device));
-
-        Path mount = Files.createDirectory(folder.resolve("mount"));
-        Commands.run("mkfs.xfs", "-q", "-K", device);
-        Commands.run("mount", device, mount);
-        parts.keep(() -> Commands.run("umount", mount));
+        Path mount = folder.resolve("mounted");
+        zone.stage(1, "volume", key, mount);
+        parts.keep(() -> zone.unstage(1, "volume", mount));
         return mount;
     }
 

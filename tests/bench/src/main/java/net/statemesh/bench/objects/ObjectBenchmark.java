@@ -3,6 +3,7 @@ package net.statemesh.bench.objects;
 
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -19,6 +20,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import net.statemesh.bench.Benchmark;
 import net.statemesh.bench.Figures;
+import net.statemesh.bench.volumes.Commands;
 import net.statemesh.machine.Parts;
 
 /** Small objects beside SeaweedFS and Garage, the cost of a listing at a million keys, and idle memory. It needs {@code weed} and {@code garage} on the PATH. */
@@ -45,7 +47,8 @@ public final class ObjectBenchmark implements Benchmark {
     @Override
     public void run(Figures out) throws Exception {
         try (Parts parts = new Parts()) {
-            Path folder = Commands.scratchFolder(parts);
+            Path folder = Files.createTempDirectory("statemesh-objects");
+            parts.keep(() -> Commands.run("rm", "-r", "--one-file-system", folder));
             smallObjects(out, folder);
             listings(out, folder);
         }

@@ -11,6 +11,8 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+import net.statemesh.bench.volumes.Commands;
 import net.statemesh.machine.FreePorts;
 import net.statemesh.objects.Main;
 import net.statemesh.objects.declaration.Declaration;
@@ -127,9 +129,9 @@ record StoreProcess(String name, Process process, int port) implements AutoClose
                 List.of("garage", "-c", config.toString(), "server"),
                 Map.of("RUST_LOG", "warn"),
                 () -> {
-                    String node = Commands.retry(() -> Commands.run("garage", "-c", config, "node", "id", "-q"))
+                    String node = retry(() -> Commands.run("garage", "-c", config, "node", "id", "-q"))
                             .substring(0, 16);
-                    Commands.retry(() ->
+                    retry(() ->
                             Commands.run("garage", "-c", config, "layout", "assign", "-z", "zone", "-c", "10G", node));
                     Commands.run("garage", "-c", config, "layout", "apply", "--version", "1");
                     Commands.run("garage", "-c", config, "key", "import", "--yes", ACCESS_KEY, SECRET_KEY);
@@ -165,7 +167,7 @@ record StoreProcess(String name, Process process, int port) implements AutoClose
         StoreProcess store = new StoreProcess(name, builder.start(), port);
         try {
             setUp.call();
-            Commands.retry(() -> {
+            retry(() -> {
                 try (S3Socket socket = new S3Socket(port)) {
                     return socket.send(S3Socket.sign(port, "PUT", "/first", 1), 1);
                 }
@@ -174,6 +176,21 @@ record StoreProcess(String name, Process process, int port) implements AutoClose
         } catch (Exception e) {
             store.close();
             throw new IOException(name + " did not start: " + e + "\n" + Files.readString(folder.resolve("log")), e);
+        }
+    }
+
+    /** Repeats a step of a start until it succeeds, for at most two minutes. */
+    private static <T> T retry(Callable<T> step) throws Exception {
+        long deadline = System.nanoTime() + TimeUnit.MINUTES.toNanos(2);
+        while (true) {
+            try {
+                return step.call();
+            } catch (IOException e) {
+                if (System.nanoTime() - deadline > 0) {
+                    throw e;
+                }
+                Thread.sleep(250);
+            }
         }
     }
 

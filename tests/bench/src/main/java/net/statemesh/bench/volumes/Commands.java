@@ -7,14 +7,14 @@ import java.util.List;
 import java.util.stream.Stream;
 import net.statemesh.machine.SystemProgram;
 
-/** Runs the programs that the volume benchmarks measure with. */
-final class Commands {
+/** Runs the programs that the storage benchmarks measure with. */
+public final class Commands {
     private static final Duration LIMIT = Duration.ofMinutes(10);
 
     private Commands() {}
 
     /** Returns the output, or throws if the program fails. */
-    static String run(Object... words) throws IOException, InterruptedException {
+    public static String run(Object... words) throws IOException, InterruptedException {
         List<String> command = Stream.of(words).map(String::valueOf).toList();
         SystemProgram.Result result = SystemProgram.of(command).limit(LIMIT).run();
         if (!result.succeeded()) {
