@@ -18,6 +18,7 @@ public final class ProcessTable {
     private static final int STATE_FIELD = 3;
     private static final int USER_TICKS_FIELD = 14;
     private static final int SYSTEM_TICKS_FIELD = 15;
+    private static final int THREADS_FIELD = 20;
     private static final int START_FIELD = 22;
 
     private ProcessTable() {}
@@ -26,12 +27,19 @@ public final class ProcessTable {
         return statField(pid, START_FIELD).map(ticks -> new ProcessIdentity(pid, Long.parseLong(ticks)));
     }
 
-    /** Whether exactly this process still runs; a zombie does not. */
+    /** Whether exactly this process still has a thread. */
     public static boolean isAlive(ProcessIdentity process) {
         return identify(process.pid()).filter(process::equals).isPresent()
-                && statField(process.pid(), STATE_FIELD)
-                        .filter(state -> !state.equals("Z") && !state.equals("X"))
-                        .isPresent();
+                && read(process.pid(), "stat").filter(ProcessTable::hasThread).isPresent();
+    }
+
+    /**
+     * A process shows as a zombie once its first thread has exited, but the others still hold its files and its mount namespace. If such a
+     * thread became the last user of a node's namespace, it would wait for ever to unmount the volume that it serves itself.
+     */
+    static boolean hasThread(String stat) {
+        boolean isZombie = List.of("Z", "X").contains(field(stat, STATE_FIELD));
+        return !isZombie || Integer.parseInt(field(stat, THREADS_FIELD)) > 1;
     }
 
     /** Processor time used since its start, in clock ticks (100 a second). */
@@ -96,9 +104,12 @@ public final class ProcessTable {
     }
 
     private static Optional<String> statField(long pid, int number) {
+        return read(pid, "stat").map(stat -> field(stat, number));
+    }
+
+    private static String field(String stat, int number) {
         // the second field is the name in parentheses and may itself hold spaces and parentheses
-        return read(pid, "stat")
-                .map(text -> text.substring(text.lastIndexOf(')') + 2).split(" ", -1)[number - STATE_FIELD]);
+        return stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1)[number - STATE_FIELD];
     }
 
     private static Optional<String> read(long pid, String file) {
