@@ -2,6 +2,9 @@
 # shellcheck shell=bash disable=SC2154
 # Compares the product's public Java API and its chain with those of a release. The caller has run `set_up` and sourced maven.sh.
 japicmp=com.github.siom79.japicmp:japicmp:0.23.1:jar:jar-with-dependencies
+# Records in package-private interfaces are marked public, but no program outside their package can name them.
+# shellcheck disable=SC2016
+inaccessible='net.statemesh.cli.apps.RolloutVerdict$*;net.statemesh.cli.apps.Sources$*'
 
 # usage: compatibility [COMMIT]   fails if a program that was compiled against that release would no longer link
 compatibility() {
@@ -14,7 +17,7 @@ compatibility() {
   # All modules are compared as one set, because a class may move to another module.
   "$JAVA_HOME/bin/java" -jar "$tool" --old "$(own_jars "$old")" --new "$(own_jars "$new")" \
     --old-classpath "$(printf '%s:' "$old"/*.jar)" --new-classpath "$(printf '%s:' "$new"/*.jar)" --ignore-missing-classes \
-    --only-incompatible --error-on-binary-incompatibility | sed '/^Comparing/d; /^WARNING: You are using the option/d' \
+    --exclude "$inaccessible" --only-incompatible --error-on-binary-incompatibility | sed '/^Comparing/d; /^WARNING: You are using the option/d' \
     || fail "The public API is not compatible with $release. Restore the members that are marked above." 1
   say "The public API is binary compatible with $release."
 }
