@@ -19,8 +19,6 @@ public final class VmValidation {
 
     private static final Pattern CHECKSUM = Pattern.compile("sha256:\\p{XDigit}{64}|sha512:\\p{XDigit}{128}");
     private static final Pattern HTTP_URL = Pattern.compile("https?://[^\\s/@]+/\\S*");
-    private static final Pattern SSH_KEY =
-            Pattern.compile("(ssh|ecdsa|sk)-[-a-z0-9@.]{1,60} AAAA[A-Za-z0-9+/]{32,3000}={0,2}( \\P{Cntrl}{0,256})?");
 
     private final Violations violations = new Violations();
 
@@ -55,10 +53,10 @@ public final class VmValidation {
         for (int i = 0; i < spec.sshKeys().size(); i++) {
             // The value is not repeated, because it may be a private key.
             violations.require(
-                    SSH_KEY.matcher(spec.sshKeys().get(i).strip()).matches(),
+                    SshPublicKey.isValid(spec.sshKeys().get(i)),
                     "spec.sshKeys[" + i + "]",
                     "(hidden)",
-                    "an OpenSSH public key, such as the line in ~/.ssh/id_ed25519.pub");
+                    "a complete OpenSSH public key, such as the line in ~/.ssh/id_ed25519.pub");
         }
     }
 
