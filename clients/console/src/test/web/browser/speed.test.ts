@@ -26,7 +26,7 @@ async function coldLoad(url: string): Promise<{ millis: number; bytes: number }>
   await page.addInitScript(`new MutationObserver(() => { if (document.querySelector("h1")) window.shownAt ??= performance.now(); })
     .observe(document, { childList: true, subtree: true })`);
   await page.goto(url);
-  await page.waitForFunction("window.shownAt");
+  await page.locator("h1").first().waitFor();
   const millis = await page.evaluate<number>("shownAt");
   const bytes = await page.evaluate<number>("performance.getEntries().reduce((sum, entry) => sum + (entry.transferSize ?? 0), 0)");
   await context.close();
