@@ -8,8 +8,8 @@ import java.util.regex.Pattern;
 
 /** Checks a line of {@code authorized_keys}. A key that was cut off while it was copied would lock the owner out of a new machine. */
 final class SshPublicKey {
-    private static final Pattern LINE =
-            Pattern.compile("((?:ssh|ecdsa|sk)-[-a-z0-9@.]{1,60}) (AAAA[A-Za-z0-9+/]{32,3000}={0,2})( \\P{Cntrl}{0,256})?");
+    private static final Pattern LINE = Pattern.compile(
+            "((?:ssh|ecdsa|sk)-[-a-z0-9@.]{1,60}) (AAAA[A-Za-z0-9+/]{32,3000}={0,2})( \\P{Cntrl}{0,256})?");
 
     private SshPublicKey() {}
 
