@@ -4,6 +4,8 @@ package net.statemesh.console.http;
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.group.ChannelGroup;
+import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.handler.codec.http.HttpDecoderConfig;
@@ -35,6 +37,7 @@ public final class HttpServer implements AutoCloseable {
 
     private final EventLoopGroup loop =
             new MultiThreadIoEventLoopGroup(1, new DefaultThreadFactory("console", true), NioIoHandler.newFactory());
+    private final ChannelGroup open = new DefaultChannelGroup(loop.next(), true);
     private final Semaphore connections = new Semaphore(MAX_CONNECTIONS);
     private final Uploads uploads = new Uploads();
     private final Optional<SSLContext> tls;
@@ -64,10 +67,12 @@ public final class HttpServer implements AutoCloseable {
                                 .setMaxHeaderSize(MAX_HEAD_BYTES)),
                         new Connection(handler, uploads, connections::release));
         var _ = loop.register(channel);
+        open.add(channel);
     }
 
     @Override
     public void close() {
+        open.close().awaitUninterruptibly();
         loop.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly();
     }
 }

@@ -53,6 +53,9 @@ public final class Transport implements AutoCloseable {
     private final SslContext server;
     private final ChannelGroup accepted;
 
+    /** The listeners and the outgoing connections. */
+    private final ChannelGroup opened;
+
     public Transport(Credentials credentials) throws IOException {
         KeyManager key = credentials.keyManager();
         X509TrustManager zone = credentials.trusting(_ -> true);
@@ -72,7 +75,8 @@ public final class Transport implements AutoCloseable {
                 Runtime.getRuntime().availableProcessors(),
                 new DefaultThreadFactory("storage", true),
                 EpollIoHandler.newFactory());
-        accepted = new DefaultChannelGroup(loops.next());
+        accepted = new DefaultChannelGroup(loops.next(), true);
+        opened = new DefaultChannelGroup(loops.next(), true);
     }
 
     public EventLoop loop() {
@@ -81,7 +85,7 @@ public final class Transport implements AutoCloseable {
 
     /** Until the transport is closed. */
     public void listen(String address, Service service) {
-        new ServerBootstrap()
+        opened.add(new ServerBootstrap()
                 .group(loops)
                 .channel(EpollServerSocketChannel.class)
                 .childHandler(initializer(server, channel -> {
@@ -92,7 +96,8 @@ public final class Transport implements AutoCloseable {
                     return new Line(channel.eventLoop(), (line, peer) -> opening(line, peer, service), () -> {});
                 }))
                 .bind(socket(address))
-                .syncUninterruptibly();
+                .syncUninterruptibly()
+                .channel());
     }
 
     private static Line.Receiver opening(Line line, String peer, Service service) {
@@ -129,7 +134,10 @@ public final class Transport implements AutoCloseable {
                 .group(loop)
                 .channel(EpollSocketChannel.class)
                 .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MILLIS)
-                .handler(initializer(client, _ -> line));
+                .handler(initializer(client, channel -> {
+                    opened.add(channel);
+                    return line;
+                }));
         loop.execute(() -> ListenAddress.parse(to.address())
                 .ifPresentOrElse(
                         address -> bootstrap.connect(address).addListener(attempt -> {
@@ -164,8 +172,11 @@ public final class Transport implements AutoCloseable {
                 .orElseThrow(() -> new IllegalArgumentException("'" + address + "' is not address:port"));
     }
 
+    /** An event loop that is shut down while it runs a task exits without closing its channels, so they are closed first. */
     @Override
     public void close() {
+        opened.close().awaitUninterruptibly();
+        accepted.close().awaitUninterruptibly();
         loops.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly();
     }
 }
