@@ -30,8 +30,18 @@ final class SizeOptions {
 
     FileSystemSpec applyTo(FileSystemSpec spec) {
         return new FileSystemSpec(
-                size == null ? spec.size() : size.equals("none") ? null : TypedSize.of("--size", size),
-                metadataSize == null ? spec.metadataSize() : TypedSize.of("--metadata-size", metadataSize),
+                size == null
+                        ? spec.size()
+                        : size.equals("none")
+                                ? null
+                                : TypedSize.between(FileSystemSpec.MIN_SIZE, FileSystemSpec.MAX_SIZE, "--size", size),
+                metadataSize == null
+                        ? spec.metadataSize()
+                        : TypedSize.between(
+                                FileSystemSpec.MIN_METADATA_SIZE,
+                                FileSystemSpec.MAX_METADATA_SIZE,
+                                "--metadata-size",
+                                metadataSize),
                 spec.bucket(),
                 spec.rebuild(),
                 spec.restartNonce());

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.vms;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.InputStream;
@@ -25,7 +23,8 @@ final class AccessFlags {
     @Option(
             names = "--ssh-key",
             paramLabel = "FILE",
-            description = "File with OpenSSH public keys (default: the standard keys in ~/.ssh). Repeatable.")
+            description =
+                    "File with public keys of OpenSSH or PuTTY (default: the standard keys in ~/.ssh). Repeatable.")
     private List<Path> keyFiles = new ArrayList<>();
 
     @Option(
@@ -45,9 +44,7 @@ final class AccessFlags {
         Stream<Path> files = keyFiles.isEmpty()
                 ? DEFAULT_KEYS.stream().map(home.resolve(".ssh")::resolve).filter(Files::exists)
                 : keyFiles.stream();
-        files.flatMap(file -> new String(read("--ssh-key", file, MAX_KEY_FILE_BYTES), UTF_8).lines())
-                .map(line -> line.replace("\uFEFF", "").strip())
-                .filter(line -> !line.isEmpty() && !line.startsWith("#"))
+        files.flatMap(file -> SshKeyFile.keysIn(file, read("--ssh-key", file, MAX_KEY_FILE_BYTES)).stream())
                 .forEach(spec.putArray("sshKeys")::add);
         publicPorts.forEach(typed -> spec.withArrayProperty("entrypoints").add(entrypoint(typed)));
         internalPorts.forEach(

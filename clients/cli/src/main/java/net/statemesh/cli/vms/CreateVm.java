@@ -205,6 +205,8 @@ final class CreateVm extends VmChange {
     private void discard(ProjectVms machines, VmView machine) {
         DeleteVm.remove(machines, machine, wait.timeout());
         machines.volumesOf(machine).stream()
+                // The master may be deleting it already.
+                .filter(volume -> !volume.claim().path("metadata").has("deletionTimestamp"))
                 .filter(volume -> machine.claims().contains(volume.name()) && !existingVolumes.contains(volume.name()))
                 .forEach(volume -> machines.volumes().delete(volume, true));
     }

@@ -44,6 +44,7 @@ final class ListVms extends VmVerb {
                                         .at("/metadata/creationTimestamp")
                                         .asText(),
                                 now)),
+                Column.of("REASON", machine -> Objects.toString(machine.status().reason(), "-")),
                 Column.wide("URLS", machine -> String.join(",", machine.status().urls())));
         new Listing<>(columns, VmView::name, VmView::document)
                 .print(

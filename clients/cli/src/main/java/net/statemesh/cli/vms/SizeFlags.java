@@ -5,6 +5,8 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
+import net.statemesh.api.vm.VmDisk;
+import net.statemesh.api.vm.VmSpec;
 import net.statemesh.cli.volumes.TypedSize;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -39,7 +41,10 @@ final class SizeFlags {
             spec.put("cpus", cpus);
         }
         if (memory != null) {
-            spec.put("memory", TypedSize.of("--memory", memory).toString());
+            spec.put(
+                    "memory",
+                    TypedSize.between(VmSpec.MIN_MEMORY, VmSpec.MAX_MEMORY, "--memory", memory)
+                            .toString());
         }
         ArrayNode all = spec.withArrayProperty("disks");
         for (String typed : disks) {
@@ -52,7 +57,8 @@ final class SizeFlags {
                     .orElseGet(() -> all.addObject().put("name", name))
                     .put(
                             "size",
-                            TypedSize.of("--disk", typed.substring(colon + 1)).toString());
+                            TypedSize.between(VmDisk.MIN_SIZE, VmDisk.MAX_SIZE, "--disk", typed.substring(colon + 1))
+                                    .toString());
         }
     }
 }

@@ -6,30 +6,49 @@ import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import net.statemesh.api.Quantities;
+import net.statemesh.api.error.StateMeshException;
 import net.statemesh.api.volume.VolumeNames;
 import net.statemesh.cli.CliErrors;
 
 /** Sizes of storage as people type them. */
 public final class TypedSize {
     private static final Pattern FORM =
-            Pattern.compile("(\\d{1,9}(?:\\.\\d{1,3})?) ?([MGT])(i?)B?", Pattern.CASE_INSENSITIVE);
+            Pattern.compile("(\\d{1,9}(?:\\.\\d{1,3})?) ?([MGTPE])(i?)B?", Pattern.CASE_INSENSITIVE);
 
     private TypedSize() {}
 
     /** A bare number is refused: nobody means ten bytes. */
     public static Quantity of(String what, String text) {
+        Quantity size = parse(text);
+        if (Quantities.bytes(size) == 0 || Quantities.bytes(size) > VolumeNames.MAX_BYTES) {
+            throw invalid(what, text, "up to 4Ti");
+        }
+        return size;
+    }
+
+    /** For a size with limits of its own, which are quantities such as {@code 64Mi}. */
+    public static Quantity between(String min, String max, String what, String text) {
+        Quantity size = parse(text);
+        long bytes = Quantities.bytes(size);
+        if (bytes < Quantities.bytes(new Quantity(min)) || bytes > Quantities.bytes(new Quantity(max))) {
+            throw invalid(what, text, "from " + min + " to " + max);
+        }
+        return size;
+    }
+
+    private static Quantity parse(String text) {
         Matcher parts = FORM.matcher(text);
-        Quantity size = new Quantity(
+        return new Quantity(
                 parts.matches()
                         ? parts.group(1)
                                 + parts.group(2).toUpperCase(Locale.ROOT)
                                 + parts.group(3).toLowerCase(Locale.ROOT)
                         : "0");
-        if (Quantities.bytes(size) == 0 || Quantities.bytes(size) > VolumeNames.MAX_BYTES) {
-            throw VolumeErrors.of(
-                    CliErrors.USAGE,
-                    what + " is '" + text + "': the accepted value is a size with its unit, up to 4Ti: 500Mi, 10Gi.");
-        }
-        return size;
+    }
+
+    private static StateMeshException invalid(String what, String text, String range) {
+        return VolumeErrors.of(
+                CliErrors.USAGE,
+                what + " is '" + text + "': the accepted value is a size with its unit, " + range + ": 500Mi, 10Gi.");
     }
 }

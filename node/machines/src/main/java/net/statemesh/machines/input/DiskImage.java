@@ -13,7 +13,6 @@ import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
-import java.util.Map;
 import net.statemesh.api.vm.VmImage;
 import net.statemesh.machines.VmErrors;
 import org.jspecify.annotations.Nullable;
@@ -27,27 +26,6 @@ public final class DiskImage {
     private static final int BOOT_SIGNATURE = 510;
     private static final byte GPT_PARTITION = (byte) 0xee;
 
-    /** The first bytes, in hex, of files that are often mistaken for a supported image. */
-    private static final Map<String, String> OTHER_FORMATS = Map.of(
-            "1f8b",
-            "a gzip archive",
-            "fd377a58",
-            "an xz archive",
-            "28b52ffd",
-            "a zstd archive",
-            "504b0304",
-            "a zip archive",
-            "4b444d56",
-            "a VMDK image",
-            "76686478",
-            "a VHDX image",
-            "636f6e65",
-            "a VHD image",
-            "3c3c3c20",
-            "a VDI image",
-            "3c21",
-            "a web page");
-
     private DiskImage() {}
 
     /**
@@ -60,6 +38,8 @@ public final class DiskImage {
         try (FileChannel channel = FileChannel.open(path)) {
             ImageFile file = new ImageFile(channel, channel.size());
             checkFileSize(file.sizeBytes());
+            // This comes first, because the checksum of an error page would not explain anything.
+            checkFormat(file);
             if (checksum != null) {
                 verify(path, checksum);
             }
@@ -87,20 +67,22 @@ public final class DiskImage {
         }
     }
 
-    /** Only the partition table shows how long a raw image should be. */
-    private static long checkRaw(ImageFile file, ByteBuffer mbr) throws IOException {
-        if (mbr.getShort(BOOT_SIGNATURE) != 0x55aa) {
-            String start = HexFormat.of().toHexDigits(mbr.getInt(0));
-            String found = OTHER_FORMATS.entrySet().stream()
-                    .filter(format -> start.startsWith(format.getKey()))
-                    .map(Map.Entry::getValue)
-                    .findFirst()
-                    .orElse("not a bootable disk");
+    private static void checkFormat(ImageFile file) throws IOException {
+        ByteBuffer start = file.read(0, (int) Math.min(SECTOR_BYTES, file.sizeBytes()), "the first sector");
+        boolean isQcow2 = start.limit() >= Integer.BYTES && start.getInt(0) == Qcow2.MAGIC;
+        boolean isRaw = start.limit() == SECTOR_BYTES && start.getShort(BOOT_SIGNATURE) == 0x55aa;
+        if (!isQcow2 && !isRaw) {
+            OtherFormat format = OtherFormat.of(start);
             throw VmErrors.of(
                     VmErrors.IMAGE,
-                    "The image is " + found + ". The accepted formats are qcow2, and raw with an MBR or a GPT.",
-                    found.endsWith("archive") ? "unpack it first" : CONVERT);
+                    "The image is " + format.description()
+                            + ". The accepted formats are qcow2, and raw with an MBR or a GPT.",
+                    format.remedy());
         }
+    }
+
+    /** Only the partition table shows how long a raw image should be. */
+    private static long checkRaw(ImageFile file, ByteBuffer mbr) throws IOException {
         mbr.order(ByteOrder.LITTLE_ENDIAN);
         for (int entry = PARTITION_TABLE; entry < BOOT_SIGNATURE; entry += 16) {
             byte type = mbr.get(entry + 4);

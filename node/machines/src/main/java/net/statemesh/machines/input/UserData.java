@@ -40,11 +40,14 @@ public final class UserData {
         String text = new String(data, UTF_8);
         String header = text.stripLeading().split("\n", 2)[0].toLowerCase(Locale.ROOT);
         boolean isGzip = data.length > 2 && data[0] == 0x1f && data[1] == (byte) 0x8b;
+        if (isUtf16(data)) {
+            throw invalid("is in UTF-16, which cloud-init cannot read; save it as UTF-8 without a byte order mark");
+        }
         if (text.startsWith("\uFEFF")) {
             throw invalid("starts with a byte order mark; save it as plain UTF-8");
         }
         if (text.startsWith("#!")) {
-            if (header.endsWith("\r")) {
+            if (header.contains("\r")) {
                 throw invalid("is a script with Windows line endings; save it with Unix line endings");
             }
         } else if (image != null && image.origin() == VmImage.Origin.BUILT_IN) {
@@ -55,6 +58,11 @@ public final class UserData {
             }
             checkYaml(data);
         }
+    }
+
+    /** Windows PowerShell writes this encoding. The first character is a byte order mark, or ASCII with a zero byte. */
+    private static boolean isUtf16(byte[] data) {
+        return data.length > 1 && ((data[0] & data[1] & 0xfe) == 0xfe || (data[0] == 0) != (data[1] == 0));
     }
 
     private static void checkYaml(byte[] data) {

@@ -40,6 +40,11 @@ record Disks(RunnerConfig config, PodFiles files, Consumer<String> log) {
         }
     }
 
+    /** Whether no volume holds a disk, so that no guest has used any of them. */
+    boolean areAbsent() {
+        return config.disks().stream().map(files::disk).allMatch(Files::notExists);
+    }
+
     /** Returns the new size of a disk that should grow, once its volume has grown enough. */
     OptionalLong growth(String disk) throws IOException {
         long wantedBytes = files.wantedBytes(disk);

@@ -43,6 +43,7 @@ final class Guest {
     private final Consumer<String> log;
     private volatile boolean isPoweredOff;
     private volatile boolean isStopping;
+    private volatile boolean wasRunningAtStop;
     private volatile boolean hasMigrated;
 
     private Guest(Process qemu, SocketChannel monitor, Scrollback scrollback, Disks disks) {
@@ -99,6 +100,11 @@ final class Guest {
         kill();
     }
 
+    /** Whether the guest was stopped or has powered off, so that this pod still has its volumes. */
+    boolean hasShutDownInPlace() {
+        return !hasMigrated && (isPoweredOff || wasRunningAtStop);
+    }
+
     boolean hasExited() {
         return !qemu.isAlive();
     }
@@ -110,6 +116,7 @@ final class Guest {
     /** Presses the power button repeatedly, because a guest that is still booting ignores it. */
     void shutDown() {
         isStopping = true;
+        wasRunningAtStop = qemu.isAlive();
         try {
             for (int seconds = 0;
                     seconds < RunnerPod.SHUTDOWN_SECONDS && qemu.isAlive();

@@ -21,11 +21,16 @@ record PodFiles(Path root) {
     }
 
     Path disk(String disk) {
-        return volume(disk).resolve("disk.img");
+        return volume(disk).resolve(RunnerPod.DISK_FILE);
     }
 
     Path uefiVariables(String rootDisk) {
         return volume(rootDisk).resolve("uefi-vars.fd");
+    }
+
+    /** Carries the scrollback from a stop to the next start. */
+    Path savedScrollback(String rootDisk) {
+        return volume(rootDisk).resolve("scrollback");
     }
 
     /** Marks a root disk that has no boot loader, and boots the tiny guest's kernel. */

@@ -20,12 +20,14 @@ public final class Runner {
     private final RunnerConfig config;
     private final Disks disks;
     private final Volumes volumes;
+    private final PreviousRun previousRun;
 
     private Runner(PodFiles files) throws IOException {
         this.files = files;
         config = new ObjectMapper().readValue(files.at(RunnerPod.CONFIG).toFile(), RunnerConfig.class);
         disks = new Disks(config, files, Runner::log);
         volumes = new Volumes(config.disks().stream().map(files::volume).toList());
+        previousRun = new PreviousRun(files, config.disks().getFirst(), Runner::log);
     }
 
     /** The only argument is the root of the pod's files. */
@@ -59,13 +61,22 @@ public final class Runner {
 
     private int boot() throws IOException, InterruptedException {
         volumes.open();
-        Seed.write(config, files);
-        disks.prepare();
+        try {
+            Seed.write(config, files);
+            disks.prepare();
+        } catch (StateMeshException e) {
+            if (!disks.areAbsent()) {
+                throw e;
+            }
+            log(e.sentence());
+            return report(conclude(RunnerPod.EXIT_REJECTED_EMPTY, e.sentence()), e.sentence());
+        }
         if (config.importOnly()) {
             becomeReady(_ -> {});
             // The master now replaces this pod.
             Thread.currentThread().join();
         }
+        previousRun.restore();
         Guest guest = Guest.start(QemuCommand.booting(config, files), disks);
         guest.resume();
         return supervise(guest);
@@ -92,7 +103,7 @@ public final class Runner {
     }
 
     private int supervise(Guest guest) throws IOException, InterruptedException {
-        Runtime.getRuntime().addShutdownHook(new Thread(guest::shutDown, "shut down the guest"));
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> shutDown(guest), "shut down the guest"));
         log("the guest is running " + (config.kvm() ? "with KVM" : "in software emulation"));
         becomeReady(new Departure(guest, disks, volumes)::serve);
         return switch (guest.supervise()) {
@@ -103,6 +114,12 @@ public final class Runner {
                 yield conclude(RunnerPod.EXIT_POWERED_OFF, "the guest powered itself off");
             }
         };
+    }
+
+    /** Runs whenever the runner exits, also after QEMU has. */
+    private void shutDown(Guest guest) {
+        guest.shutDown();
+        previousRun.save(guest.scrollback, guest.hasShutDownInPlace());
     }
 
     /** Records an outcome that every later start of this container repeats. */

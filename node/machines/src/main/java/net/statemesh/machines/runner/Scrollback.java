@@ -3,12 +3,16 @@ package net.statemesh.machines.runner;
 
 import java.io.IOException;
 import java.io.OutputStream;
+import java.time.Duration;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 
 /** The latest output of the serial port. A slow reader loses output and never blocks the guest. */
 final class Scrollback extends OutputStream {
     static final int MAX_BYTES = 256 << 10;
 
     private final byte[] ring = new byte[MAX_BYTES];
+    private final CountDownLatch closed = new CountDownLatch(1);
     private long writtenBytes;
 
     @Override
@@ -37,6 +41,16 @@ final class Scrollback extends OutputStream {
         }
         out.write(bytes);
         return end;
+    }
+
+    @Override
+    public void close() {
+        closed.countDown();
+    }
+
+    /** Waits until the last output of a QEMU that has exited has arrived. */
+    void awaitClose(Duration limit) throws InterruptedException {
+        var _ = closed.await(limit.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     synchronized void awaitOutputAfter(long position) throws InterruptedException {

@@ -20,7 +20,11 @@ final class SerialConsole {
     /** Returns the buffer that collects the port's output. */
     static Scrollback serve(Process qemu, PodFiles files) throws IOException {
         SerialConsole console = new SerialConsole(qemu.getOutputStream());
-        Sockets.background(() -> qemu.getInputStream().transferTo(console.scrollback));
+        Sockets.background(() -> {
+            try (console.scrollback) {
+                qemu.getInputStream().transferTo(console.scrollback);
+            }
+        });
         Sockets.serve(
                 Sockets.listen(files.at(RunnerPod.SCROLLBACK)),
                 client -> console.scrollback.copyTo(Channels.newOutputStream(client), 0));

@@ -49,7 +49,8 @@ class DiskImageTest {
         assertThat(DiskImage.check(raw, null, DISK_BYTES)).isEqualTo("raw");
         assertThatThrownBy(() -> DiskImage.check(raw, null, 1 << 20)).hasMessageContaining("needs a disk of 4Mi");
         assertRejected(resize(raw, DISK_BYTES - 1), "truncated");
-        assertRejected(resize(raw, 0), "truncated");
+        assertRejected(resize(raw, 100), "too short to be a disk");
+        assertRejected(resize(raw, 0), "an empty file");
         assertRejected(resize(raw, VmImage.MAX_FILE_BYTES + 1), "limit of 10Gi");
     }
 
@@ -112,6 +113,22 @@ class DiskImageTest {
     void unusableImageIsRejectedWithItsCause(String command, String cause) throws Exception {
         run(command);
         assertRejected(folder.resolve("image"), cause);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "printf '\\n<html>404</html>' >image, HTML or XML",
+        "printf '<?xml version=\"1.0\"?><Error/>' >image, HTML or XML",
+        "echo 404: Not Found >image, a text file",
+        "seq 1000 >image, a text file",
+        "echo | gzip >image, a gzip archive",
+        "touch vm.ovf; tar cf image vm.ovf, an OVA archive",
+        "tar cf image disk.raw, a tar archive"
+    })
+    void fileOfAnotherKindIsNamedWhateverItsSizeAndChecksum(String command, String kind) throws Exception {
+        run(command);
+        assertThatThrownBy(() -> DiskImage.check(folder.resolve("image"), "sha256:" + "0".repeat(64), DISK_BYTES))
+                .hasMessageContaining(kind);
     }
 
     private static void assertRejected(Path image, String cause) {

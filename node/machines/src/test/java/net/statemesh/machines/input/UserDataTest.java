@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.nio.charset.Charset;
 import java.util.Map;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.api.vm.VmImage;
@@ -55,6 +56,13 @@ class UserDataTest {
                         .isInstanceOf(StateMeshException.class)
                         .hasMessageContaining(cause)
                         .hasMessageNotContaining("hunter2"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-16", "x-UTF-16LE-BOM", "UTF-16LE", "UTF-16BE"})
+    void namesTheEncodingThatCloudInitCannotRead(String encoding) {
+        assertThatThrownBy(() -> UserData.check("#cloud-config\n".getBytes(Charset.forName(encoding)), null))
+                .hasMessageContaining("is in UTF-16");
     }
 
     @Test

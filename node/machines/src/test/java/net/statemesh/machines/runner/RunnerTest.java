@@ -35,6 +35,7 @@ class RunnerTest {
         }
         try (GuestProcess guest = GuestProcess.start(files, VmSpec.Firmware.UEFI)) {
             guest.awaitConsole("demo is ready.*# ");
+            assertThat(files.at(RunnerPod.PREVIOUS_SCROLLBACK)).content().contains("42 written", "Power down");
             guest.type("[ -d /sys/firmware/efi ] && echo begin $(cat /root/notes) end");
             guest.awaitConsole("begin once unsynced end");
             guest.type("poweroff");
@@ -51,10 +52,26 @@ class RunnerTest {
         Files.writeString(files.at(RunnerPod.USER_DATA), "packages: [git]");
 
         try (GuestProcess guest = GuestProcess.start(files, VmSpec.Firmware.BIOS)) {
-            assertThat(guest.exitCode()).isEqualTo(RunnerPod.EXIT_REJECTED);
+            assertThat(guest.exitCode()).isEqualTo(RunnerPod.EXIT_REJECTED_EMPTY);
         }
         assertThat(files.at("/dev/termination-log")).content().startsWith("The user data");
         assertThat(files.disk("root")).doesNotExist();
+
+        Files.delete(files.at(RunnerPod.USER_DATA));
+        try (GuestProcess restarted = GuestProcess.start(files, VmSpec.Firmware.BIOS)) {
+            assertThat(restarted.exitCode()).isEqualTo(RunnerPod.EXIT_REJECTED_EMPTY);
+        }
+    }
+
+    @Test
+    void rejectionNeverCallsAVolumeWithADiskEmpty(@TempDir Path root) throws Exception {
+        PodFiles files = GuestProcess.podFiles(root);
+        Files.writeString(files.at(RunnerPod.USER_DATA), "packages: [git]");
+        Files.writeString(files.disk("root"), "data");
+
+        try (GuestProcess guest = GuestProcess.start(files, VmSpec.Firmware.BIOS)) {
+            assertThat(guest.exitCode()).isEqualTo(RunnerPod.EXIT_REJECTED);
+        }
     }
 
     private static void assertSecondRunnerIsRefused(PodFiles files) throws Exception {

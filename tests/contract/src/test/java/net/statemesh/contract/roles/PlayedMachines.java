@@ -3,16 +3,22 @@ package net.statemesh.contract.roles;
 
 import static net.statemesh.zone.TestZone.await;
 
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.Resource;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import java.util.Objects;
+import java.util.Optional;
 import net.statemesh.api.SystemNames;
 import net.statemesh.api.vm.RunnerPod;
 import net.statemesh.api.vm.VirtualMachine;
 import net.statemesh.api.vm.VmSettings;
 import net.statemesh.api.vm.VmStatus;
+import net.statemesh.api.volume.VolumeNames;
 import net.statemesh.contract.StateMeshCommand;
 
-/** A virtual machine whose guest migrates and then powers off. It stays until its project is deleted. */
+/** A virtual machine whose guest migrates and then powers off, and one whose image is rejected. They stay until their project is deleted. */
 record PlayedMachines(PlayedCloud zone, String project) {
     void run() {
         KubernetesClient admin = zone.admin();
@@ -37,7 +43,41 @@ record PlayedMachines(PlayedCloud zone, String project) {
                 admin.pods().inNamespace(project).withName(source.pod()).get() == null);
         operator.run("node", "uncordon", source.node());
         String pod = await().until(() -> machine.get().getStatus().pod(), name -> name.contains("-incoming-"));
-        admin.pods()
+        exit(pod, RunnerPod.EXIT_POWERED_OFF);
+        await().until(() -> machine.get().getStatus().phase() == VmStatus.Phase.STOPPED);
+        rejectImage();
+    }
+
+    /** The played nodes make every pod ready, so the rejection is recorded as the master would record it. */
+    private void rejectImage() {
+        KubernetesClient admin = zone.admin();
+        Resource<VirtualMachine> machine = admin.resources(VirtualMachine.class)
+                .inNamespace(project)
+                .resource(admin.getKubernetesSerialization().unmarshal("""
+            metadata: {name: played-bad}
+            spec: {stopped: true, image: {source: tiny}, disks: [{name: root, size: 1Gi}]}
+            """, VirtualMachine.class));
+        machine.create();
+        Resource<PersistentVolumeClaim> claim =
+                admin.persistentVolumeClaims().inNamespace(project).withName("played-bad-root");
+        String id = VolumeNames.idOfClaim(
+                await().until(claim::get, Objects::nonNull).getMetadata().getUid());
+        PatchContext merge = PatchContext.of(PatchType.JSON_MERGE);
+        claim.patch(merge, "{\"spec\":{\"volumeName\":\"" + id + "\"}}");
+        machine.patch(merge, """
+            {"metadata": {"annotations": {"statemesh.net/stop-reason": "BootDataRejected", "statemesh.net/empty-claims": "played-bad-root"}}}
+            """);
+        await().until(
+                        () -> machine.get().getStatus(),
+                        status -> status != null && status.phase() == VmStatus.Phase.FAILED);
+        await().until(() -> Optional.ofNullable(claim.get())
+                .map(PersistentVolumeClaim::isMarkedForDeletion)
+                .orElse(true));
+    }
+
+    private void exit(String pod, int exitCode) {
+        zone.admin()
+                .pods()
                 .inNamespace(project)
                 .withName(pod)
                 .editStatus(running -> running.edit()
@@ -45,12 +85,11 @@ record PlayedMachines(PlayedCloud zone, String project) {
                         .editFirstContainerStatus()
                         .withNewLastState()
                         .withNewTerminated()
-                        .withExitCode(RunnerPod.EXIT_POWERED_OFF)
+                        .withExitCode(exitCode)
                         .endTerminated()
                         .endLastState()
                         .endContainerStatus()
                         .endStatus()
                         .build());
-        await().until(() -> machine.get().getStatus().phase() == VmStatus.Phase.STOPPED);
     }
 }

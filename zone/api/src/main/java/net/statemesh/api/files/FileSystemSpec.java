@@ -31,6 +31,11 @@ public record FileSystemSpec(
                 "An arbitrary string. Changing it restarts the metadata service with the current Secret.")
         @Nullable
         String restartNonce) {
+    public static final String MIN_SIZE = "1Mi";
+    public static final String MAX_SIZE = "1Ei";
+    public static final String MIN_METADATA_SIZE = "2Gi";
+    public static final String MAX_METADATA_SIZE = "4Ti";
+
     public static final FileSystemSpec DEFAULT = new FileSystemSpec(null, null, null, false, null);
 
     public FileSystemSpec {

@@ -23,8 +23,13 @@ public final class FileSystemValidation {
     public static List<Violation> check(String name, FileSystemSpec spec) {
         Violations violations = new Violations();
         violations.require(isName(name), "metadata.name", name, NAME);
-        size(violations, "spec.size", spec.size(), "1Mi", "1Ei");
-        size(violations, "spec.metadataSize", spec.metadataSize(), "2Gi", "4Ti");
+        size(violations, "spec.size", spec.size(), FileSystemSpec.MIN_SIZE, FileSystemSpec.MAX_SIZE);
+        size(
+                violations,
+                "spec.metadataSize",
+                spec.metadataSize(),
+                FileSystemSpec.MIN_METADATA_SIZE,
+                FileSystemSpec.MAX_METADATA_SIZE);
         FileSystemSpec.OwnBucket bucket = spec.bucket();
         if (bucket != null) {
             violations.require(

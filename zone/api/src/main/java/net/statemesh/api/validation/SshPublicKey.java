@@ -7,13 +7,42 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Checks a line of {@code authorized_keys}. A key that was cut off while it was copied would lock the owner out of a new machine. */
-final class SshPublicKey {
+public final class SshPublicKey {
+    public static final String ACCEPTED = "a complete OpenSSH public key, such as the line in ~/.ssh/id_ed25519.pub";
+
     private static final Pattern LINE = Pattern.compile(
             "((?:ssh|ecdsa|sk)-[-a-z0-9@.]{1,60}) (AAAA[A-Za-z0-9+/]{32,3000}={0,2})( \\P{Cntrl}{0,256})?");
 
     private SshPublicKey() {}
 
-    static boolean isValid(String line) {
+    /** What a text holds instead of a public key. It quotes nothing, because the text may be secret. */
+    public record Mistake(String found, String remedy) {}
+
+    /** Describes a line or a whole file that is not valid. */
+    public static Mistake mistakeIn(String text) {
+        if (text.contains("PuTTY-User-Key-File")) {
+            return new Mistake("a private key of PuTTY", "keep it secret, and use 'Save public key' in PuTTYgen");
+        }
+        if (text.contains("PRIVATE KEY")) {
+            return new Mistake(
+                    "a private key", "keep it secret, and use its .pub file, which ssh-keygen -y -f FILE prints");
+        }
+        if (text.contains("SSH2 PUBLIC KEY")) {
+            return new Mistake("a key in the RFC 4716 format", "convert it with ssh-keygen -i -f FILE");
+        }
+        if (text.contains("BEGIN") && text.contains("PUBLIC KEY")) {
+            return new Mistake(
+                    "a key in the PEM format",
+                    "convert it with ssh-keygen -i -m " + (text.contains("BEGIN RSA") ? "PEM" : "PKCS8") + " -f FILE");
+        }
+        Matcher key = LINE.matcher(text.strip());
+        if (key.find() && key.start() > 0) {
+            return new Mistake("a key with options or other text before it", "remove the text before " + key.group(1));
+        }
+        return new Mistake("an incomplete key or other text", "copy the whole key as one line");
+    }
+
+    public static boolean isValid(String line) {
         Matcher key = LINE.matcher(line.strip());
         return key.matches() && (key.group(1).contains("-cert-") || hasWholeFields(key.group(2)));
     }

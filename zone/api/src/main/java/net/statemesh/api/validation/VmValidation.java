@@ -43,7 +43,7 @@ public final class VmValidation {
                 "spec.cpus",
                 spec.cpus(),
                 "1 to " + VmSpec.MAX_CPUS);
-        size("spec.memory", spec.memory(), "128Mi", "1Ti");
+        size("spec.memory", spec.memory(), VmSpec.MIN_MEMORY, VmSpec.MAX_MEMORY);
         spec.forwardedPorts()
                 .forEach(port -> violations.require(
                         port.port() >= 1 && port.port() <= 65_535 && port.port() != RunnerPod.READY_PORT,
@@ -52,11 +52,14 @@ public final class VmValidation {
                         "1 to 65535, except " + RunnerPod.READY_PORT));
         for (int i = 0; i < spec.sshKeys().size(); i++) {
             // The value is not repeated, because it may be a private key.
-            violations.require(
-                    SshPublicKey.isValid(spec.sshKeys().get(i)),
-                    "spec.sshKeys[" + i + "]",
-                    "(hidden)",
-                    "a complete OpenSSH public key, such as the line in ~/.ssh/id_ed25519.pub");
+            String key = spec.sshKeys().get(i);
+            if (!SshPublicKey.isValid(key)) {
+                SshPublicKey.Mistake mistake = SshPublicKey.mistakeIn(key);
+                violations.add(
+                        "spec.sshKeys[" + i + "]",
+                        "(" + mistake.found() + ")",
+                        SshPublicKey.ACCEPTED + "; " + mistake.remedy());
+            }
         }
     }
 
@@ -77,7 +80,7 @@ public final class VmValidation {
                     disk.name(),
                     "up to " + VmDisk.MAX_NAME_LENGTH + " characters of a-z and 0-9");
             names.check(field + ".name", disk.name());
-            size(field + ".size", disk.size(), "64Mi", "3Ti");
+            size(field + ".size", disk.size(), VmDisk.MIN_SIZE, VmDisk.MAX_SIZE);
             String claim = disk.claim(machine);
             claims.check(field + ".volume", claim);
             violations.require(

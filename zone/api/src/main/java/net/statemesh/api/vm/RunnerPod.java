@@ -18,6 +18,9 @@ public final class RunnerPod {
     /** Has a volume mount for each disk. */
     public static final String DISKS = "/disks";
 
+    /** The name of the disk in its volume. */
+    public static final String DISK_FILE = "disk.img";
+
     /** Survives a restart of the container, but not of the pod. */
     public static final String SCRATCH = "/scratch";
 
@@ -29,6 +32,9 @@ public final class RunnerPod {
 
     /** A Unix socket that sends the scrollback and closes. */
     public static final String SCROLLBACK = SCRATCH + "/scrollback";
+
+    /** The scrollback of the guest's previous run, if it was kept. */
+    public static final String PREVIOUS_SCROLLBACK = SCRATCH + "/previous-scrollback";
 
     /** Has {@link #CERTIFICATE} and {@link #KEY} while the guest is to leave this pod, and is empty otherwise. */
     public static final String OUTGOING_IDENTITY = "/etc/vm/outgoing";
@@ -65,6 +71,9 @@ public final class RunnerPod {
 
     /** The exit code of a source pod whose disks have moved to the target. */
     public static final int EXIT_MIGRATED = 68;
+
+    /** Like {@link #EXIT_REJECTED}, if no volume holds a disk. A pod that has exited with it never creates one. */
+    public static final int EXIT_REJECTED_EMPTY = 69;
 
     private RunnerPod() {}
 }

@@ -24,6 +24,9 @@ public class VirtualMachine extends CustomResource<VmSpec, VmStatus> implements 
     /** Marks the Application of a virtual machine. The value is the machine's name. */
     public static final String LABEL = ApiGroup.GROUP + "/virtual-machine";
 
+    /** Marks a claim that the master has created for a machine. The value is the machine's UID. */
+    public static final String CREATED_FOR_LABEL = ApiGroup.GROUP + "/created-for-machine";
+
     /** The extended resource that gives a container {@code /dev/kvm}. */
     public static final String KVM_RESOURCE = ApiGroup.GROUP + "/kvm";
 

@@ -36,6 +36,9 @@ public record VmDisk(
     /** The length of a virtio serial number. */
     public static final int MAX_NAME_LENGTH = 20;
 
+    public static final String MIN_SIZE = "64Mi";
+    public static final String MAX_SIZE = "3Ti";
+
     private static final long MEBIBYTE = 1 << 20;
 
     /** Returns the name of the PersistentVolumeClaim. */

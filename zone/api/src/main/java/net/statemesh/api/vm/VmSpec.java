@@ -83,6 +83,8 @@ public record VmSpec(
         @Size(max = 63) @JsonPropertyDescription("An arbitrary string. Changing it restarts the guest.") @Nullable
         String restartNonce) {
     public static final int MAX_CPUS = 128;
+    public static final String MIN_MEMORY = "128Mi";
+    public static final String MAX_MEMORY = "1Ti";
     public static final int MAX_DISKS = 8;
     public static final int MAX_SSH_KEYS = 32;
     public static final int MAX_PORTS = 48;

@@ -17,6 +17,15 @@ class SshPublicKeyTest {
     }
 
     @Test
+    void mistakeInAManifestIsNamed() {
+        assertThat(SshPublicKey.mistakeIn("-----BEGIN RSA PRIVATE KEY-----\nMII")
+                        .found())
+                .isEqualTo("a private key");
+        assertThat(SshPublicKey.mistakeIn("---- BEGIN SSH2 PUBLIC KEY ----").remedy())
+                .contains("ssh-keygen -i -f");
+    }
+
+    @Test
     void keyThatIsCutOffAnywhereIsRejected() {
         assertThat(IntStream.range(0, KEY.length()).mapToObj(length -> KEY.substring(0, length)))
                 .noneMatch(SshPublicKey::isValid);

@@ -77,9 +77,7 @@ final class MountWriter {
             }
             for (Mounts.Volume volume : spec.volumes()) {
                 PersistentVolumeClaim wanted = blueprint.claim(volume);
-                if (VmPods.isMachine(application)) {
-                    wanted.getMetadata().getAnnotations().put(VolumeNames.MIGRATABLE, "true");
-                }
+                VmPods.mark(application, wanted);
                 writeClaim(wanted, volume.size(), node)
                         .ifPresent(claim -> made.forEach(pod -> VolumeTopology.steer(client, pod, claim)));
             }

@@ -4,6 +4,7 @@ package net.statemesh.zone.install;
 import io.fabric8.kubernetes.api.model.rbac.ClusterRole;
 import io.fabric8.kubernetes.api.model.rbac.RoleBinding;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import net.statemesh.api.ApiGroup;
 import net.statemesh.api.SystemNames;
 import net.statemesh.zone.exact.ServerSideApply;
 
@@ -21,7 +22,9 @@ public final class ServicePermissions {
         return Roles.clusterRole(
                 NAME,
                 Roles.rule("", "secrets", "get", "list", "create", "update", "delete"),
-                Roles.rule("", "persistentvolumeclaims", "delete"));
+                Roles.rule("", "persistentvolumeclaims", "delete"),
+                // to purge the empty volumes of a virtual machine whose image was rejected
+                Roles.rule(ApiGroup.GROUP, "volumes", "patch"));
     }
 
     /** Binds the role to the master. The API server can still deny the next request, until its cache has the binding. */

@@ -7,13 +7,19 @@ import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import java.net.HttpURLConnection;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import net.statemesh.api.Labels;
 import net.statemesh.api.Quantities;
+import net.statemesh.api.Reason;
 import net.statemesh.api.application.Absent;
 import net.statemesh.api.application.Application;
 import net.statemesh.api.application.ApplicationSpec;
@@ -22,13 +28,17 @@ import net.statemesh.api.node.NodeUse;
 import net.statemesh.api.vm.VirtualMachine;
 import net.statemesh.api.vm.VmSettings;
 import net.statemesh.api.vm.VmStatus;
+import net.statemesh.api.volume.Volume;
 import net.statemesh.machine.Parts;
 import net.statemesh.zone.cache.ChangeHandler;
 import net.statemesh.zone.cache.ObjectKey;
 import net.statemesh.zone.cache.ZoneCache;
 import net.statemesh.zone.event.EventRecorder;
+import net.statemesh.zone.exact.ExactDeletion;
+import net.statemesh.zone.install.ServicePermissions;
 import net.statemesh.zone.plan.vm.StopCause;
 import net.statemesh.zone.plan.vm.VmPlanner;
+import net.statemesh.zone.plan.vm.VmPods;
 import net.statemesh.zone.plan.vm.VmStep;
 import net.statemesh.zone.queue.WorkQueue;
 import net.statemesh.zone.queue.Workers;
@@ -82,7 +92,7 @@ public final class VmController implements AutoCloseable {
         switch (new VmPlanner(machine, application, cache.podsOfApplication(key), settings, hasKvmNode()).next()) {
             case VmStep.Apply(ApplicationSpec spec) -> apply(machine, application, spec);
             case VmStep.Stop(StopCause cause, String nonce) -> {
-                ObjectNode patch = causePatch(machine, cause.reason(), cause.message());
+                ObjectNode patch = causePatch(machine, cause);
                 patch.putObject("spec").put("stopped", true).put("restartNonce", nonce);
                 patch(machine, patch);
                 events.record(
@@ -91,7 +101,11 @@ public final class VmController implements AutoCloseable {
                         cause.reason(),
                         cause.message());
             }
-            case VmStep.ClearStopCause() -> patch(machine, causePatch(machine, null, null));
+            case VmStep.ClearStopCause() -> patch(machine, causePatch(machine, null));
+            case VmStep.Discard(List<String> claims, VmStatus status) -> {
+                claims.forEach(claim -> discard(machine, application == null ? machine : application, claim));
+                report(machine, status);
+            }
             case VmStep.Report(VmStatus status) -> report(machine, status);
         }
     }
@@ -129,18 +143,60 @@ public final class VmController implements AutoCloseable {
         client.resource(wanted).create();
     }
 
-    private static ObjectNode causePatch(VirtualMachine machine, @Nullable String reason, @Nullable String message) {
+    private void discard(VirtualMachine machine, HasMetadata eventSubject, String name) {
+        String project = machine.getMetadata().getNamespace();
+        PersistentVolumeClaim claim = client.persistentVolumeClaims()
+                .inNamespace(project)
+                .withName(name)
+                .get();
+        if (claim == null || claim.isMarkedForDeletion() || !VmPods.isCreatedFor(machine, claim)) {
+            return;
+        }
+        ServicePermissions.grant(client, project);
+        purgeOnDeletion(claim);
+        ExactDeletion.deleteWithDependents(client, claim);
+        events.record(
+                eventSubject,
+                EventRecorder.NORMAL,
+                Reason.BOOT_DATA_REJECTED,
+                "The empty volume " + name + " was deleted.");
+    }
+
+    /** Without its label, the volume does not return to the claim of the next start. */
+    private void purgeOnDeletion(PersistentVolumeClaim claim) {
+        Volume volume = new Volume();
+        volume.setMetadata(new ObjectMetaBuilder()
+                .withNamespace(claim.getMetadata().getNamespace())
+                .withName(claim.getSpec().getVolumeName())
+                .build());
+        ObjectNode patch = JsonNodeFactory.instance.objectNode();
+        patch.putObject("metadata").putObject("labels").putNull(Labels.APPLICATION);
+        patch.putObject("spec").put("purge", true);
+        try {
+            patch(volume, patch);
+        } catch (KubernetesClientException e) {
+            // The claim of another storage driver has no Volume.
+            if (e.getCode() != HttpURLConnection.HTTP_NOT_FOUND) {
+                throw e;
+            }
+        }
+    }
+
+    private static ObjectNode causePatch(VirtualMachine machine, @Nullable StopCause cause) {
         ObjectNode patch = JsonNodeFactory.instance.objectNode();
         patch.putObject("metadata")
                 .put("resourceVersion", machine.getMetadata().getResourceVersion())
                 .putObject("annotations")
-                .put(StopCause.REASON, reason)
-                .put(StopCause.MESSAGE, message);
+                .put(StopCause.REASON, cause == null ? null : cause.reason())
+                .put(StopCause.MESSAGE, cause == null ? null : cause.message())
+                .put(
+                        StopCause.EMPTY_CLAIMS,
+                        cause == null || cause.emptyClaims().isEmpty() ? null : String.join(",", cause.emptyClaims()));
         return patch;
     }
 
-    private void patch(VirtualMachine machine, ObjectNode patch) {
-        client.resource(machine).patch(PatchContext.of(PatchType.JSON_MERGE), patch.toString());
+    private void patch(HasMetadata object, ObjectNode patch) {
+        client.resource(object).patch(PatchContext.of(PatchType.JSON_MERGE), patch.toString());
     }
 
     private void report(VirtualMachine machine, VmStatus status) {

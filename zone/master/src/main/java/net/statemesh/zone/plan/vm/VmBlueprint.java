@@ -36,20 +36,28 @@ record VmBlueprint(VirtualMachine machine, String runnerImage, boolean kvm, bool
     private static final String DISK_OWNER = "107:107";
 
     private static final String SHELL = RunnerPod.SCRATCH + "/busybox";
-    private static final String COPY_DISK =
-            """
+    private static final String COPY_DISK = """
+        rejected=%5$d
+        for volume in %6$s/*; do [ -x "$volume" ] && [ ! -e "$volume/%7$s" ] || rejected=%3$d; done
         set -- /disk/*
-        [ $# = 1 ] && [ -f "$1" ] && [ -r "$1" ] || { echo 'The container image must have exactly one readable file in /disk.'; exit %3$d; }
-        [ `%1$s stat -Lc %%s "$1"` -le %4$d ] || { echo 'The image file is larger than %4$d bytes.'; exit %3$d; }
+        [ $# = 1 ] && [ -f "$1" ] && [ -r "$1" ] || { echo 'The container image must have exactly one readable file in /disk.'; exit $rejected; }
+        [ `%1$s stat -Lc %%s "$1"` -le %4$d ] || { echo 'The image file is larger than %4$d bytes.'; exit $rejected; }
         %1$s cat "$1" >%2$s
-        """.formatted(SHELL, RunnerPod.IMAGE, RunnerPod.EXIT_REJECTED, VmImage.MAX_FILE_BYTES);
+        """.formatted(
+                    SHELL,
+                    RunnerPod.IMAGE,
+                    RunnerPod.EXIT_REJECTED,
+                    VmImage.MAX_FILE_BYTES,
+                    RunnerPod.EXIT_REJECTED_EMPTY,
+                    RunnerPod.DISKS,
+                    RunnerPod.DISK_FILE);
 
     ApplicationSpec spec() {
         VmSpec spec = machine.getSpec();
         ApplicationSpecBuilder application = ApplicationSpec.of(container(RunnerPod.CONTAINER, runnerImage)
                         .withPorts(spec.forwardedPorts())
                         .withProbes(ProbeSpec.tcp(RunnerPod.READY_PORT, 1), null, null))
-                .volumes(spec.disks().stream().map(this::volume).toList())
+                .volumes(volumes())
                 .files(files())
                 .secrets(Stream.ofNullable(spec.userData())
                         .map(key -> new Mounts.Secret(RunnerPod.USER_DATA, key, "0444"))
@@ -87,6 +95,17 @@ record VmBlueprint(VirtualMachine machine, String runnerImage, boolean kvm, bool
                 .withResources(ComputeResources.exactly(
                         Quantities.ofCpuMillis(machine.getSpec().cpus() * 1000L),
                         Quantities.ofBytes(memoryBytes + memoryBytes / 256 + OVERHEAD_BYTES)));
+    }
+
+    /** An Application that named a discarded volume would get it again. */
+    private List<Mounts.Volume> volumes() {
+        List<String> discarded =
+                StopCause.recordedIn(machine).map(StopCause::emptyClaims).orElse(List.of());
+        return machine.getSpec().disks().stream()
+                .filter(disk ->
+                        !discarded.contains(disk.claim(machine.getMetadata().getName())))
+                .map(this::volume)
+                .toList();
     }
 
     private Mounts.Volume volume(VmDisk disk) {

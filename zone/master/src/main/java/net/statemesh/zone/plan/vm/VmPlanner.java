@@ -37,6 +37,9 @@ public record VmPlanner(
         List<Pod> pods,
         VmSettings settings,
         boolean hasKvmNode) {
+    private static final String NO_KVM = "No schedulable node has KVM, and this machine may not use software emulation."
+            + " It starts when a node has KVM, or when you set spec.allowEmulation to true.";
+
     public VmStep next() {
         VmSpec spec = machine.getSpec();
         String name = machine.getMetadata().getName();
@@ -73,7 +76,7 @@ public record VmPlanner(
             return new VmStep.Apply(wanted);
         }
         if (!observed().observedGeneration().equals(application.getMetadata().getGeneration())) {
-            return report(spec.stopped() ? VmStatus.Phase.STOPPING : startingPhase(), null, null);
+            return whileUnobserved();
         }
         return spec.stopped() ? whileStopped() : requestedStop().orElseGet(this::whileStarted);
     }
@@ -112,19 +115,36 @@ public record VmPlanner(
                 .filter(pod -> pod.getMetadata().getDeletionTimestamp() == null)
                 .filter(pod -> Objects.equals(
                         observed().revision(), pod.getMetadata().getLabels().get(Labels.REVISION)))
-                .flatMap(
-                        pod -> StopCause.reportedBy(pod)
-                                .<VmStep>map(cause ->
-                                        new VmStep.Stop(cause, pod.getMetadata().getUid()))
-                                .stream())
+                .flatMap(pod -> StopCause.reportedBy(pod, wasImported())
+                        .<VmStep>map(cause ->
+                                new VmStep.Stop(cause, pod.getMetadata().getUid()))
+                        .stream())
                 .findFirst();
     }
 
+    /** It is not known yet whether the change restarts a running guest, so its status stays at the previous generation. */
+    private VmStep whileUnobserved() {
+        if (machine.getSpec().stopped()) {
+            return report(VmStatus.Phase.STOPPING, null, null);
+        }
+        return previous().phase() == VmStatus.Phase.RUNNING
+                ? new VmStep.Report(previous())
+                : report(startingPhase(), null, null);
+    }
+
     private VmStep whileStopped() {
-        Optional<StopCause> cause = StopCause.recordedIn(machine);
-        VmStatus.Phase phase = stoppingPhase();
-        return cause.map(it -> report(it.isFailure() ? VmStatus.Phase.FAILED : phase, it.reason(), it.message()))
-                .orElseGet(() -> report(phase, Reason.STOPPED_BY_USER, null));
+        StopCause cause = StopCause.recordedIn(machine).orElse(null);
+        if (cause == null) {
+            return report(stoppingPhase(), Reason.STOPPED_BY_USER, null);
+        }
+        boolean discards = !cause.emptyClaims().isEmpty() && !wasImported();
+        if (!cause.isFailure() || (discards && !pods.isEmpty())) {
+            return report(stoppingPhase(), cause.reason(), cause.message());
+        }
+        VmStep.Report failure = report(VmStatus.Phase.FAILED, cause.reason(), cause.message());
+        return discards && !failure.status().equals(previous())
+                ? new VmStep.Discard(cause.emptyClaims(), failure.status())
+                : failure;
     }
 
     private VmStep whileStarted() {
@@ -153,7 +173,12 @@ public record VmPlanner(
         if (List.of(Reason.OUT_OF_FUNDS, Reason.SPEND_LIMIT_REACHED).contains(cause.reason())) {
             return report(stoppingPhase(), cause.reason(), cause.message());
         }
-        return report(phase == Phase.FAILED ? VmStatus.Phase.FAILED : startingPhase(), cause.reason(), cause.message());
+        boolean lacksKvm = cause.reason().equals(Reason.UNSCHEDULABLE) && usesKvm() && !hasKvmNode;
+        // A pending application waits for a node or for quota, which only an administrator can add.
+        return report(
+                phase == Phase.FAILED || phase == Phase.PENDING ? VmStatus.Phase.FAILED : startingPhase(),
+                cause.reason(),
+                lacksKvm ? NO_KVM : cause.message());
     }
 
     private VmStatus.Phase stoppingPhase() {
@@ -165,7 +190,11 @@ public record VmPlanner(
     }
 
     private boolean wasImported() {
-        return Absent.or(machine.getStatus(), VmStatus.NEW).imported();
+        return previous().imported();
+    }
+
+    private VmStatus previous() {
+        return Absent.or(machine.getStatus(), VmStatus.NEW);
     }
 
     private ApplicationStatus observed() {
@@ -174,11 +203,12 @@ public record VmPlanner(
                 : Absent.or(application.getStatus(), ApplicationStatus.NONE);
     }
 
-    private VmStep report(VmStatus.Phase phase, @Nullable String reason, @Nullable String message) {
+    private VmStep.Report report(VmStatus.Phase phase, @Nullable String reason, @Nullable String message) {
         return report(phase, reason, message, wasImported());
     }
 
-    private VmStep report(VmStatus.Phase phase, @Nullable String reason, @Nullable String message, boolean imported) {
+    private VmStep.Report report(
+            VmStatus.Phase phase, @Nullable String reason, @Nullable String message, boolean imported) {
         // Replicas with a problem, such as the one on a lost node, come first.
         Optional<ReplicaStatus> replica =
                 observed().replicaStatuses().reversed().stream().findFirst();

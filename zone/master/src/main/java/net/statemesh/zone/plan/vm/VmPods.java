@@ -2,6 +2,7 @@
 package net.statemesh.zone.plan.vm;
 
 import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.Quantity;
 import java.util.stream.Stream;
@@ -9,6 +10,7 @@ import net.statemesh.api.application.Absent;
 import net.statemesh.api.application.Application;
 import net.statemesh.api.application.ApplicationSpec;
 import net.statemesh.api.vm.VirtualMachine;
+import net.statemesh.api.volume.VolumeNames;
 import net.statemesh.zone.plan.Confinement;
 
 /** Adds to the pod of a virtual machine what an Application cannot express. */
@@ -46,6 +48,26 @@ public final class VmPods {
                     .build());
         }
         return adapted;
+    }
+
+    /** Marks a new claim of a virtual machine. The claim of any other application stays unchanged. */
+    public static void mark(Application application, PersistentVolumeClaim claim) {
+        if (isMachine(application)) {
+            claim.getMetadata().getAnnotations().put(VolumeNames.MIGRATABLE, "true");
+            application.getMetadata().getOwnerReferences().stream()
+                    .findFirst()
+                    .ifPresent(machine ->
+                            claim.getMetadata().getLabels().put(VirtualMachine.CREATED_FOR_LABEL, machine.getUid()));
+        }
+    }
+
+    /** Whether the claim and its volume were both made for this machine. A new claim can also get the volume of an earlier one. */
+    public static boolean isCreatedFor(VirtualMachine machine, PersistentVolumeClaim claim) {
+        return machine.getMetadata()
+                        .getUid()
+                        .equals(claim.getMetadata().getLabels().get(VirtualMachine.CREATED_FOR_LABEL))
+                && VolumeNames.idOfClaim(claim.getMetadata().getUid())
+                        .equals(claim.getSpec().getVolumeName());
     }
 
     static boolean usesKvm(ApplicationSpec spec) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.zone.plan.vm;
 
+import java.util.List;
 import net.statemesh.api.application.ApplicationSpec;
 import net.statemesh.api.vm.VmStatus;
 
@@ -14,6 +15,9 @@ public sealed interface VmStep {
 
     /** Removes the cause of the previous stop from a machine that was started again. */
     record ClearStopCause() implements VmStep {}
+
+    /** Destroys those of the empty claims that were created for this machine, and then writes the status. */
+    record Discard(List<String> claims, VmStatus status) implements VmStep {}
 
     /** Writes the status if it has changed. */
     record Report(VmStatus status) implements VmStep {}

@@ -3,10 +3,12 @@ package net.statemesh.zone.plan.vm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.util.List;
+import java.util.Map;
 import net.statemesh.api.Labels;
 import net.statemesh.api.Reason;
 import net.statemesh.api.application.Application;
@@ -138,6 +140,81 @@ class VmPlannerTest {
     }
 
     @Test
+    void rejectedImageDiscardsTheEmptyVolumeOnceItsPodIsGone() {
+        start(TINY);
+        pods = List.of(pod("current", RunnerPod.EXIT_REJECTED_EMPTY));
+        assertThat(((VmStep.Stop) next()).cause().emptyClaims()).containsExactly("demo-root");
+
+        machine.getMetadata()
+                .setAnnotations(
+                        Map.of(StopCause.REASON, Reason.BOOT_DATA_REJECTED, StopCause.EMPTY_CLAIMS, "demo-root"));
+        assertThat(settle(TINY + ", stopped: true").phase()).isEqualTo(VmStatus.Phase.STOPPING);
+        assertThat(application.getSpec().volumes()).isEmpty();
+
+        pods = List.of();
+        VmStep.Discard discard = (VmStep.Discard) next();
+        assertThat(discard.claims()).containsExactly("demo-root");
+        assertThat(discard.status().phase()).isEqualTo(VmStatus.Phase.FAILED);
+        machine.setStatus(discard.status());
+        assertThat(next()).isEqualTo(new VmStep.Report(discard.status()));
+
+        machine.getMetadata().setAnnotations(Map.of());
+        start(TINY);
+        assertThat(application.getSpec().volumes()).hasSize(1);
+    }
+
+    @Test
+    void volumeIsKeptUnlessTheRunnerAndTheStatusAgreeThatItNeverHadADisk() {
+        start(TINY);
+        pods = List.of(pod("current", RunnerPod.EXIT_REJECTED));
+        assertThat(((VmStep.Stop) next()).cause().emptyClaims()).isEmpty();
+
+        pods = List.of();
+        settle(TINY);
+        pods = List.of(pod("current", RunnerPod.EXIT_REJECTED_EMPTY));
+        assertThat(((VmStep.Stop) next()).cause().emptyClaims()).isEmpty();
+    }
+
+    @Test
+    void onlyAClaimWithANewVolumeCountsAsCreatedForTheMachine() {
+        start(TINY);
+        PersistentVolumeClaim claim =
+                YAML.unmarshal("metadata: {uid: a}\nspec: {volumeName: pvc-a}", PersistentVolumeClaim.class);
+        assertThat(VmPods.isCreatedFor(machine, claim)).isFalse();
+        VmPods.mark(application, claim);
+        assertThat(VmPods.isCreatedFor(machine, claim)).isTrue();
+        claim.getSpec().setVolumeName("pvc-earlier");
+        assertThat(VmPods.isCreatedFor(machine, claim)).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, No schedulable node has KVM", "true, not enough memory"})
+    void unschedulableMachineSaysWhy(boolean hasNode, String message) {
+        hasKvmNode = hasNode;
+        start(TINY + ", allowEmulation: false");
+        application.setStatus(YAML.unmarshal("""
+            phase: Pending
+            observedGeneration: 1
+            conditions: [{type: Serving, status: 'False', reason: Unschedulable, message: not enough memory}]
+            """, ApplicationStatus.class));
+
+        VmStatus status = ((VmStep.Report) next()).status();
+        assertThat(status.phase()).isEqualTo(VmStatus.Phase.FAILED);
+        assertThat(status.reason()).isEqualTo(Reason.UNSCHEDULABLE);
+        assertThat(status.message()).startsWith(message);
+    }
+
+    @Test
+    void machineStaysRunningWhileADiskGrows() {
+        VmStatus running = settle(TINY);
+        machine.getMetadata().setGeneration(2L);
+        start(TINY.replace("1Gi", "2Gi"));
+        application.getMetadata().setGeneration(2L);
+
+        assertThat(next()).isEqualTo(new VmStep.Report(running));
+    }
+
+    @Test
     void neverTakesOverAnotherApplication() {
         settle(TINY);
         machine.getMetadata().setUid("another");
@@ -151,6 +228,12 @@ class VmPlannerTest {
 
     /** Applies a spec, lets the application serve, and stores the status. */
     private VmStatus settle(String spec) {
+        start(spec);
+        machine.setStatus(((VmStep.Report) next()).status());
+        return machine.getStatus();
+    }
+
+    private void start(String spec) {
         machine.setSpec(YAML.unmarshal("---\n{" + spec + "}", VmSpec.class));
         if (next() instanceof VmStep.Apply(ApplicationSpec wanted)) {
             assertThat(ApplicationValidation.check("demo", wanted, TestZone.SETTINGS, HostOwners.UNKNOWN))
@@ -161,14 +244,12 @@ class VmPlannerTest {
                 """, Application.class);
             application.setSpec(YAML.clone(wanted));
         }
-        machine.setStatus(((VmStep.Report) next()).status());
-        return machine.getStatus();
     }
 
     private static Pod pod(String revision, int exitCode) {
         return YAML.unmarshal("""
             metadata: {uid: pod, labels: {statemesh.net/revision: %s}}
-            spec: {nodeName: node-1}
+            spec: {nodeName: node-1, volumes: [{name: files}, {persistentVolumeClaim: {claimName: demo-root}}]}
             status: {containerStatuses: [{lastState: {terminated: {exitCode: %d}}}]}
             """.formatted(revision, exitCode), Pod.class);
     }
