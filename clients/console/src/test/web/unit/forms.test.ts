@@ -2,6 +2,7 @@
 import { test } from "uvu";
 import { equal, is, throws } from "uvu/assert";
 import { deployRequest, suggestName } from "../../../main/web/core/deploy";
+import { parseSshKeys } from "../../../main/web/core/keys";
 import { decodeFile, parseVariables } from "../../../main/web/core/variables";
 
 test("variables are read as .env files have them", () => {
@@ -24,6 +25,13 @@ test("a wrong variable is refused by its line, without its value", () => {
 test("files are read as editors save them", () => {
   for (const encoding of ["utf8", "utf16le"] as const) is(decodeFile("a", Buffer.from("\ufeffgröße", encoding)), "größe");
   throws(() => decodeFile("a.yaml", Buffer.from("größe", "latin1")), /a.yaml is not UTF-8/);
+});
+
+test("only OpenSSH public keys leave the browser", () => {
+  equal(parseSshKeys("# mine\r\nssh-ed25519\tAAAAC3 laptop \r\n"), ["ssh-ed25519 AAAAC3 laptop"]);
+  throws(() => parseSshKeys("-----BEGIN OPENSSH PRIVATE KEY-----\nb3Bl"), /has a private key/);
+  throws(() => parseSshKeys("---- BEGIN SSH2 PUBLIC KEY ----"), /RFC 4716/);
+  throws(() => parseSshKeys("\nhunter2"), /line 2, is not an OpenSSH public key/);
 });
 
 test("only the form's own failed attempt may be replaced", () => {

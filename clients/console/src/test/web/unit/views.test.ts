@@ -14,6 +14,11 @@ test("a release lists what has changed, by name and not by position", () => {
   ]);
 });
 
+test("a release shows dollar signs as they were typed", () => {
+  const spec = { containers: [{ name: "web", env: [{ name: "A", value: "a$$$$b" }] }], files: [{ content: "$$" }] };
+  equal(changesBetween({}, spec), ['containers[web].env[A].value = "a$$b"', 'files[0].content = "$$"']);
+});
+
 test("the axis ends at a round number that fits", () => {
   equal(
     [0, 0.03, 1, 5.1, 180].map((value) => axisTop([[0, value]])),

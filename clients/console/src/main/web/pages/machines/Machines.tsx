@@ -3,6 +3,7 @@ import { create, kubePath } from "../../api/kube";
 import type { VirtualMachine } from "../../api/resources";
 import type { Fields } from "../../core/deploy";
 import { bytes, quantity } from "../../core/format";
+import { parseSshKeys } from "../../core/keys";
 import { link } from "../../core/route";
 import { go } from "../../shell/location";
 import type { Scope } from "../../shell/scope";
@@ -25,7 +26,7 @@ async function createMachine(project: string, { name = "", image = "", cpus, mem
     disks: [{ name: "root", size: disk || (isTiny ? "256Mi" : "10Gi") }],
     entrypoints: port ? [{ port: Number(port) }] : undefined,
     firmware: uefi ? "UEFI" : "BIOS",
-    sshKeys: sshKeys.split("\n").flatMap((key) => key.trim() || []),
+    sshKeys: parseSshKeys(sshKeys),
   });
   go(link("projects", project, "vms", name));
 }
@@ -40,7 +41,7 @@ export function Machines({ scope }: { scope: Scope }) {
       submit="Create machine"
       work={(form) => createMachine(scope.name, form)}
     >
-      <NameField maxLength={40} />
+      <NameField maxLength={36} />
       <Field label="Image" name="image" required hint="The HTTPS URL of a cloud image, a container disk, or the built-in guest tiny." />
       <div class="columns compact">
         <Field label="CPUs" name="cpus" type="number" min={1} max={128} placeholder="1" />

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 import { request } from "../../api/http";
+import { login } from "../../api/state";
 import { words } from "../../core/format";
 import { link, pathOf } from "../../core/route";
 import { go } from "../../shell/location";
@@ -47,6 +48,7 @@ export function Members({ scope }: { scope: Scope }) {
       <RoleField />
     </FormButton>
   );
+  const own = members.data?.items.find(({ user, primary }) => user === login.value.session?.user && !primary);
   return (
     <Page title="Members" about="The people who can use this project." actions={scope.isOwner && add}>
       <Loaded from={members}>
@@ -69,6 +71,22 @@ export function Members({ scope }: { scope: Scope }) {
           />
         )}
       </Loaded>
+      {own && (
+        <Card title="Leave the project">
+          <div class="row">
+            <p class="muted grow">What you have created stays in the project.</p>
+            <FormButton
+              label="Leave"
+              title={`Leave ${scope.name}?`}
+              tone="danger"
+              submit="Leave project"
+              work={() => request("DELETE", path(own.user)).then(() => go(link()))}
+            >
+              <p>You lose access at once. Only an owner can add you again.</p>
+            </FormButton>
+          </div>
+        </Card>
+      )}
       {scope.isOwner && (
         <Card title="Delete the project">
           <div class="row">

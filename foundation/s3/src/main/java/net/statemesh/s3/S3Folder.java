@@ -43,6 +43,7 @@ public final class S3Folder implements AutoCloseable {
     private final String host;
     private final String bucket;
     private final String folder;
+    private final S3Access access;
     private final boolean privateEndpoints;
     private final S3Connection connection;
     private final S3Client client;
@@ -66,6 +67,7 @@ public final class S3Folder implements AutoCloseable {
         }
         this.field = field;
         this.url = url;
+        this.access = access;
         this.privateEndpoints = privateEndpoints;
         this.connection = connection;
         bucket = parts.group(3);
@@ -220,7 +222,7 @@ public final class S3Folder implements AutoCloseable {
         try {
             return exchange.get();
         } catch (SdkException e) {
-            throw new S3Failure(url, bucket, verb, name, connection.maxAttempts(), e);
+            throw new S3Failure(url, bucket, access, verb, name, connection.maxAttempts(), e);
         }
     }
 

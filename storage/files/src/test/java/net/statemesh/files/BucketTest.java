@@ -71,6 +71,7 @@ class BucketTest {
 
         assertRefused(url, new S3Access(keys.region(), "unknown", keys.secretKey()), "check AWS_ACCESS_KEY_ID");
         assertRefused(url, new S3Access(keys.region(), keys.accessKey(), "wrong"), "set the AWS_SECRET_ACCESS_KEY");
+        assertRefused(url, new S3Access(keys.region(), "secret/with/slashes", keys.accessKey()), "may be swapped");
         assertRefused(url, new S3Access("", keys.accessKey(), keys.secretKey()), "the region");
         assertRefused("http://127.0.0.1:" + port + "/absent", keys, "create the bucket 'absent'");
         assertRefused("s3://bucket", keys, "it must be https://HOST/BUCKET/FOLDER");
@@ -88,17 +89,22 @@ class BucketTest {
             String url = TestFileSystem.access(relay.port(), "silent").url();
 
             assertRefused(url, TestStore.KEYS, "the store at " + url + " did not respond");
+            assertRefused(url, TestStore.KEYS, "check the endpoint's host and port");
         }
     }
 
-    /** StateMesh's server accepts every region, so these responses come from a stand-in. The first is Amazon's. */
+    /** StateMesh's server accepts every region, so these responses come from a stand-in. The first two are Amazon's, and the next three Garage's. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             400 | <Error><Code>AuthorizationHeaderMalformed</Code><Region>eu-west-1</Region></Error> | set AWS_REGION to the bucket's region
+            400 | <Error><Code>AuthorizationHeaderMalformed</Code><Message>expecting 'eu-west-1'</Message></Error> | region, which is eu-west-1,
+            400 | <Error><Code>AuthorizationHeaderMalformed</Code><Message>expected: '20260101/garage/s3/aws4_request'</Message></Error> | region, which is garage,
+            403 | <Error><Code>AccessDenied</Code><Message>Forbidden: No such key: GK1</Message></Error> | (AccessDenied): check AWS_ACCESS_KEY_ID
+            403 | <Error><Code>AccessDenied</Code><Message>Forbidden: Invalid signature</Message></Error> | set the AWS_SECRET_ACCESS_KEY
             404 | <html>Not found</html>                                                             | check that the URL names an S3 bucket
             200 | <html><body>Welcome</body></html>                                                  | did not read back
             """)
-    void wrongRegionOrAWebServerIsNamed(int status, String body, String cause) throws IOException {
+    void refusalOfAnotherStoreIsNamed(int status, String body, String cause) throws IOException {
         HttpServer server = HttpServer.create(
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
                 0,

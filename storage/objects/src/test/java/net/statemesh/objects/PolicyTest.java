@@ -122,5 +122,14 @@ class PolicyTest extends ServerTest {
                                 .replace(",", ",\r\n"));
 
         assertThat(status(null, "GET", "")).isEqualTo(200);
+        assertThat(s3.to("GET", "?policy").send().text()).startsWith("{");
+    }
+
+    @Test
+    void mistakeInAPolicyIsLocated() {
+        Map.of("{\n\"Statement\": [],\n}", "at line 3", "{\"Statements\": []}", "Statements", " ", "is empty")
+                .forEach((document, cause) -> assertThat(
+                                s3.to("PUT", "?policy").body(document).send().text())
+                        .contains(cause));
     }
 }

@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.Callable;
 import net.statemesh.api.ApiWord;
+import net.statemesh.api.application.EnvVariable;
 import net.statemesh.cli.ProjectOption;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.application.Applications;
@@ -68,7 +69,9 @@ public final class ListRuns implements Callable<Integer> {
                         Column.of("PHASE", run -> ApiWord.of(run.status().phase())),
                         Column.of("AGE", run -> Ages.since(run.created(), now)),
                         Column.wide(
-                                "COMMAND", run -> String.join(" ", run.spec().command())),
+                                "COMMAND",
+                                run -> EnvVariable.unescaped(
+                                        String.join(" ", run.spec().command()))),
                         Column.of("WHY", RunView::why)),
                 RunView::name,
                 RunView::document);

@@ -92,8 +92,12 @@ final class CreateFileSystem extends FilesVerb {
         resource.putObject("metadata").put("name", name);
         resource.set("spec", FileSystemView.JSON.valueToTree(spec));
         FileSystemView created = settled(fileSystems, fileSystems.api().create(fileSystems.path(), resource), console);
-        if (created.status().phase() == FileSystemStatus.Phase.FAILED
-                && !created.status().hasBeenReady()) {
+        Optional<StateMeshException> refusal = hadVolume && created.isReady() && bucket != null && !existingObjects
+                ? probe(fileSystems)
+                : Optional.empty();
+        if (refusal.isPresent()
+                || (created.status().phase() == FileSystemStatus.Phase.FAILED
+                        && !created.status().hasBeenReady())) {
             fileSystems.remove(name, wait.timeout());
             fileSystems
                     .metadataVolume(name)
@@ -104,7 +108,20 @@ final class CreateFileSystem extends FilesVerb {
             }
             stored.ifPresentOrElse(before -> fileSystems.storeKeys(name, before), () -> fileSystems.deleteKeys(name));
         }
+        if (refusal.isPresent()) {
+            throw failure(refusal.get().sentence());
+        }
         return finish(created, console);
+    }
+
+    /** A service that finds the metadata volume of an earlier file system starts without using the bucket. */
+    private Optional<StateMeshException> probe(ProjectFileSystems fileSystems) {
+        try {
+            new MetadataService(fileSystems, name).run(List.of("probe"));
+            return Optional.empty();
+        } catch (StateMeshException e) {
+            return Optional.of(e);
+        }
     }
 
     private FileSystemSpec.@Nullable OwnBucket ownBucket(Credentials credentials, Map<String, String> keys) {
@@ -180,13 +197,17 @@ final class CreateFileSystem extends FilesVerb {
         return wait.wanted() ? fileSystems.await(name, wait.timeout(), console) : new FileSystemView(written);
     }
 
+    private StateMeshException failure(@Nullable String cause) {
+        return new StateMeshException(
+                FileSystemErrors.FAILED,
+                "The file system '" + name + "' cannot be " + (rebuild ? "rebuilt." : "created."),
+                Stream.ofNullable(cause).toList(),
+                List.of("correct the cause, and run the command again"));
+    }
+
     private int finish(FileSystemView result, Console console) {
         if (result.isObserved() && result.status().phase() == FileSystemStatus.Phase.FAILED) {
-            throw new StateMeshException(
-                    FileSystemErrors.FAILED,
-                    "The file system '" + name + "' cannot be " + (rebuild ? "rebuilt." : "created."),
-                    Stream.ofNullable(result.status().message()).toList(),
-                    List.of("correct the cause, and run the command again"));
+            throw failure(result.status().message());
         }
         console.done((result.isReady() ? "ready  " : "accepted  ") + "file system " + name + " in " + result.bucket());
         console.progress("Next: statemesh deploy --name APPLICATION --shared " + name + ":/data");

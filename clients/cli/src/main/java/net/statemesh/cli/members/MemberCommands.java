@@ -13,7 +13,8 @@ public final class MemberCommands {
                 "Manage who can work in a project.",
                 CommandEntry.leaf("list", "List the members of a project and their roles.", ListMembers::new),
                 CommandEntry.leaf("add", "Add a member, or change a member's role.", AddMember::new),
-                CommandEntry.leaf("remove", "Remove a member.", RemoveMember::new));
+                CommandEntry.leaf("remove", "Remove a member.", RemoveMember::new),
+                CommandEntry.leaf("leave", "Give up your own membership of a project.", LeaveProject::new));
     }
 
     public static CommandEntry.Leaf audit() {

@@ -7,6 +7,7 @@ import net.statemesh.cli.ProjectOption;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.access.Members;
 import net.statemesh.cli.client.ApiClient;
+import net.statemesh.cli.client.SelfReviews;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -30,6 +31,11 @@ final class RemoveMember implements Callable<Integer> {
     public Integer call() {
         String name = project.name(session);
         try (ApiClient api = session.api()) {
+            String caller = new SelfReviews(api).name();
+            if (UserNames.canonical(user).equals(caller)) {
+                LeaveProject.leave(session, api, name, caller);
+                return 0;
+            }
             new Members(api, name).remove(user);
         }
         session.console().done("removed  " + UserNames.canonical(user) + " from project " + name);

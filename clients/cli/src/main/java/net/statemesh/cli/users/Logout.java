@@ -10,6 +10,7 @@ import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.ZoneContext;
 import net.statemesh.cli.access.ConsoleClient;
+import net.statemesh.cli.client.DeployToken;
 import net.statemesh.cli.client.Kubeconfig;
 import picocli.CommandLine.Command;
 
@@ -30,6 +31,14 @@ public final class Logout implements Callable<Integer> {
         folder.ifPresent(this::revoke);
         boolean removed = folder.isPresent() && new LoginFolder(folder.get()).remove();
         session.console().done(removed ? "logged out" : "not logged in");
+        if (!session.environment()
+                .variables()
+                .getOrDefault(DeployToken.VARIABLE, "")
+                .isBlank()) {
+            session.console()
+                    .progress("  warning: " + DeployToken.VARIABLE
+                            + " is still set, so commands keep using that deploy token. Unset it to stop.");
+        }
         return 0;
     }
 

@@ -130,7 +130,7 @@ public final class BucketOptions {
         try (InputStream in = Files.newInputStream(Path.of(file))) {
             byte[] content = in.readNBytes(MAX_BUNDLE_BYTES + 1);
             String pem = CERTIFICATE
-                    .matcher(new String(content, StandardCharsets.ISO_8859_1))
+                    .matcher(new String(content, StandardCharsets.ISO_8859_1).replace("\0", "")) // as in UTF-16
                     .results()
                     .map(MatchResult::group)
                     .collect(Collectors.joining("\n"));

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import net.statemesh.api.application.ApplicationSpec;
@@ -205,6 +207,28 @@ class SpecChangeTest {
                         .env())
                 .as("the node makes one dollar of two")
                 .containsExactly(EnvVariable.of("A", written));
+        assertThat(Plan.between(Optional.empty(), withVariable(written)).changes())
+                .anyMatch(line -> line.endsWith(".value = " + typed));
+    }
+
+    @Test
+    void planUnescapesOnlyWhatNodesExpand() throws IOException {
+        JsonNode spec = new ObjectMapper().readTree("""
+            {"containers": [{"name": "web", "args": ["$$A"]}], "releaseCommand": {"command": ["$$(date)"]},
+             "schedules": [{"name": "daily", "run": {"command": ["$$B"]}}], "files": [{"content": "$$"}]}
+            """);
+        assertThat(Plan.between(Optional.empty(), spec).changes())
+                .containsExactly(
+                        "+ containers[web].args[0] = $A",
+                        "+ files[0].content = $$",
+                        "+ releaseCommand.command[0] = $(date)",
+                        "+ schedules[daily].name = daily",
+                        "+ schedules[daily].run.command[0] = $B");
+        assertThat(Plan.between(Optional.of(withVariable("$(B)")), withVariable("$$(B)"))
+                        .changes())
+                .singleElement()
+                .asString()
+                .endsWith("$(B) → $$(B)");
     }
 
     @Test

@@ -84,7 +84,10 @@ class UserCommandsTest extends EndToEndFixture {
         assertThat(login(first).err()).contains("revoked");
         ok(login(second));
         ok(user("apps", "list"));
-        ok(user("logout"));
+        assertThat(run(Map.of("STATEMESH_TOKEN", "statemesh1_x"), laptop, "logout")
+                        .err())
+                .contains("logged out", "STATEMESH_TOKEN is still set");
+        assertThat(user("logout").err()).contains("not logged in").doesNotContain("STATEMESH_TOKEN");
         assertThat(user("apps", "list").err()).contains("No zone is chosen");
     }
 

@@ -14,6 +14,7 @@ import net.statemesh.api.SystemNames;
 import net.statemesh.api.access.ProjectRole;
 import net.statemesh.api.access.SignInSetting;
 import net.statemesh.api.access.SignInSettings;
+import net.statemesh.api.access.UserNames;
 import net.statemesh.cli.access.AuditTrail;
 import net.statemesh.cli.access.Members;
 import net.statemesh.cli.client.ApiClient;
@@ -77,11 +78,19 @@ public final class ProjectRoutes {
                 case "DELETE /PROJECT" -> change(exchange, () -> selfService.delete(caller, api, project));
                 case "PUT /PROJECT/members/USER" ->
                     change(exchange, () -> new Members(api, project).set(member, role(exchange.smallJson())));
-                case "DELETE /PROJECT/members/USER" -> change(exchange, () -> new Members(api, project).remove(member));
+                case "DELETE /PROJECT/members/USER" -> change(exchange, () -> remove(caller, api, project, member));
                 default -> throw ConsoleErrors.notFound("such path");
             }
         } finally {
             clients.release();
+        }
+    }
+
+    private void remove(Caller caller, ApiClient api, String project, String member) {
+        if (!caller.administrator() && UserNames.canonical(member).equals(caller.name())) {
+            selfService.leave(caller, api, project);
+        } else {
+            new Members(api, project).remove(member);
         }
     }
 

@@ -34,7 +34,7 @@ import net.statemesh.console.zone.ZoneAccess;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Creates and deletes projects for users. This is the only place where the console changes a project with its own permissions. */
+/** Creates and deletes projects for users, and lets members leave. This is the only place where the console changes a project with its own permissions. */
 final class SelfService {
     private static final Pattern NAME = Pattern.compile("(?!kube(-|$)|statemesh(-|$))[a-z]([a-z0-9-]{0,38}[a-z0-9])?");
     private static final int SUFFIX_BYTES = 3;
@@ -97,7 +97,7 @@ final class SelfService {
         creations.run(() -> Changes.complete(() -> {
             Changes.createWithinLimit(
                     zone.own(), ApiPaths.projects(), project, more -> requireWithinLimits(caller, settings, more));
-            audit(caller, "create", name);
+            audit(caller, SystemNames.NAMESPACE, "create", "projects", name);
         }));
         return awaitUsable(asCaller, name);
     }
@@ -117,8 +117,15 @@ final class SelfService {
         }
         Changes.complete(() -> {
             zone.own().delete(ApiPaths.project(name));
-            audit(caller, "delete", name);
+            audit(caller, SystemNames.NAMESPACE, "delete", "projects", name);
         });
+    }
+
+    /** Viewers and developers have no permission to delete their own bindings. */
+    void leave(Caller caller, ApiClient asCaller, String project) {
+        Changes.complete(() -> new Members(asCaller, project)
+                .leave(caller.name(), zone.own())
+                .forEach(binding -> audit(caller, project, "delete", "rolebindings", binding)));
     }
 
     /** The billing service pauses a new project until it has funds. While that service is down, the project would run for free. */
@@ -176,13 +183,19 @@ final class SelfService {
     }
 
     /** The API server's audit log names only the console. */
-    private void audit(Caller caller, String verb, String project) {
-        LOG.info("event=self-service-project verb={} project={} user={}", verb, project, caller.name());
+    private void audit(Caller caller, String trail, String verb, String resource, String name) {
+        String project = trail.equals(SystemNames.NAMESPACE) ? name : trail;
+        LOG.info(
+                "event=self-service-project verb={} project={} user={} resource={}",
+                verb,
+                project,
+                caller.name(),
+                resource);
         var entry = new AuditTrail.Entry(
-                UUID.randomUUID().toString(), clock.instant(), caller.name(), verb, "projects", project);
+                UUID.randomUUID().toString(), clock.instant(), caller.name(), verb, resource, name);
         try {
             Conflicts.retry(() -> {
-                new AuditTrail(zone.own(), SystemNames.NAMESPACE).append(List.of(entry));
+                new AuditTrail(zone.own(), trail).append(List.of(entry));
                 return entry;
             });
         } catch (StateMeshException e) {

@@ -62,6 +62,62 @@ class DeployRoutesTest {
     }
 
     @Test
+    void deletionRemovesTheSecretsOfEarlierReleases() {
+        owner.post(
+                        base + "/deploy",
+                        Map.of("name", "shop", "image", "nginx:1", "replicas", 0, "secretEnv", Map.of("KEY", "hidden")))
+                .expect(200);
+        owner.post(base + "/deploy", Map.of("name", "shop", "unsetEnv", List.of("KEY")))
+                .expect(200);
+        assertThat(objects()).hasSize(2);
+
+        owner.delete(base + "/applications/shop").expect(204);
+
+        assertThat(objects()).isEmpty();
+    }
+
+    @Test
+    void accountWithoutAccessToSecretsDeletesAnApplicationThatHasNone() {
+        owner.post(base + "/deploy", Map.of("name", "plain", "image", "nginx:1", "replicas", 0))
+                .expect(200);
+        String member = console.name("cleaner");
+        TestBrowser cleaner = console.signedIn(member);
+        owner.send("PUT", base + "/members/" + member, Map.of("role", "viewer")).expect(204);
+        String rbac = "/api/k8s/apis/rbac.authorization.k8s.io/v1/namespaces/" + project;
+        Map<String, String> metadata = Map.of("name", member);
+        owner.post(
+                        rbac + "/roles",
+                        Map.of(
+                                "metadata",
+                                metadata,
+                                "rules",
+                                List.of(Map.of(
+                                        "apiGroups",
+                                        List.of("statemesh.net"),
+                                        "resources",
+                                        List.of("applications"),
+                                        "verbs",
+                                        List.of("patch", "delete")))))
+                .expect(201);
+        owner.post(
+                        rbac + "/rolebindings",
+                        Map.of(
+                                "metadata",
+                                metadata,
+                                "roleRef",
+                                Map.of("kind", "Role", "name", member),
+                                "subjects",
+                                List.of(Map.of(
+                                        "kind", "ServiceAccount", "name", member, "namespace", "statemesh-users"))))
+                .expect(201);
+        cleaner.get("/api/k8s/api/v1/namespaces/" + project + "/secrets").expect(403);
+
+        cleaner.delete(base + "/applications/plain").expect(204);
+
+        assertThat(objects()).isEmpty();
+    }
+
+    @Test
     void viewerAndStrangerAreRefused() {
         String member = console.name("viewer");
         TestBrowser viewer = console.signedIn(member);

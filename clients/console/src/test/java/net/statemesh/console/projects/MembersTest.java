@@ -18,6 +18,8 @@ import net.statemesh.console.TestBrowser.Response;
 import net.statemesh.console.TestConsole;
 import net.statemesh.console.http.Json;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class MembersTest {
     private static final Set<String> READING = Set.of("get", "list", "watch");
@@ -97,6 +99,23 @@ class MembersTest {
         owner.delete("/api/session").expect(204);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"viewer", "developer", "owner"})
+    void memberLeaves(String role) {
+        grant(role);
+
+        member.delete(members + memberName).expect(204);
+
+        member.get(core + "/pods").expect(403);
+        assertThat(listed()).containsExactly(ownerName + " owner");
+        assertThat(owner.get("/api/projects/" + project + "/audit")
+                        .json()
+                        .at("/items/0")
+                        .toString())
+                .contains('"' + memberName + '"', "delete", "statemesh-" + role + "-" + memberName);
+        assertThat(owner.delete(members + ownerName).expect(400).text()).contains("primary owner");
+    }
+
     @Test
     void anotherProjectLooksLikeOneThatDoesNotExist() {
         String absent = console.name("project");
@@ -106,6 +125,7 @@ class MembersTest {
                 "GET /api/projects/%s/members",
                 "GET /api/projects/%s/audit",
                 "PUT /api/projects/%s/members/" + memberName,
+                "DELETE /api/projects/%s/members/" + memberName,
                 "DELETE /api/projects/%s",
                 "GET /api/k8s" + ApiPaths.projects() + "/%s",
                 "GET /api/k8s/api/v1/namespaces/%s",
@@ -145,7 +165,9 @@ class MembersTest {
     private void assertCannotManage() {
         List<String> before = listed();
         member.send("PUT", members + memberName, Map.of("role", "owner")).expect(403);
-        member.delete(members + memberName).expect(403);
+        owner.send("PUT", members + "carol", Map.of("role", "viewer")).expect(204);
+        member.delete(members + "carol").expect(403);
+        owner.delete(members + "carol").expect(204);
         member.delete("/api/projects/" + project).expect(403);
         member.delete("/api/k8s/apis/statemesh.net/v1alpha1/namespaces/" + project + "/histories/audit.current")
                 .expect(403);

@@ -92,6 +92,21 @@ public record Members(ApiClient api, String project) {
     }
 
     public void remove(String name) {
+        delete(bindingsOf(name));
+    }
+
+    /**
+     * Removes the caller. The bindings are read with the caller's permissions, and deleted with those of another client.
+     *
+     * @return the names of the deleted bindings
+     */
+    public List<String> leave(String caller, ApiClient deleter) {
+        List<JsonNode> own = bindingsOf(caller);
+        new Members(deleter, project).delete(own);
+        return own.stream().map(Members::nameOf).toList();
+    }
+
+    private List<JsonNode> bindingsOf(String name) {
         String user = changeable(name);
         List<JsonNode> own = bindings().stream()
                 .filter(binding -> userOf(binding).equals(user))
@@ -102,7 +117,7 @@ public record Members(ApiClient api, String project) {
                     "Project '" + project + "' has no member '" + user + "'.",
                     "statemesh members list");
         }
-        delete(own);
+        return own;
     }
 
     private void delete(List<JsonNode> bindings) {

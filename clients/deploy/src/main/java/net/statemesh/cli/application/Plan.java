@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import net.statemesh.api.application.EnvVariable;
 
 /**
  * What a deploy changes. Pure.
@@ -21,6 +22,10 @@ public record Plan(Kind kind, List<String> changes) {
     private static final Pattern USUAL =
             Pattern.compile("^(containers\\[[^]]*]\\.(name|ports.*\\.protocol|readinessProbe\\..*)"
                     + "|entrypoints.*\\.(path|pathType)|stopped|terminationGracePeriodSeconds|updateStrategy)$");
+
+    /** The fields in which a node reads {@code $$} as one dollar sign. */
+    private static final Pattern EXPANDED = Pattern.compile(
+            "(^(initC|c)ontainers\\[[^]]*]|^releaseCommand|^schedules\\[[^]]*]\\.run)\\.(env\\[[^]]*]\\.value|(command|args)\\[\\d+])$");
 
     /** What happens to the object. */
     public enum Kind {
@@ -51,15 +56,16 @@ public record Plan(Kind kind, List<String> changes) {
         wanted.forEach((path, value) -> {
             String was = old.get(path);
             if (was == null) {
-                lines.add("+ " + path + " = " + shown(value, 0));
+                lines.add("+ " + path + " = " + shown(asTyped(path, value), 0));
             } else if (!was.equals(value)) {
-                int at = firstDifference(was, value);
-                lines.add("~ " + path + " = " + shown(was, at) + " → " + shown(value, at));
+                boolean looksEqual = asTyped(path, was).equals(asTyped(path, value));
+                lines.add("~ " + path + " = "
+                        + (looksEqual ? change(was, value) : change(asTyped(path, was), asTyped(path, value))));
             }
         });
         old.forEach((path, value) -> {
             if (!wanted.containsKey(path)) {
-                lines.add("- " + path + " = " + shown(value, 0));
+                lines.add("- " + path + " = " + shown(asTyped(path, value), 0));
             }
         });
         if (lines.size() > MAX_LINES) {
@@ -68,6 +74,15 @@ public record Plan(Kind kind, List<String> changes) {
             lines.add("… and " + more + " more");
         }
         return List.copyOf(lines);
+    }
+
+    private static String asTyped(String path, String value) {
+        return EXPANDED.matcher(path).find() ? EnvVariable.unescaped(value) : value;
+    }
+
+    private static String change(String was, String value) {
+        int at = firstDifference(was, value);
+        return shown(was, at) + " → " + shown(value, at);
     }
 
     /** Lists whose items have names are keyed by them, so that an insertion is no change of everything behind it. */

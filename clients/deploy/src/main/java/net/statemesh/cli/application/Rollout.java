@@ -2,6 +2,7 @@
 package net.statemesh.cli.application;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,25 +46,37 @@ public final class Rollout {
         AtomicReference<RolloutVerdict.Underway> last =
                 new AtomicReference<>(new RolloutVerdict.Underway("the zone has not responded yet"));
         AtomicReference<ApplicationStatus> seen = new AtomicReference<>(ApplicationStatus.NONE);
+        AtomicReference<JsonNode> latest = new AtomicReference<>(MissingNode.getInstance());
+        MountProgress mounts = MountProgress.of(applications, listener);
+        Runnable showMounts = () -> {
+            if (wanted == Phase.SERVING) {
+                mounts.show(Objects.requireNonNull(latest.get()));
+            }
+        };
         return states(name)
-                .await(timeout, state -> {
-                    JsonNode object = state.orElseThrow(() -> gone(name));
-                    ApplicationStatus status = Statuses.status(object);
-                    RolloutVerdict verdict = patiently(RolloutVerdict.of(status, generation, wanted), status);
-                    seen.set(status);
-                    if (status.observedGeneration() >= generation) {
-                        listener.replicas(status.replicaStatuses());
-                    }
-                    return switch (verdict) {
-                        case RolloutVerdict.Reached reached -> Optional.of(ApplicationView.of(object));
-                        case RolloutVerdict.Failed failed -> throw failure(name, failed, status);
-                        case RolloutVerdict.RolledBack back -> throw rolledBack(name, back.failure(), status);
-                        case RolloutVerdict.Underway underway -> {
-                            last.set(underway);
-                            yield Optional.empty();
-                        }
-                    };
-                })
+                .await(
+                        timeout,
+                        state -> {
+                            JsonNode object = state.orElseThrow(() -> gone(name));
+                            latest.set(object);
+                            ApplicationStatus status = Statuses.status(object);
+                            RolloutVerdict verdict = patiently(RolloutVerdict.of(status, generation, wanted), status);
+                            seen.set(status);
+                            if (status.observedGeneration() >= generation) {
+                                listener.replicas(status.replicaStatuses());
+                            }
+                            return switch (verdict) {
+                                case RolloutVerdict.Reached reached -> Optional.of(ApplicationView.of(object));
+                                case RolloutVerdict.Failed failed -> throw failure(name, failed, status);
+                                case RolloutVerdict.RolledBack back -> throw rolledBack(name, back.failure(), status);
+                                case RolloutVerdict.Underway underway -> {
+                                    last.set(underway);
+                                    yield Optional.empty();
+                                }
+                            };
+                        },
+                        MountProgress.INTERVAL,
+                        showMounts)
                 .orElseThrow(() -> outOfTime(
                         name, wanted, timeout, Objects.requireNonNull(last.get()), Objects.requireNonNull(seen.get())));
     }

@@ -38,9 +38,9 @@ public record DeployToken(
 
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    /** No error repeats any of it. */
+    /** Ignores white space, and what a shell leaves of a file's byte order mark. No error repeats any of the text. */
     public static DeployToken read(String text) {
-        String word = text.replaceAll("\\s", "");
+        String word = text.replaceAll("^\\uFFFD+|[\\s\\h\\uFEFF]", "");
         if (!word.startsWith(PREFIX)) {
             throw unreadable("it does not begin with " + PREFIX);
         }

@@ -35,12 +35,19 @@ public final class ObjectStates {
      * @param judge is given an empty state when there is no such object
      */
     public <T> Optional<T> await(Duration timeout, Function<Optional<JsonNode>, Optional<T>> judge) {
+        return await(timeout, judge, timeout, () -> {});
+    }
+
+    /** Also runs {@code meanwhile} once in each interval for which it has waited, on the calling thread. */
+    public <T> Optional<T> await(
+            Duration timeout, Function<Optional<JsonNode>, Optional<T>> judge, Duration interval, Runnable meanwhile) {
+        Ticks ticks = new Ticks(interval, meanwhile);
         long deadlineNanos = System.nanoTime() + timeout.toNanos();
         long pauseNanos = FIRST_PAUSE_NANOS;
         StateMeshException failure = null;
         while (deadlineNanos - System.nanoTime() > 0) {
             try {
-                Optional<T> result = once(deadlineNanos, judge);
+                Optional<T> result = once(deadlineNanos, judge, ticks);
                 if (result.isPresent()) {
                     return result;
                 }
@@ -63,7 +70,7 @@ public final class ObjectStates {
     }
 
     /** From a list to the end of its watch. */
-    private <T> Optional<T> once(long deadlineNanos, Function<Optional<JsonNode>, Optional<T>> judge) {
+    private <T> Optional<T> once(long deadlineNanos, Function<Optional<JsonNode>, Optional<T>> judge, Ticks ticks) {
         JsonNode collection = api.collection(selected);
         JsonNode object = collection.path("items").path(0);
         Optional<T> result = judge.apply(object.isMissingNode() ? Optional.empty() : Optional.of(object));
@@ -72,7 +79,7 @@ public final class ObjectStates {
         }
         String version = collection.path("metadata").path("resourceVersion").asText();
         try (Changes changes = new Changes(api.watch(selected, version))) {
-            Optional<Watch.Event> event = changes.next(remaining(deadlineNanos));
+            Optional<Watch.Event> event = ticks.next(changes, deadlineNanos);
             while (event.isPresent() && !Changes.isEnd(event.get())) {
                 if (!event.get().type().equals("BOOKMARK")) {
                     boolean gone = event.get().type().equals("DELETED");
@@ -82,7 +89,7 @@ public final class ObjectStates {
                 if (result.isPresent()) {
                     return result;
                 }
-                event = changes.next(remaining(deadlineNanos));
+                event = ticks.next(changes, deadlineNanos);
             }
         }
         return Optional.empty();
@@ -97,5 +104,30 @@ public final class ObjectStates {
 
     private static Duration remaining(long deadlineNanos) {
         return Duration.ofNanos(Math.max(0, deadlineNanos - System.nanoTime()));
+    }
+
+    private static final class Ticks {
+        private final Duration interval;
+        private final Runnable action;
+        private long dueNanos;
+
+        Ticks(Duration interval, Runnable action) {
+            this.interval = interval;
+            this.action = action;
+            dueNanos = System.nanoTime() + interval.toNanos();
+        }
+
+        /** Returns the next change before the deadline, and runs the action whenever it is due until then. */
+        Optional<Watch.Event> next(Changes changes, long deadlineNanos) {
+            while (deadlineNanos - dueNanos > 0 && !Thread.currentThread().isInterrupted()) {
+                Optional<Watch.Event> event = changes.next(remaining(dueNanos));
+                if (event.isPresent()) {
+                    return event;
+                }
+                action.run();
+                dueNanos = System.nanoTime() + interval.toNanos();
+            }
+            return changes.next(remaining(deadlineNanos));
+        }
     }
 }

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import net.statemesh.api.application.ApplicationSpec;
+import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.application.ApplicationView;
 import net.statemesh.cli.application.Applications;
 import net.statemesh.cli.application.DeployListener;
@@ -19,6 +20,7 @@ import net.statemesh.cli.build.zone.BuildSize;
 import net.statemesh.cli.build.zone.ZoneBuilder;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.client.ApiPaths;
+import net.statemesh.cli.client.ClientErrors;
 import net.statemesh.cli.url.FirstAnswer;
 import org.jspecify.annotations.Nullable;
 
@@ -88,8 +90,14 @@ public final class Deployer {
     /** Deletes the Services and Secrets that deploys made for an application that has been deleted. */
     public static void deleteBelongings(Applications applications, ApplicationView application) {
         DeployedStack.deleteNames(applications, application.object());
-        if (application.object().path("spec").findValue("secret") != null) {
+        // An earlier release can have had Secrets even if the current one has none.
+        try {
             new GivenSecrets(applications, application.name()).deleteAll();
+        } catch (StateMeshException e) {
+            if (!e.code().equals(ClientErrors.FORBIDDEN)
+                    || application.object().path("spec").findValue("secret") != null) {
+                throw e;
+            }
         }
     }
 

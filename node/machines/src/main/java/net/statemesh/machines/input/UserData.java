@@ -46,6 +46,9 @@ public final class UserData {
         if (text.startsWith("\uFEFF")) {
             throw invalid("starts with a byte order mark; save it as plain UTF-8");
         }
+        if (text.isBlank()) {
+            throw invalid("is empty");
+        }
         if (text.startsWith("#!")) {
             if (header.contains("\r")) {
                 throw invalid("is a script with Windows line endings; save it with Unix line endings");
@@ -54,7 +57,10 @@ public final class UserData {
             throw invalid("must be a script that starts with #!/bin/sh, because the tiny guest has no cloud-init");
         } else if (!isGzip && OTHER_HEADERS.stream().noneMatch(header::startsWith)) {
             if (!header.startsWith("#cloud-config")) {
-                throw invalid("must start with #cloud-config, #! or another header that cloud-init knows");
+                throw invalid("must start with #cloud-config, #! or another header that cloud-init knows"
+                        + (text.contains("#cloud-config")
+                                ? "; remove the text before #cloud-config, such as --- or ```"
+                                : ""));
             }
             checkYaml(data);
         }
@@ -72,15 +78,30 @@ public final class UserData {
         try {
             document = new Yaml(new SafeConstructor(options)).load(new ByteArrayInputStream(data));
         } catch (MarkedYAMLException e) {
-            throw invalid("has invalid YAML or a duplicate key at line "
-                    + (e.getProblemMark().getLine() + 1) + ", column "
-                    + (e.getProblemMark().getColumn() + 1));
+            int line = e.getProblemMark().getLine() + 1;
+            throw invalid("has invalid YAML or a duplicate key at line " + line + ", column "
+                    + (e.getProblemMark().getColumn() + 1) + invisibleCause(data, line));
         } catch (YAMLException | IllegalArgumentException | ClassCastException _) {
             throw invalid("is not valid YAML in UTF-8");
         }
         if (document != null && !(document instanceof Map)) {
             throw invalid("must be a YAML mapping after #cloud-config");
         }
+    }
+
+    /** The parser can fail one line after the character. */
+    private static String invisibleCause(byte[] data, int line) {
+        List<String> near = new String(data, UTF_8)
+                .lines()
+                .limit(line)
+                .skip(Math.max(0, line - 2))
+                .toList();
+        if (near.stream().anyMatch(text -> text.matches(" *\t.*"))) {
+            return "; indent with spaces instead of tabs";
+        }
+        return near.stream().anyMatch(text -> text.contains("\u00A0"))
+                ? "; replace the no-break space (U+00A0) near it"
+                : "";
     }
 
     private static StateMeshException invalid(String problem) {

@@ -35,7 +35,7 @@ class UserDataTest {
                         "password: hunter2",
                         "must start with #cloud-config",
                         "",
-                        "must start with",
+                        "is empty",
                         "# cloud-config\na: b",
                         "must start with",
                         "#cloud-config\na: b\n\tpassword: hunter2",
@@ -63,6 +63,19 @@ class UserDataTest {
     void namesTheEncodingThatCloudInitCannotRead(String encoding) {
         assertThatThrownBy(() -> UserData.check("#cloud-config\n".getBytes(Charset.forName(encoding)), null))
                 .hasMessageContaining("is in UTF-16");
+    }
+
+    @Test
+    void namesWhatWasCopiedFromAWebPage() {
+        Map.of(
+                        "---\n#cloud-config\na: b",
+                        "remove the text before #cloud-config",
+                        "#cloud-config\na:\n\t- b",
+                        "instead of tabs",
+                        "#cloud-config\na:\u00A0b\nc: d",
+                        "no-break space")
+                .forEach((text, cause) -> assertThatThrownBy(() -> UserData.check(text.getBytes(UTF_8), null))
+                        .hasMessageContaining(cause));
     }
 
     @Test

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.Environment;
 import net.statemesh.launcher.backup.ZoneBackupErrors;
@@ -23,6 +24,7 @@ final class PassphraseOption {
 
     private static final int MIN_CHARACTERS = 12;
     private static final int MAX_BYTES = 1024;
+    private static final Pattern INVISIBLE = Pattern.compile("^\\h|\\h$|[\\u00A0\\p{Cc}]");
 
     @Option(
             names = "--passphrase-file",
@@ -67,14 +69,24 @@ final class PassphraseOption {
             if (bytes.length > MAX_BYTES) {
                 throw refused("--passphrase-file " + source + " has more than " + MAX_BYTES + " bytes.");
             }
-            String text = StandardCharsets.UTF_8
+            boolean hasUtf16Mark = bytes.length > 1 && (bytes[0] & bytes[1] & 0xfe) == 0xfe;
+            String text = (hasUtf16Mark ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8)
                     .newDecoder()
                     .decode(ByteBuffer.wrap(bytes))
                     .toString();
-            return Optional.of(
-                    text.replaceFirst("^\uFEFF", "").lines().findFirst().orElse(""));
+            String passphrase =
+                    text.replaceFirst("^\uFEFF", "").lines().findFirst().orElse("");
+            // Existing backups depend on such a character, so it cannot be dropped.
+            if (INVISIBLE.matcher(passphrase).find()) {
+                environment
+                        .err()
+                        .println(
+                                "warning: the passphrase in " + source
+                                        + " has a space at its start or end, a no-break space or a control character, which is part of it.");
+            }
+            return Optional.of(passphrase);
         } catch (IOException e) {
-            throw refused("--passphrase-file " + source + " cannot be read as UTF-8 text: " + e + ".");
+            throw refused("--passphrase-file " + source + " cannot be read as UTF-8 or UTF-16 text: " + e + ".");
         }
     }
 

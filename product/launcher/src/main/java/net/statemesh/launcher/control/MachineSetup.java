@@ -139,6 +139,7 @@ public record MachineSetup(ControlPlane plane, Optional<Path> source, boolean ma
                         .toList(),
                 mayInstall,
                 line -> progress.doing("packages", line));
+        Host.prepareBuilds(mayInstall, line -> progress.doing("packages", line));
         new Prometheus(machine.folder()).enableIfAvailable(mayInstall, line -> progress.doing("metrics", line));
         return machine.record().withBinaries(binaries);
     }

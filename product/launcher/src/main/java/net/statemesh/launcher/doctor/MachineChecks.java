@@ -134,6 +134,18 @@ final class MachineChecks {
 
     /** Packages that help but are not needed. */
     static Finding optional(String searchPath) {
+        String missing = String.join(
+                " ",
+                new Packages(searchPath)
+                        .missing(RequiredPackage.FOR_BUILDS).stream()
+                                .map(RequiredPackage::name)
+                                .toList());
+        if (!missing.isEmpty()) {
+            return Finding.warning(
+                    "build",
+                    "a zone on this machine cannot build source code without " + missing,
+                    "apt-get install -y --no-install-recommends " + missing);
+        }
         return RequiredPackage.isOnPath("buildah", searchPath)
                 ? Finding.good("build", "buildah builds Dockerfiles and sources")
                 : Finding.good("build", "Dockerfiles and sources are built in the zone, because buildah is missing");

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cluster.Executable;
 import net.statemesh.cluster.service.Service;
 import net.statemesh.cluster.service.Services;
@@ -80,6 +81,16 @@ public final class Host {
         progress.accept(
                 "installing " + missing.stream().map(RequiredPackage::name).collect(Collectors.joining(" ")));
         packages.install(missing, progress);
+    }
+
+    /** Installs what builds in the zone need, if it can. A zone works without it, so this warns instead of failing. */
+    public static void prepareBuilds(boolean mayInstall, Consumer<String> progress) {
+        try {
+            requirePackages(RequiredPackage.FOR_BUILDS, mayInstall, progress);
+        } catch (StateMeshException e) {
+            progress.accept("warning: the zone cannot build source code, because " + e.sentence() + " Run: "
+                    + e.next().getFirst());
+        }
     }
 
     private static String searchPath() {

@@ -34,7 +34,7 @@ public final class Packages {
         return missing(RequiredPackage.ALL);
     }
 
-    private List<RequiredPackage> missing(List<RequiredPackage> wanted) {
+    public List<RequiredPackage> missing(List<RequiredPackage> wanted) {
         return wanted.stream()
                 .filter(required -> !required.missing(searchPath).isEmpty())
                 .toList();

@@ -28,6 +28,14 @@ public record RequiredPackage(String name, List<String> programs, List<String> f
             of("xfsprogs", "mkfs.xfs", "xfs_growfs"),
             of("mount", "mount", "umount"));
 
+    /** The master packs the image of zone builds from these. Nodes only run that image. */
+    public static final List<RequiredPackage> FOR_BUILDS = List.of(
+            new RequiredPackage("git", List.of("git", "git-remote-http"), List.of("/usr/lib/git-core")),
+            new RequiredPackage("ca-certificates", List.of("update-ca-certificates"), List.of("/usr/sbin")),
+            new RequiredPackage("apache2-bin", List.of("apache2"), List.of("/usr/sbin")),
+            of("busybox-static", "busybox"),
+            of("catatonit", "catatonit"));
+
     public RequiredPackage {
         programs = List.copyOf(programs);
         folders = List.copyOf(folders);

@@ -140,7 +140,7 @@ public final class Up {
         title(existing, claimed.isPresent());
         Preflight.requireKernel();
         Preflight.requireDisk(folder.root());
-        packages();
+        packages(existing.isEmpty());
         if (billing.enabled().orElse(existing.isEmpty() && options.elections().orElse(true))) {
             Host.requirePackages(
                     List.of(LedgerDatabase.PACKAGE), options.install(), text -> progress.doing("packages", text));
@@ -209,7 +209,7 @@ public final class Up {
         title(existing, running);
         Preflight.requireKernel();
         Preflight.requireDisk(folder.root());
-        packages();
+        packages(existing.isEmpty());
         if (!running) {
             requirePorts(existing, edge);
         }
@@ -254,7 +254,7 @@ public final class Up {
                 + (nodes == 1 ? "" : "s") + (running ? " · already running" : ""));
     }
 
-    private void packages() {
+    private void packages(boolean isNewZone) {
         Packages packages = new Packages(searchPath());
         List<RequiredPackage> missing = packages.missing();
         if (!missing.isEmpty()) {
@@ -268,6 +268,9 @@ public final class Up {
                                     " ",
                                     missing.stream().map(RequiredPackage::name).toList()));
             packages.install(missing, waiting -> progress.doing("packages", waiting));
+        }
+        if (isNewZone) {
+            Host.prepareBuilds(options.install(), text -> progress.doing("packages", text));
         }
         progress.done(
                 "packages",

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Map;
@@ -15,10 +17,19 @@ import picocli.CommandLine;
 class PassphraseOptionTest {
     private static final String PASSPHRASE = " seven green herons";
 
-    private static String chosen(Map<String, String> variables, byte[] input, String... arguments) {
+    private final ByteArrayOutputStream warnings = new ByteArrayOutputStream();
+
+    private String chosen(Map<String, String> variables, byte[] input, String... arguments) {
         PassphraseOption option = CommandLine.populateCommand(new PassphraseOption(), arguments);
         return option.chosen(new Environment(
-                variables, Path.of("/"), new ByteArrayInputStream(input), System.out, System.err, false, false, false));
+                variables,
+                Path.of("/"),
+                new ByteArrayInputStream(input),
+                System.out,
+                new PrintStream(warnings, true, StandardCharsets.UTF_8),
+                false,
+                false,
+                false));
     }
 
     @Test
@@ -28,6 +39,24 @@ class PassphraseOptionTest {
 
         assertThat(chosen(variables, input, "--passphrase-file", "-")).isEqualTo(PASSPHRASE);
         assertThat(chosen(variables, input)).isEqualTo("from the environment");
+    }
+
+    @Test
+    void fileOfPowerShellIsRead() {
+        byte[] input = "\uFEFFseven grüne herons\r\n".getBytes(StandardCharsets.UTF_16LE);
+
+        assertThat(chosen(Map.of(), input, "--passphrase-file", "-")).isEqualTo("seven grüne herons");
+        assertThat(warnings.size()).isZero();
+    }
+
+    @Test
+    void invisibleSpaceStaysPartOfThePassphraseWithAWarning() {
+        byte[] input = "seven green herons \n".getBytes(StandardCharsets.UTF_8);
+
+        assertThat(chosen(Map.of(), input, "--passphrase-file", "-")).isEqualTo("seven green herons ");
+        assertThat(warnings.toString(StandardCharsets.UTF_8))
+                .contains("a space at its start or end")
+                .doesNotContain("herons");
     }
 
     @Test

@@ -47,6 +47,16 @@ class PackagesTest {
         assertThat(new Packages("").missing()).extracting(RequiredPackage::name).contains("containerd");
     }
 
+    @Test
+    void packagesOfBuildsAreCheckedBesideThoseOfEveryZone() {
+        assertThat(RequiredPackage.FOR_BUILDS)
+                .extracting(RequiredPackage::name)
+                .containsExactly("git", "ca-certificates", "apache2-bin", "busybox-static", "catatonit");
+        assertThat(new Packages(folder.toString()).missing(RequiredPackage.FOR_BUILDS))
+                .extracting(RequiredPackage::name)
+                .contains("busybox-static", "catatonit");
+    }
+
     private void program(String name) throws IOException {
         Files.createFile(
                 folder.resolve(name),

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.objects.rules;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -10,6 +11,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -73,16 +75,32 @@ public final class Policy {
         return rules.stream().anyMatch(rule -> rule.allows && rule.actions.test(action));
     }
 
-    public static Policy parse(byte[] document, String bucket) {
+    /** Clients read a policy back as plain UTF-8, so one with a byte order mark or in UTF-16 is written again. */
+    public static byte[] inUtf8(byte[] document) {
+        return document.length > 1 && (document[0] <= 0 || document[1] == 0) ? Json.write(read(document)) : document;
+    }
+
+    private static JsonNode read(byte[] document) {
         if (document.length > MAX_SIZE_BYTES) {
             throw malformed(
                     "The policy has " + document.length + " bytes, but at most " + MAX_SIZE_BYTES + " are allowed.");
         }
-        JsonNode root;
         try {
-            root = Json.MAPPER.readTree(document);
+            return Json.MAPPER.readTree(document);
         } catch (IOException e) {
-            throw malformed("The policy is not valid JSON, or repeats a field.");
+            String place = e instanceof JsonProcessingException json && json.getLocation() != null
+                    ? " at line " + json.getLocation().getLineNr() + ", column "
+                            + json.getLocation().getColumnNr()
+                    : "";
+            throw malformed("The policy is not valid JSON or repeats a field" + place
+                    + ". It must be in UTF-8, without comments or trailing commas.");
+        }
+    }
+
+    public static Policy parse(byte[] document, String bucket) {
+        JsonNode root = read(document);
+        if (root.isMissingNode()) {
+            throw malformed("The policy is empty. To remove a policy, use DeleteBucketPolicy.");
         }
         requireFields("The policy", root, "Version", "Id", "Statement");
         if (!List.of("2012-10-17", "2008-10-17").contains(root.path("Version").asText("2012-10-17"))) {
@@ -202,9 +220,14 @@ public final class Policy {
     }
 
     private static void requireFields(String what, JsonNode node, String... known) {
-        if (!node.isObject()
-                || !node.propertyStream().map(Map.Entry::getKey).allMatch(Arrays.asList(known)::contains)) {
-            throw malformed(what + " must be an object with no other fields than " + String.join(", ", known) + ".");
+        Optional<String> unknown = node.propertyStream()
+                .map(Map.Entry::getKey)
+                .filter(Predicate.not(Arrays.asList(known)::contains))
+                .findFirst();
+        if (!node.isObject() || unknown.isPresent()) {
+            throw malformed(
+                    what + unknown.map(" has the field '%s', but"::formatted).orElse("")
+                            + " must be an object with no other fields than " + String.join(", ", known) + ".");
         }
     }
 

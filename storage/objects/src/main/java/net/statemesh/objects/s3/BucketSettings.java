@@ -13,6 +13,7 @@ import net.statemesh.objects.rules.BucketRules;
 import net.statemesh.objects.rules.Cors;
 import net.statemesh.objects.rules.DefaultRetention;
 import net.statemesh.objects.rules.Lifecycle;
+import net.statemesh.objects.rules.Policy;
 import net.statemesh.objects.store.Bucket;
 import net.statemesh.objects.store.Buckets;
 
@@ -104,7 +105,7 @@ final class BucketSettings {
                     call.bucket(),
                     kind,
                     switch (kind) {
-                        case POLICY -> body;
+                        case POLICY -> Policy.inUtf8(body);
                         case CORS -> normalize(body, Cors.ROOT);
                         case LIFECYCLE -> normalize(body, Lifecycle.ROOT);
                         case OBJECT_LOCK -> normalize(body, DefaultRetention.ROOT);

@@ -7,6 +7,8 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.fabric8.kubernetes.api.model.rbac.RoleBinding;
+import io.fabric8.kubernetes.client.dsl.Resource;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -14,6 +16,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
+import net.statemesh.api.access.ConsoleNames;
 import net.statemesh.api.access.UserNames;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.client.ApiClient;
@@ -161,8 +165,18 @@ final class CustomerLife {
     }
 
     private void members() {
+        Resource<RoleBinding> console = zone.admin()
+                .rbac()
+                .roleBindings()
+                .inNamespace(MasterLife.PROJECT)
+                .withName(ConsoleNames.MEMBERS_ROLE);
         type("members", "add", "played-bob", "--role", "developer");
+        await().atMost(PATIENCE).until(console::get, Objects::nonNull);
         type("members", "remove", "played-bob");
+        await().atMost(PATIENCE).until(() -> console.get() == null);
+        // This member stays, so that the console's binding shows which role the master has bound.
+        type("members", "add", "played-carol");
+        await().atMost(PATIENCE).until(console::get, Objects::nonNull);
     }
 
     /** The token stays, so that its Role shows which permissions the master has granted. */

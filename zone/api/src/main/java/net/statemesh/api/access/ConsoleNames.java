@@ -23,6 +23,9 @@ public final class ConsoleNames {
     /** The service account, in the zone's namespace, as which an administrator uses the console. The console cannot issue its tokens. */
     public static final String ADMINISTRATOR_ACCOUNT = "console-admin";
 
+    /** The ClusterRole, and its binding in each project with members, with which the console removes a member who leaves. */
+    public static final String MEMBERS_ROLE = "statemesh-console-members";
+
     /** The label of a user whom the console has registered. Its value identifies the person at the wallet or the OIDC provider. */
     public static final String SUBJECT_LABEL = ApiGroup.GROUP + "/subject";
 

@@ -33,6 +33,11 @@ public record EnvVariable(
         return new EnvVariable(name, value, null);
     }
 
+    /** Returns a stored value, command or argument as its author typed it. A node reads {@code $$} as one dollar sign. */
+    public static String unescaped(String stored) {
+        return stored.replace("$$", "$");
+    }
+
     /** One key of a Secret. */
     @JsonIgnoreProperties(ignoreUnknown = true)
     public record SecretKey(@Required String name, @Required String key) {}

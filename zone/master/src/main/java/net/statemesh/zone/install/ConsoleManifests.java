@@ -3,6 +3,7 @@ package net.statemesh.zone.install;
 
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.rbac.ClusterRole;
 import java.util.ArrayList;
 import java.util.List;
 import net.statemesh.api.ApiGroup;
@@ -47,6 +48,11 @@ public final class ConsoleManifests {
                         .addNewSubject(Roles.RBAC, "User", ConsoleNames.USER, null)
                         .addNewSubject("", "ServiceAccount", NAME, SystemNames.NAMESPACE)
                         .build());
+    }
+
+    /** The master binds this role only in projects. The console can act as their owners anyway. */
+    static ClusterRole membersRole() {
+        return Roles.clusterRole(ConsoleNames.MEMBERS_ROLE, Roles.rule(Roles.RBAC, "rolebindings", "delete"));
     }
 
     /** The console has a pod of its own there, so that the masters' account cannot issue users' tokens. */

@@ -17,6 +17,7 @@ import io.fabric8.kubernetes.api.model.rbac.RoleBuilder;
 import java.util.List;
 import net.statemesh.api.ApiGroup;
 import net.statemesh.api.SystemNames;
+import net.statemesh.api.access.ConsoleNames;
 import net.statemesh.api.domain.CertificateSecrets;
 import net.statemesh.api.volume.BackupAccess;
 import net.statemesh.api.volume.VolumeNames;
@@ -104,6 +105,8 @@ public final class Roles {
                 wall(RBAC, "rolebindings"),
                 // the members of projects
                 rule(RBAC, List.of("rolebindings"), FOLLOW),
+                named(rule(RBAC, "rolebindings", "create", "patch", "delete"), ConsoleNames.MEMBERS_ROLE),
+                named(rule(RBAC, "clusterroles", "bind"), ConsoleNames.MEMBERS_ROLE),
                 // RBAC lets the master grant only what it holds itself: an owner may get a project, and a deploy token
                 // its releases
                 rule(

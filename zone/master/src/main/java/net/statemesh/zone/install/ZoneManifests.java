@@ -172,6 +172,7 @@ public final class ZoneManifests {
                 MemberRoles.of(ProjectRole.DEVELOPER),
                 MemberRoles.of(ProjectRole.VIEWER),
                 ServicePermissions.role(),
+                ConsoleManifests.membersRole(),
                 Roles.zoneReader(),
                 Roles.zoneReaderBinding(),
                 settings.toConfigMap());

@@ -19,6 +19,7 @@ import java.util.function.Consumer;
 import net.statemesh.api.ApiGroup;
 import net.statemesh.api.ConsistentIndex;
 import net.statemesh.api.Labels;
+import net.statemesh.api.access.ConsoleNames;
 import net.statemesh.api.access.ProjectRole;
 import net.statemesh.api.access.UserNames;
 import net.statemesh.zone.cache.ChangeHandler;
@@ -41,6 +42,7 @@ final class ProjectAccess implements AutoCloseable {
     private final SharedIndexInformer<ClusterRoleBinding> readerBindings;
     private final SharedIndexInformer<Role> releaseRoles;
     private final SharedIndexInformer<RoleBinding> memberBindings;
+    private final SharedIndexInformer<RoleBinding> consoleBindings;
 
     /** @param changed is given the name of a project that must be reconciled */
     ProjectAccess(KubernetesClient client, ZoneCache cache, ProjectWalls objects, Consumer<String> changed) {
@@ -53,6 +55,9 @@ final class ProjectAccess implements AutoCloseable {
         readerBindings = watch(client.rbac().clusterRoleBindings().withLabel(Labels.PROJECT), ofLabel);
         memberBindings = watch(
                 client.rbac().roleBindings().inAnyNamespace().withLabel(ProjectRole.MEMBER_LABEL),
+                binding -> changed.accept(binding.getMetadata().getNamespace()));
+        consoleBindings = watch(
+                client.rbac().roleBindings().inAnyNamespace().withField("metadata.name", ConsoleNames.MEMBERS_ROLE),
                 binding -> changed.accept(binding.getMetadata().getNamespace()));
         releaseRoles = watch(
                 client.rbac().roles().inAnyNamespace().withLabel(UserNames.RELEASES_LABEL),
@@ -74,6 +79,8 @@ final class ProjectAccess implements AutoCloseable {
     }
 
     void reconcile(String project, ProjectObjects wanted) {
+        objects.keepBinding(
+                consoleBindings, wanted.consoleBinding(), new ObjectKey(project, ConsoleNames.MEMBERS_ROLE).toString());
         objects.keep(readerRoles, wanted.readerRole(), wanted.readerName(), ClusterRole::getRules);
         objects.keep(readerBindings, wanted.readerBinding(), wanted.readerName(), ClusterRoleBinding::getSubjects);
         for (Role role : ConsistentIndex.read(releaseRoles.getIndexer(), Cache.NAMESPACE_INDEX, project)) {
@@ -109,6 +116,7 @@ final class ProjectAccess implements AutoCloseable {
 
     @Override
     public void close() {
-        List.of(readerRoles, readerBindings, releaseRoles, memberBindings).forEach(SharedIndexInformer::stop);
+        List.of(readerRoles, readerBindings, releaseRoles, memberBindings, consoleBindings)
+                .forEach(SharedIndexInformer::stop);
     }
 }

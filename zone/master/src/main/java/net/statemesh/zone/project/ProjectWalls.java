@@ -44,17 +44,20 @@ final class ProjectWalls {
         String key = new ObjectKey(name, ProjectObjects.NAME).toString();
         keep(cache.policies(), Optional.of(objects.networkPolicy(access.build(name))), key, NetworkPolicy::getSpec);
         keep(cache.quotas(), objects.resourceQuota(), key, ResourceQuota::getSpec);
-        RoleBinding bound = cache.roleBindings().getIndexer().getByKey(key);
+        keepBinding(cache.roleBindings(), objects.ownerBinding(), key);
+    }
+
+    void keepBinding(SharedIndexInformer<RoleBinding> informer, Optional<RoleBinding> binding, String key) {
+        RoleBinding bound = informer.getIndexer().getByKey(key);
         if (bound != null
-                && objects.ownerBinding()
-                        .filter(wanted -> !wanted.getRoleRef().equals(bound.getRoleRef()))
+                && binding.filter(wanted -> !wanted.getRoleRef().equals(bound.getRoleRef()))
                         .isPresent()) {
             // An owner can recreate the binding with another role, and roleRef is immutable. The deletion triggers the
             // next reconciliation.
             ExactDeletion.delete(client, bound);
             return;
         }
-        keep(cache.roleBindings(), objects.ownerBinding(), key, RoleBinding::getSubjects);
+        keep(informer, binding, key, RoleBinding::getSubjects);
     }
 
     /**

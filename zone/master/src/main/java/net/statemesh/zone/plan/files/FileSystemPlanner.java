@@ -166,8 +166,18 @@ public record FileSystemPlanner(
                 .map(this::rejected)
                 .or(() -> observed.condition(ConditionTypes.SERVING)
                         .filter(serving -> !serving.holds() && !STARTING.contains(serving.reason()))
-                        .map(serving -> waiting(serving.reason(), serving.message())))
+                        .map(this::notServing))
                 .orElseGet(this::starting);
+    }
+
+    private FileSystemStep notServing(Condition serving) {
+        String cause = Absent.or(serving.message(), "").replaceFirst("^0 of 1 replicas are ready; ", "");
+        return waiting(
+                serving.reason(),
+                (serving.reason().equals(Reason.VOLUME_NOT_MOUNTED)
+                                ? "The metadata volume is not mounted yet: "
+                                : "The metadata service is not running: ")
+                        + cause);
     }
 
     /** The owner cannot correct the zone's own bucket, whose server may just be restarting. */
@@ -189,11 +199,18 @@ public record FileSystemPlanner(
     }
 
     private FileSystemStep starting() {
+        if (fileSystem.getSpec().showsExistingObjects()) {
+            return waiting(null, "The bucket is being checked.");
+        }
+        boolean isRunning = pods.stream()
+                .anyMatch(pod -> !pod.isMarkedForDeletion()
+                        && pod.getStatus() != null
+                        && "Running".equals(pod.getStatus().getPhase()));
         return waiting(
                 null,
-                fileSystem.getSpec().showsExistingObjects()
-                        ? "The bucket is being checked."
-                        : "The metadata service is starting.");
+                isRunning
+                        ? "The metadata service is starting its database."
+                        : "The metadata service is waiting for its node to mount the metadata volume and pull the image.");
     }
 
     private FileSystemStep waiting(@Nullable String reason, @Nullable String message) {

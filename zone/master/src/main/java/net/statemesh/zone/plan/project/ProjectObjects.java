@@ -151,6 +151,20 @@ public final class ProjectObjects {
         return NAME + ":" + name;
     }
 
+    /** Lets the console remove a member who leaves, because viewers and developers cannot delete bindings. Empty without members. */
+    public Optional<RoleBinding> consoleBinding() {
+        if (members.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(new RoleBindingBuilder()
+                .withMetadata(
+                        metadata().edit().withName(ConsoleNames.MEMBERS_ROLE).build())
+                .withNewRoleRef(RBAC, "ClusterRole", ConsoleNames.MEMBERS_ROLE)
+                .addNewSubject(RBAC, "User", ConsoleNames.USER, null)
+                .addNewSubject(null, "ServiceAccount", ConsoleNames.NAME, SystemNames.NAMESPACE)
+                .build());
+    }
+
     /** Projects are cluster-scoped, so members need a ClusterRole to read this one. Empty when the project has none. */
     public Optional<ClusterRole> readerRole() {
         return readers()

@@ -179,6 +179,39 @@ class FileSystemPlannerTest {
         assertThat(settle().message()).contains("spec.bucket.url").doesNotContain("hunter2");
     }
 
+    @Test
+    void statusNamesEachStepOfTheFirstStart() {
+        useOwnBucket(new FileSystemSpec.OwnBucket("https://s3.example/b/f", "us-east-1", false, false));
+        assertThat(settle().message()).contains("mount the metadata volume and pull the image");
+
+        pods.add(new PodBuilder()
+                .withNewMetadata()
+                .endMetadata()
+                .withNewStatus()
+                .withPhase("Running")
+                .endStatus()
+                .build());
+        assertThat(settle().message()).contains("starting its database");
+
+        application.setStatus(new ObjectMapper()
+                .convertValue(
+                        Map.of(
+                                "observedGeneration",
+                                1,
+                                "conditions",
+                                List.of(Map.of(
+                                        "type",
+                                        "Serving",
+                                        "status",
+                                        "False",
+                                        "reason",
+                                        "VolumeNotMounted",
+                                        "message",
+                                        "0 of 1 replicas are ready; no space"))),
+                        ApplicationStatus.class));
+        assertThat(settle().message()).isEqualTo("The metadata volume is not mounted yet: no space");
+    }
+
     private void exitWith(int code, String message) {
         pods.clear();
         pods.add(new PodBuilder()

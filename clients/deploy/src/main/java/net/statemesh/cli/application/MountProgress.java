@@ -1,0 +1,70 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.cli.application;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import net.statemesh.api.ApiGroup;
+import net.statemesh.api.Reason;
+import net.statemesh.api.application.ReplicaStatus;
+import net.statemesh.api.error.StateMeshException;
+import net.statemesh.cli.client.ApiPaths;
+
+/** Says what a rollout's file systems and volumes are waiting for. The first file system of a zone takes minutes. */
+final class MountProgress {
+    static final Duration INTERVAL = Duration.ofSeconds(3);
+
+    private final Function<String, Optional<JsonNode>> fileSystems;
+    private final DeployListener listener;
+    private final Set<String> ready = new HashSet<>();
+    private List<String> shown = List.of();
+
+    /** @param fileSystems looks up a FileSystem by name */
+    MountProgress(Function<String, Optional<JsonNode>> fileSystems, DeployListener listener) {
+        this.fileSystems = fileSystems;
+        this.listener = listener;
+    }
+
+    static MountProgress of(Applications applications, DeployListener listener) {
+        String path = "/apis/" + ApiGroup.API_VERSION + "/namespaces/" + ApiPaths.encode(applications.project())
+                + "/filesystems/";
+        return new MountProgress(name -> applications.api().find(path + ApiPaths.encode(name)), listener);
+    }
+
+    /** Shows the causes that are new. A kubelet does not report them in the pod, so a file system's own status comes first. */
+    void show(JsonNode application) {
+        List<String> causes = application.at("/spec/shared").findValuesAsText("name").stream()
+                .filter(name -> !ready.contains(name))
+                .flatMap(name -> causeOf(name).stream())
+                .toList();
+        if (causes.isEmpty()) {
+            causes = Statuses.status(application).replicaStatuses().stream()
+                    .filter(replica -> Reason.VOLUME_NOT_MOUNTED.equals(replica.reason()) && replica.message() != null)
+                    .map(ReplicaStatus::message)
+                    .map("waiting for a mount: "::concat)
+                    .limit(1)
+                    .toList();
+        }
+        causes.stream().filter(cause -> !shown.contains(cause)).forEach(cause -> listener.progress("  " + cause));
+        shown = causes;
+    }
+
+    private Optional<String> causeOf(String name) {
+        Optional<JsonNode> status;
+        try {
+            status = fileSystems.apply(name).map(fileSystem -> fileSystem.path("status"));
+        } catch (StateMeshException _) {
+            return Optional.empty(); // A deploy token may not read file systems.
+        }
+        if (status.filter(found -> found.path("phase").asText().equals("Ready")).isPresent()) {
+            ready.add(name);
+            return Optional.empty();
+        }
+        return Optional.of("waiting for the file system " + name + ": "
+                + status.map(found -> found.path("message").textValue()).orElse("It is being created."));
+    }
+}

@@ -1,0 +1,68 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.cli.application;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import net.statemesh.api.error.StateMeshException;
+import net.statemesh.cli.client.ClientErrors;
+import org.junit.jupiter.api.Test;
+
+class MountProgressTest implements DeployListener {
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    private final List<String> lines = new ArrayList<>();
+    private final JsonNode application;
+
+    MountProgressTest() throws IOException {
+        application = JSON.readTree("""
+            {"spec": {"shared": [{"name": "uploads", "path": "/data"}]},
+             "status": {"replicaStatuses": [{"name": "web-1", "state": "Pending", "reason": "VolumeNotMounted", "message": "the node is busy"}]}}
+            """);
+    }
+
+    @Test
+    void eachStepOfAFileSystemIsShownOnce() {
+        ObjectNode fileSystem = JSON.createObjectNode();
+        MountProgress progress = new MountProgress(_ -> Optional.of(fileSystem), this);
+
+        progress.show(application);
+        fileSystem.putObject("status").put("phase", "Pending").put("message", "The image is being prepared.");
+        progress.show(application);
+        progress.show(application);
+        fileSystem.putObject("status").put("phase", "Ready");
+        progress.show(application);
+
+        assertThat(lines)
+                .containsExactly(
+                        "waiting for the file system uploads: It is being created.",
+                        "waiting for the file system uploads: The image is being prepared.",
+                        "waiting for a mount: the node is busy");
+    }
+
+    @Test
+    void callerWhoMayNotReadFileSystemsSeesTheReplicasCause() {
+        new MountProgress(
+                        _ -> {
+                            throw new StateMeshException(ClientErrors.FORBIDDEN, "Forbidden.", List.of(), List.of());
+                        },
+                        this)
+                .show(application);
+
+        assertThat(lines).containsExactly("waiting for a mount: the node is busy");
+    }
+
+    @Override
+    public void progress(String line) {
+        lines.add(line.strip());
+    }
+
+    @Override
+    public void done(String line) {}
+}
