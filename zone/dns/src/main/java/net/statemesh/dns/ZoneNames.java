@@ -1,51 +1,78 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.dns;
 
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import net.statemesh.dns.ServiceNames.Endpoint;
+import java.util.function.BiConsumer;
 
-/** All Services of a zone at one moment, found by name and by address. */
+/** All Services of a zone, found by name and by address. Several threads may use it. */
 public final class ZoneNames {
     /** Nothing is known yet: no name may be denied. */
     public static final ZoneNames NONE = new ZoneNames(Map.of(), Map.of());
 
-    private final Map<String, ServiceNames> services;
-    private final Map<String, String> pointers;
+    private final Map<String, List<ServiceNames>> services;
+    private final Map<String, List<String>> pointers;
 
-    private ZoneNames(Map<String, ServiceNames> services, Map<String, String> pointers) {
+    private ZoneNames(Map<String, List<ServiceNames>> services, Map<String, List<String>> pointers) {
         this.services = services;
         this.pointers = pointers;
     }
 
     public static ZoneNames of(Collection<ServiceNames> all) {
-        Map<String, ServiceNames> services = new HashMap<>();
-        Map<String, String> pointers = new HashMap<>();
-        for (ServiceNames service : all) {
-            String name = service.name() + '.' + service.namespace();
-            services.put(name, service);
-            if (service.isRemote()) {
-                continue;
-            }
-            service.addresses().forEach(address -> pointers.put(address, name));
-            for (Endpoint endpoint : service.endpoints()) {
-                // of several Services that lead to a replica, always the same one
-                pointers.merge(
-                        endpoint.address(), endpoint.label() + '.' + name, (a, b) -> a.compareTo(b) <= 0 ? a : b);
-            }
+        ZoneNames names = new ZoneNames(new HashMap<>(), new HashMap<>());
+        names.replace(List.of(), all);
+        return names;
+    }
+
+    /** Changes some Services in one step, without reading the others. {@link #NONE} cannot be changed. */
+    public synchronized void replace(Collection<ServiceNames> removed, Collection<ServiceNames> added) {
+        for (ServiceNames service : removed) {
+            remove(services, nameOf(service), service);
+            forEachPointer(service, (address, name) -> remove(pointers, address, name));
         }
-        return new ZoneNames(services, pointers);
+        for (ServiceNames service : added) {
+            add(services, nameOf(service), service);
+            forEachPointer(service, (address, name) -> add(pointers, address, name));
+        }
+    }
+
+    public synchronized List<ServiceNames> all() {
+        return services.values().stream().flatMap(List::stream).toList();
+    }
+
+    private static String nameOf(ServiceNames service) {
+        return service.name() + '.' + service.namespace();
+    }
+
+    private static void forEachPointer(ServiceNames service, BiConsumer<String, String> action) {
+        if (!service.isRemote()) {
+            String name = nameOf(service);
+            service.addresses().forEach(address -> action.accept(address, name));
+            service.endpoints().forEach(endpoint -> action.accept(endpoint.address(), endpoint.label() + '.' + name));
+        }
+    }
+
+    private static <V> void add(Map<String, List<V>> index, String key, V value) {
+        index.computeIfAbsent(key, _ -> new ArrayList<>(1)).add(value);
+    }
+
+    private static <V> void remove(Map<String, List<V>> index, String key, V value) {
+        index.computeIfPresent(key, (_, values) -> values.remove(value) && values.isEmpty() ? null : values);
     }
 
     /** No Service has an underscore in its name, so {@code orders_store}, as Compose allows it, is an alias of {@code orders-store}. */
-    Optional<ServiceNames> service(String namespace, String name) {
-        return Optional.ofNullable(services.get(name.replace('_', '-') + '.' + namespace));
+    synchronized Optional<ServiceNames> service(String namespace, String name) {
+        return Optional.ofNullable(services.get(name.replace('_', '-') + '.' + namespace))
+                .map(List::getLast);
     }
 
-    /** Name of whoever has the address, without {@code svc} and what follows. */
-    Optional<String> pointer(String address) {
-        return Optional.ofNullable(pointers.get(address));
+    /** Name of whoever has the address, without {@code svc} and what follows. Of several names, it is always the same one. */
+    synchronized Optional<String> pointer(String address) {
+        return Optional.ofNullable(pointers.get(address)).map(Collections::min);
     }
 }

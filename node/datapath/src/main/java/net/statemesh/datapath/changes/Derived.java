@@ -10,7 +10,11 @@ import java.util.function.Function;
 /** Computes a result once for each object of a changing collection. A changed object is a new instance, as in an informer's cache. */
 public final class Derived<S, T> {
     /** The results of all objects, of those that are new, and of those that are gone. */
-    public record Update<T>(List<T> all, List<T> added, List<T> removed) {}
+    public record Update<T>(List<T> all, List<T> added, List<T> removed) {
+        public Delta<T> delta() {
+            return new Delta<>(added, removed);
+        }
+    }
 
     private final Function<S, T> derive;
     private IdentityHashMap<S, T> results = new IdentityHashMap<>();

@@ -18,6 +18,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import net.statemesh.datapath.changes.Delta;
 import net.statemesh.datapath.changes.Derived;
 import net.statemesh.datapath.kernel.Refused.Cause;
 import net.statemesh.datapath.policy.PodGroup;
@@ -56,7 +57,8 @@ public final class Datapath {
     private final KernelMap changes;
     private final KernelMap nearby;
     private final SyncedMap groups;
-    private final Derived<PodGroup, Map<ByteBuffer, ByteBuffer>> identities = new Derived<>(Datapath::identities);
+    private final Derived<PodGroup, PodGroup> listedGroups = new Derived<>(Function.identity());
+    private final Derived<ServicePort, ServicePort> listedPorts = new Derived<>(Function.identity());
     private final KernelMap members;
     private final KernelMap rules;
     private final KernelMap refusals;
@@ -128,7 +130,12 @@ public final class Datapath {
      * @param sets groups of each set that the rules speak of
      */
     public synchronized void apply(List<Walled> wanted, List<PodGroup> all, Map<Long, Set<Long>> sets) {
-        groups.record(identities.update(all), Function.identity());
+        apply(wanted, listedGroups.update(all).delta(), sets);
+    }
+
+    /** The same, given only the groups that have changed. If a write fails, the next call completes it without being given them again. */
+    public synchronized void apply(List<Walled> wanted, Delta<PodGroup> changed, Map<Long, Set<Long>> sets) {
+        groups.record(changed, Datapath::identities);
         Map<ByteBuffer, ByteBuffer> membersWanted = new HashMap<>();
         sets.forEach((set, ids) -> ids.forEach(id -> membersWanted.put(
                 Layout.struct(16).putLong(set).putLong(id).flip(),
@@ -171,7 +178,12 @@ public final class Datapath {
 
     /** Where connections to Services go from now on; those that are open stay with their replicas. */
     public synchronized void balance(List<ServicePort> wanted) {
-        services.apply(wanted);
+        balance(listedPorts.update(wanted).delta());
+    }
+
+    /** The same, given only the ports that have changed. If a write fails, the next call completes it without being given them again. */
+    public synchronized void balance(Delta<ServicePort> changed) {
+        services.apply(changed);
         tellChange();
     }
 

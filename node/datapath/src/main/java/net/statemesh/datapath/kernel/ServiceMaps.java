@@ -5,7 +5,8 @@ import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import net.statemesh.datapath.changes.Derived;
+import java.util.stream.Stream;
+import net.statemesh.datapath.changes.Delta;
 import net.statemesh.datapath.policy.ContentId;
 import net.statemesh.datapath.service.ServicePort;
 import net.statemesh.datapath.service.Target;
@@ -27,18 +28,16 @@ final class ServiceMaps {
         serving = new SyncedMap(maps.named("serving", 16, 1));
     }
 
-    /** One port as the programs read it; a port that stays the same is written down once. */
+    /** One port as the programs read it. */
     private record Written(
             ByteBuffer service,
             ByteBuffer leadsTo,
             Map<ByteBuffer, ByteBuffer> targets,
             Map<ByteBuffer, ByteBuffer> serving) {}
 
-    private final Derived<ServicePort, Written> written = new Derived<>(ServiceMaps::write);
-
     /** Replicas are there before a Service leads to them, and go after it. */
-    void apply(List<ServicePort> wanted) {
-        Derived.Update<Written> update = written.update(wanted);
+    void apply(Delta<ServicePort> ports) {
+        Delta<Written> update = ports.flatMap(port -> Stream.of(write(port)));
         targets.record(update, Written::targets);
         serving.record(update, Written::serving);
         services.record(update, port -> Map.of(port.service(), port.leadsTo()));

@@ -5,7 +5,7 @@ import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import net.statemesh.datapath.changes.Derived;
+import net.statemesh.datapath.changes.Delta;
 import net.statemesh.datapath.changes.WantedEntries;
 
 /** A map with entries for the whole zone, of which only the changed ones are written. */
@@ -19,7 +19,7 @@ final class SyncedMap {
     }
 
     /** Records an update without writing it. Every update must be recorded before any map is written, because a write can fail. */
-    <T> void record(Derived.Update<T> update, Function<T, Map<ByteBuffer, ByteBuffer>> entries) {
+    <T> void record(Delta<T> update, Function<T, Map<ByteBuffer, ByteBuffer>> entries) {
         update.added().forEach(source -> wanted.add(entries.apply(source)));
         update.removed().forEach(source -> wanted.remove(entries.apply(source)));
     }

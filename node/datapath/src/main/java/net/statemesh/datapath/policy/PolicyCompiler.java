@@ -34,10 +34,7 @@ public final class PolicyCompiler {
     private static final Rule ALLOW_ALL = new Rule(new Peers.Everyone(), 0, 0, Rule.MAX_PORT);
     private static final Ipv4Range ANY_ADDRESS = new Ipv4Range(0, 0);
 
-    private final Map<String, Map<String, String>> namespaces;
-    private final Map<String, List<NetworkPolicy>> policies;
-    private final List<PodGroup> groups;
-    private final Map<String, List<PodGroup>> groupsByNamespace;
+    private final PolicyIndex zone;
     private final Set<String> unprotected;
     private final Map<Long, Set<Long>> sets = new HashMap<>();
 
@@ -64,12 +61,13 @@ public final class PolicyCompiler {
             Collection<NetworkPolicy> policies,
             Collection<PodGroup> groups,
             Set<String> unprotected) {
+        this(PolicyIndex.of(namespaces, policies, groups), unprotected);
+    }
+
+    /** The same over an index. {@link #sets()} is valid only until the index changes. */
+    public PolicyCompiler(PolicyIndex zone, Set<String> unprotected) {
+        this.zone = zone;
         this.unprotected = Set.copyOf(unprotected);
-        this.namespaces = namespaces;
-        this.policies = policies.stream()
-                .collect(Collectors.groupingBy(policy -> policy.getMetadata().getNamespace()));
-        this.groups = List.copyOf(groups);
-        groupsByNamespace = groups.stream().collect(Collectors.groupingBy(PodGroup::namespace));
     }
 
     /** What a pod may receive, and what it may send. */
@@ -130,7 +128,7 @@ public final class PolicyCompiler {
         long set = ContentId.of(source + " except " + excluded);
         sets.computeIfAbsent(
                 set,
-                _ -> groups.stream()
+                _ -> zone.allGroups()
                         .filter(group -> !excluded.contains(group.namespace()))
                         .map(PodGroup::id)
                         .filter(isMember)
@@ -152,7 +150,7 @@ public final class PolicyCompiler {
     }
 
     private Stream<NetworkPolicy> about(String namespace, Map<String, String> labels) {
-        return policies.getOrDefault(namespace, List.of()).stream()
+        return zone.policiesIn(namespace).stream()
                 .filter(policy -> policy.getSpec() != null
                         && Selectors.matches(policy.getSpec().getPodSelector(), labels));
     }
@@ -210,7 +208,7 @@ public final class PolicyCompiler {
                 }
                 return;
             }
-            groups.stream()
+            zone.allGroups()
                     .map(group -> group.ports().get(name))
                     .filter(Objects::nonNull)
                     .distinct()
@@ -256,7 +254,7 @@ public final class PolicyCompiler {
             sets.computeIfAbsent(
                     set,
                     unknown -> selected(inNamespaces)
-                            .flatMap(name -> groupsByNamespace.getOrDefault(name, List.of()).stream())
+                            .flatMap(zone::groupsIn)
                             .filter(some)
                             .filter(group -> Selectors.matches(pods, group.labels()))
                             .map(PodGroup::id)
@@ -265,10 +263,7 @@ public final class PolicyCompiler {
         }
 
         private Stream<String> selected(@Nullable LabelSelector inNamespaces) {
-            return inNamespaces == null
-                    ? Stream.of(namespace)
-                    : groupsByNamespace.keySet().stream()
-                            .filter(name -> Selectors.matches(inNamespaces, namespaces.getOrDefault(name, Map.of())));
+            return inNamespaces == null ? Stream.of(namespace) : zone.selected(inNamespaces);
         }
     }
 

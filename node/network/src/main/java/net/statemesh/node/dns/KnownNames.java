@@ -10,11 +10,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import net.statemesh.daemon.Daemon;
+import net.statemesh.datapath.changes.Delta;
 import net.statemesh.dns.ServiceNames;
 import net.statemesh.dns.ZoneNames;
 import net.statemesh.machine.Parts;
@@ -34,8 +37,11 @@ public final class KnownNames implements NodeApi.ServicesListener, NodeApi.Nodes
     /** Changes that come together are taken together. */
     private static final Duration GATHERING = Duration.ofMillis(10);
 
-    private static final int REST = 3;
     private static final Duration SAVING = Duration.ofSeconds(5);
+
+    /** The file is written as a whole, so a large zone saves it less often. */
+    private static final Duration SAVING_PER_SERVICE = Duration.ofMillis(5);
+
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final Logger LOG = LoggerFactory.getLogger(KnownNames.class);
 
@@ -46,13 +52,17 @@ public final class KnownNames implements NodeApi.ServicesListener, NodeApi.Nodes
     private final Parts parts = new Parts();
     private volatile @Nullable Seen seen;
     private volatile Set<String> lostNodes = Set.of();
-    private volatile List<ServiceNames> services = List.of();
+
     /** Used by the thread that learns. */
     private final PerService<ServiceNames> read =
             new PerService<>((service, own) -> ServicesRead.of(service, own, lostNodes));
 
     private volatile ZoneNames names = ZoneNames.NONE;
-    private List<ServiceNames> saved = List.of();
+
+    /** Whether the names come from the API and no longer from the file. */
+    private boolean isLive;
+
+    private final AtomicBoolean isUnsaved = new AtomicBoolean();
 
     /** @param file where they are kept */
     public KnownNames(Path file) {
@@ -63,7 +73,7 @@ public final class KnownNames implements NodeApi.ServicesListener, NodeApi.Nodes
     }
 
     List<ServiceNames> all() {
-        return services;
+        return names.all();
     }
 
     /** {@link ZoneNames#NONE} until something is known. */
@@ -99,24 +109,33 @@ public final class KnownNames implements NodeApi.ServicesListener, NodeApi.Nodes
     private Duration learn() throws InterruptedException {
         news.acquire();
         news.drainPermits();
-        long began = System.nanoTime();
         Seen latest = seen;
         if (latest != null) {
-            services = read.of(latest.services().get(), latest.slices().get(), lostNodes);
-            names = ZoneNames.of(services);
+            Delta<ServiceNames> delta = read.update(latest.services(), latest.slices(), lostNodes);
+            if (!isLive) {
+                names = ZoneNames.of(delta.added());
+                isLive = true;
+                isUnsaved.set(true);
+            } else if (!delta.isEmpty()) {
+                names.replace(delta.removed(), delta.added());
+                isUnsaved.set(true);
+            }
         }
-        // in a zone with thousands of Services, other work comes between
-        Duration work = Duration.ofNanos(System.nanoTime() - began);
-        return work.compareTo(GATHERING) > 0 ? work.multipliedBy(REST) : GATHERING;
+        return GATHERING;
     }
 
     private synchronized Duration save() throws IOException {
-        List<ServiceNames> latest = services;
-        if (!latest.equals(saved)) {
-            PrivateFiles.replace(file, JSON.writeValueAsBytes(latest));
-            saved = latest;
+        if (!isUnsaved.getAndSet(false)) {
+            return SAVING;
         }
-        return SAVING;
+        List<ServiceNames> latest = names.all();
+        try {
+            PrivateFiles.replace(file, JSON.writeValueAsBytes(latest));
+        } catch (IOException | RuntimeException e) {
+            isUnsaved.set(true);
+            throw e;
+        }
+        return Collections.max(List.of(SAVING, SAVING_PER_SERVICE.multipliedBy(latest.size())));
     }
 
     private void load() {
@@ -124,9 +143,7 @@ public final class KnownNames implements NodeApi.ServicesListener, NodeApi.Nodes
             return;
         }
         try {
-            services = JSON.readValue(file.toFile(), new TypeReference<List<ServiceNames>>() {});
-            saved = services;
-            names = ZoneNames.of(services);
+            names = ZoneNames.of(JSON.readValue(file.toFile(), new TypeReference<List<ServiceNames>>() {}));
         } catch (IOException e) {
             LOG.warn("{} cannot be read, names wait for the API: {}", file, e.getMessage());
         }

@@ -116,9 +116,9 @@ public final class KubernetesApi implements NodeApi {
     public void followNodes(NodesListener listener) {
         SharedIndexInformer<Node> informer =
                 client.nodes().withLimit(PAGE).runnableInformer(0).itemStore(new NodeStore());
-        Runnable tell = () -> listener.nodes(informer.getStore().list());
-        informer.addEventHandler(new Handler<>(_ -> tell.run(), _ -> tell.run()));
-        follow(informer, tell);
+        NodeChanges changes = new NodeChanges(informer.getStore()::list, listener);
+        informer.addEventHandler(changes);
+        follow(informer, changes::tell);
     }
 
     @Override
@@ -152,15 +152,17 @@ public final class KubernetesApi implements NodeApi {
             SharedIndexInformer<A> first,
             SharedIndexInformer<B> second,
             BiConsumer<Supplier<List<A>>, Supplier<List<B>>> listener) {
+        LeanStore<A> firstStore = new LeanStore<>();
+        LeanStore<B> secondStore = new LeanStore<>();
         Runnable tell = () -> {
             if (first.hasSynced() && second.hasSynced()) {
-                listener.accept(first.getStore()::list, second.getStore()::list);
+                listener.accept(firstStore, secondStore);
             }
         };
         first.addEventHandler(new Handler<>(_ -> tell.run(), _ -> tell.run()));
         second.addEventHandler(new Handler<>(_ -> tell.run(), _ -> tell.run()));
-        follow(first.itemStore(new LeanStore<>()), tell);
-        follow(second.itemStore(new LeanStore<>()), tell);
+        follow(first.itemStore(firstStore), tell);
+        follow(second.itemStore(secondStore), tell);
     }
 
     @Override

@@ -3,9 +3,11 @@ package net.statemesh.node.kube;
 
 import io.fabric8.kubernetes.api.model.Node;
 import java.util.Collection;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import net.statemesh.api.node.NodeLife;
+import org.jspecify.annotations.Nullable;
 
 /** Nodes whose replicas answer nobody, whatever the API still says of them. */
 public final class LostNodes {
@@ -14,11 +16,30 @@ public final class LostNodes {
     /** Their names. */
     public static Set<String> of(Collection<Node> all) {
         return all.stream()
-                .filter(node -> switch (NodeLife.of(node)) {
-                    case DEAD, LOST -> true;
-                    case READY, NOT_READY, SILENT, GONE -> false;
-                })
+                .filter(LostNodes::isLost)
                 .map(node -> node.getMetadata().getName())
                 .collect(Collectors.toUnmodifiableSet());
+    }
+
+    /** Restricts a listener that reads nothing else to the changes of the lost nodes. Status reports of healthy nodes then cost it nothing. */
+    public static NodeApi.NodesListener only(NodeApi.NodesListener listener) {
+        return new NodeApi.NodesListener() {
+            @Override
+            public void nodes(List<Node> all) {
+                listener.nodes(all);
+            }
+
+            @Override
+            public boolean isAffectedBy(@Nullable Node before, @Nullable Node after) {
+                return isLost(before) != isLost(after);
+            }
+        };
+    }
+
+    private static boolean isLost(@Nullable Node node) {
+        return switch (NodeLife.of(node)) {
+            case DEAD, LOST -> true;
+            case READY, NOT_READY, SILENT, GONE -> false;
+        };
     }
 }

@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import net.statemesh.api.health.HealthDocument;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What an agent asks of the Kubernetes API. Calls block; while the API is away they fail with the client's own exception, and the
@@ -27,7 +28,7 @@ public interface NodeApi extends Claims, AutoCloseable {
     /** Follows the pods bound to this node for as long as this API is open. */
     void followPods(PodListener listener);
 
-    /** Follows all nodes; the listener receives the whole set after each change. */
+    /** Follows all nodes; the listener receives the whole set after each change that affects it. */
     void followNodes(NodesListener listener);
 
     /** Follows all Services of the zone and where they lead. */
@@ -116,5 +117,10 @@ public interface NodeApi extends Claims, AutoCloseable {
     /** Receives all nodes of the zone. */
     interface NodesListener {
         void nodes(List<Node> all);
+
+        /** Whether {@link #nodes} must be called after this change. Null stands for a node that does not exist. */
+        default boolean isAffectedBy(@Nullable Node before, @Nullable Node after) {
+            return true;
+        }
     }
 }

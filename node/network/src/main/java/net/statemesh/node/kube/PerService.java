@@ -1,14 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.node.kube;
 
-import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.Iterator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import net.statemesh.datapath.changes.Delta;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,7 +25,12 @@ public final class PerService<T> {
     private static final String SERVICE_NAME = "kubernetes.io/service-name";
 
     private final Maker<T> maker;
-    private Map<Key, Made<T>> made = Map.of();
+    private final ObjectChanges<Service> serviceChanges = new ObjectChanges<>();
+    private final ObjectChanges<EndpointSlice> sliceChanges = new ObjectChanges<>();
+    private final Map<Key, Service> services = new HashMap<>();
+    private final Map<Key, List<EndpointSlice>> slices = new HashMap<>();
+    private final Map<Key, T> results = new HashMap<>();
+    private final Set<Key> stale = new LinkedHashSet<>();
     private @Nullable Object circumstances;
 
     /** Makes it of one Service. */
@@ -29,24 +40,17 @@ public final class PerService<T> {
     }
 
     private record Key(String namespace, String name) {
-        static Key of(HasMetadata object, String name) {
-            return new Key(object.getMetadata().getNamespace(), name);
+        static Key of(Service service) {
+            return new Key(
+                    service.getMetadata().getNamespace(), service.getMetadata().getName());
         }
-    }
 
-    private record Made<T>(Service service, List<EndpointSlice> slices, T result) {
-        /** An object that has changed is another one. */
-        @SuppressWarnings("ReferenceEquality") // comparing them whole would cost more than making the result anew
-        boolean isOf(Service now, List<EndpointSlice> slicesNow) {
-            if (service != now || slices.size() != slicesNow.size()) {
-                return false;
-            }
-            for (int i = 0; i < slices.size(); i++) {
-                if (slices.get(i) != slicesNow.get(i)) {
-                    return false;
-                }
-            }
-            return true;
+        static Optional<Key> of(@Nullable EndpointSlice slice) {
+            return slice == null || !"IPv4".equals(slice.getAddressType())
+                    ? Optional.empty()
+                    : Optional.ofNullable(slice.getMetadata().getLabels())
+                            .map(labels -> labels.get(SERVICE_NAME))
+                            .map(name -> new Key(slice.getMetadata().getNamespace(), name));
         }
     }
 
@@ -60,31 +64,55 @@ public final class PerService<T> {
      * @param latest what else the results depend on: another one makes all anew
      */
     public List<T> of(Collection<Service> services, Collection<EndpointSlice> slices, Object latest) {
-        Map<Key, List<EndpointSlice>> byService = new HashMap<>();
-        for (EndpointSlice slice : slices) {
-            Map<String, String> labels = slice.getMetadata().getLabels();
-            String service = labels == null ? null : labels.get(SERVICE_NAME);
-            if (service != null && "IPv4".equals(slice.getAddressType())) {
-                byService
-                        .computeIfAbsent(Key.of(slice, service), unknown -> new ArrayList<>(1))
-                        .add(slice);
+        update(() -> List.copyOf(services), () -> List.copyOf(slices), latest);
+        return services.stream()
+                .map(service -> Objects.requireNonNull(results.get(Key.of(service))))
+                .toList();
+    }
+
+    /**
+     * Returns the results that have changed since the last call that succeeded.
+     *
+     * @param latest as in {@link #of}
+     */
+    public Delta<T> update(
+            Supplier<List<Service>> allServices, Supplier<List<EndpointSlice>> allSlices, Object latest) {
+        serviceChanges.report(allServices, this::serviceChanged);
+        sliceChanges.report(allSlices, this::sliceChanged);
+        if (!latest.equals(circumstances)) {
+            stale.addAll(services.keySet());
+            circumstances = latest;
+        }
+        Map<Key, T> made = new HashMap<>();
+        for (Key key : stale) {
+            Service service = services.get(key);
+            if (service != null) {
+                made.put(key, maker.make(service, List.copyOf(slices.getOrDefault(key, List.of()))));
             }
         }
-        Map<Key, Made<T>> before = latest.equals(circumstances) ? made : Map.of();
-        Map<Key, Made<T>> next = HashMap.newHashMap(services.size());
-        List<T> results = new ArrayList<>(services.size());
-        for (Service service : services) {
-            Key key = Key.of(service, service.getMetadata().getName());
-            List<EndpointSlice> own = byService.getOrDefault(key, List.of());
-            Made<T> known = before.get(key);
-            Made<T> now = known != null && known.isOf(service, own)
-                    ? known
-                    : new Made<>(service, own, maker.make(service, own));
-            next.put(key, now);
-            results.add(now.result());
+        Delta<T> delta = Delta.empty();
+        for (Iterator<Key> keys = stale.iterator(); keys.hasNext(); keys.remove()) {
+            Key key = keys.next();
+            T after = made.get(key);
+            delta.replace(after == null ? results.remove(key) : results.put(key, after), after);
         }
-        made = next;
-        circumstances = latest;
-        return results;
+        return delta;
+    }
+
+    private void serviceChanged(@Nullable Service before, @Nullable Service after) {
+        Key key = Key.of(Objects.requireNonNull(after == null ? before : after));
+        services.compute(key, (_, _) -> after);
+        stale.add(key);
+    }
+
+    private void sliceChanged(@Nullable EndpointSlice before, @Nullable EndpointSlice after) {
+        Key.of(before).ifPresent(key -> {
+            slices.computeIfPresent(key, (_, own) -> own.remove(before) && own.isEmpty() ? null : own);
+            stale.add(key);
+        });
+        Key.of(after).ifPresent(key -> {
+            slices.computeIfAbsent(key, _ -> new ArrayList<>(1)).add(after);
+            stale.add(key);
+        });
     }
 }

@@ -12,6 +12,7 @@ import net.statemesh.machine.Parts;
 import net.statemesh.node.NodeErrors;
 import net.statemesh.node.dns.DnsServer;
 import net.statemesh.node.dns.NodeDns;
+import net.statemesh.node.kube.LostNodes;
 import net.statemesh.node.state.PrivateFiles;
 
 /** The DNS server of a control machine. Pods fall back to it, so that their queries never go to another operator. */
@@ -25,7 +26,7 @@ public final class ClusterDns implements AutoCloseable {
             String zone, ZoneAddresses addresses, Ipv4Range address, Path stateDirectory, Supplier<Config> access) {
         NodeDns dns = parts.keep(listen(NAME, zone, addresses, address, stateDirectory));
         parts.keep(new ApiConnection(NAME, access, (api, _) -> {
-            api.followNodes(dns.lostNodes());
+            api.followNodes(LostNodes.only(dns.lostNodes()));
             api.followServices(dns.names(true));
         }));
     }

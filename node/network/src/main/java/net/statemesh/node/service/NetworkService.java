@@ -35,6 +35,7 @@ import net.statemesh.node.host.HostFirewall;
 import net.statemesh.node.host.HostNetworks;
 import net.statemesh.node.host.IptablesExceptions;
 import net.statemesh.node.host.NodeAddresses;
+import net.statemesh.node.kube.LostNodes;
 import net.statemesh.node.kube.NodeApi;
 import net.statemesh.node.network.CniConfig;
 import net.statemesh.node.network.PodLinks;
@@ -170,10 +171,10 @@ public final class NetworkService implements AutoCloseable {
         events.sendTo(connection.keep(new EventQueue(api, config.nodeName(), Clock.systemUTC())));
         api.followPods(pods.listener(datapath::refresh));
         api.followPolicies(datapath);
-        api.followNodes(all -> {
+        api.followNodes(LostNodes.only(all -> {
             dns.lostNodes().nodes(all);
             datapath.nodes(all);
-        });
+        }));
         api.followServices((all, slices) -> {
             dns.names(true).services(all, slices);
             datapath.services(all, slices);

@@ -23,11 +23,9 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.api.node.ZoneAddresses;
 import net.statemesh.daemon.Daemon;
-import net.statemesh.datapath.changes.Derived;
 import net.statemesh.datapath.kernel.Datapath;
 import net.statemesh.datapath.kernel.Datapath.Walled;
 import net.statemesh.datapath.kernel.KernelException;
@@ -37,7 +35,6 @@ import net.statemesh.datapath.kernel.Place;
 import net.statemesh.datapath.kernel.PodLink;
 import net.statemesh.datapath.kernel.Refused;
 import net.statemesh.datapath.kernel.Traffic;
-import net.statemesh.datapath.policy.PodGroup;
 import net.statemesh.datapath.policy.PolicyCompiler;
 import net.statemesh.datapath.service.ServicePort;
 import net.statemesh.machine.Ipv4Range;
@@ -72,13 +69,12 @@ public class PodDatapath
     private final @Nullable Datapath datapath;
     private final Supplier<Optional<Set<String>>> unprotected;
     private @Nullable String failure;
-    private Set<String> unprotectedWhenBuilt = Set.of();
+
     private final Semaphore news = new Semaphore(0);
     private final Parts parts = new Parts();
     private final Map<String, PodLink> links = new HashMap<>();
     private boolean hasTakenOver;
-    private final Derived<EndpointSlice, PodGroup> listedGroups = new Derived<>(ZonePods::group);
-    private List<PodGroup> groups = List.of();
+    private final PolicySources sources = new PolicySources();
     private @Nullable PolicyCompiler compiler;
     private List<Object> builtOf = List.of();
     private volatile @Nullable Supplier<List<EndpointSlice>> slices;
@@ -257,10 +253,7 @@ public class PodDatapath
         Supplier<List<Service>> known = services;
         Supplier<List<EndpointSlice>> replicas = slices;
         if (known != null && replicas != null) {
-            Set<String> lost = lostNodes;
-            List<ServicePort> ports = new ArrayList<>();
-            servicePorts.of(known.get(), replicas.get(), lost).forEach(ports::addAll);
-            kernel.balance(ports);
+            kernel.balance(servicePorts.update(known, replicas, lostNodes).flatMap(List::stream));
         }
     }
 
@@ -300,32 +293,15 @@ public class PodDatapath
             hasTakenOver = true;
         }
         links.keySet().retainAll(byUid.keySet());
-        List<EndpointSlice> all = known.get();
-        List<EndpointSlice> members = ZonePods.members(all);
-        List<NetworkPolicy> wanted = rules.all().get();
-        List<Namespace> projects = rules.namespaces().get();
-        List<Object> material = new ArrayList<>(members);
-        List<EndpointSlice> imported = RemotePods.slices(all);
-        material.addAll(imported);
-        material.addAll(wanted);
-        material.addAll(projects);
-        links.forEach((uid, link) -> material.addAll(List.of(link, Objects.requireNonNull(byUid.get(uid)))));
-        if (isSame(material, builtOf) && excluded.equals(unprotectedWhenBuilt)) {
-            return; // some Service has changed
-        }
         Map<String, Pod> own = new HashMap<>();
         links.forEach((uid, link) -> own.put(link.address(), Objects.requireNonNull(byUid.get(uid))));
-        groups = ZonePods.groups(listedGroups.update(members).all(), own);
-        Map<String, Map<String, String>> namespaces = new HashMap<>();
-        projects.forEach(namespace -> namespaces.put(
-                namespace.getMetadata().getName(),
-                Objects.requireNonNullElse(namespace.getMetadata().getLabels(), Map.of())));
-        List<PodGroup> remote = imported.stream().map(RemotePods::group).toList();
-        PolicyCompiler latest = new PolicyCompiler(
-                namespaces,
-                wanted,
-                Stream.concat(groups.stream(), remote.stream()).toList(),
-                excluded);
+        sources.update(known, rules.all(), rules.namespaces(), own);
+        List<Object> material = List.of(sources.version(), excluded, Map.copyOf(links), apiClients(byUid));
+        if (material.equals(builtOf)) {
+            return; // some Service has changed
+        }
+        builtOf = List.of();
+        PolicyCompiler latest = new PolicyCompiler(sources.index(), excluded);
         List<Walled> walled = new ArrayList<>();
         links.forEach((uid, link) -> {
             Pod pod = Objects.requireNonNull(byUid.get(uid));
@@ -334,25 +310,20 @@ public class PodDatapath
                     latest.of(pod.getMetadata().getNamespace(), ZonePods.labels(pod), ZonePods.ports(pod)),
                     ServiceLinks.knowsApi(pod)));
         });
-        kernel.apply(walled, groups, latest.sets());
+        kernel.apply(walled, sources.takeChangedGroups(), latest.sets());
         compiler = latest;
-        kernel.peer(remote);
+        kernel.peer(sources.remoteGroups());
         builtOf = material;
-        unprotectedWhenBuilt = excluded;
     }
 
-    /** An object that has changed is another one. */
-    @SuppressWarnings("ReferenceEquality")
-    private static boolean isSame(List<Object> now, List<Object> before) {
-        boolean same = now.size() == before.size();
-        for (int i = 0; same && i < now.size(); i++) {
-            same = now.get(i) == before.get(i);
-        }
-        return same;
+    private List<String> apiClients(Map<String, Pod> byUid) {
+        return links.keySet().stream()
+                .filter(uid -> ServiceLinks.knowsApi(Objects.requireNonNull(byUid.get(uid))))
+                .toList();
     }
 
     private synchronized Duration tellRefused() {
-        Refusals.of(Objects.requireNonNull(datapath).takeRefused(), groups, this::policiesBehind)
+        Refusals.of(Objects.requireNonNull(datapath).takeRefused(), sources.groups(), this::policiesBehind)
                 .forEach((link, messages) -> pod(link)
                         .ifPresent(pod -> messages.forEach(message -> events.warning(pod, Refusals.REASON, message))));
         return REFUSALS;

@@ -2,6 +2,7 @@
 package net.statemesh.node.wall;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -28,7 +29,7 @@ final class Refusals {
      * @param policies names of those that a refusal is due to
      */
     static Map<Integer, List<String>> of(
-            List<Refused> refused, List<PodGroup> groups, Function<Refused, List<String>> policies) {
+            List<Refused> refused, Collection<PodGroup> groups, Function<Refused, List<String>> policies) {
         Map<Integer, List<String>> messages = new TreeMap<>();
         for (Refused each : refused) {
             List<String> ofPod = messages.computeIfAbsent(each.link(), link -> new ArrayList<>());
@@ -68,7 +69,7 @@ final class Refusals {
         return policies.isEmpty() ? "" : "; see " + String.join(", ", policies);
     }
 
-    private static String who(String address, List<PodGroup> groups) {
+    private static String who(String address, Collection<PodGroup> groups) {
         return groups.stream()
                 .filter(group -> group.addresses().contains(address))
                 .findFirst()

@@ -2,8 +2,6 @@
 package net.statemesh.node.wall;
 
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
-import java.util.Collection;
-import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -15,11 +13,8 @@ import net.statemesh.datapath.policy.PodGroup;
 final class RemotePods {
     private RemotePods() {}
 
-    static List<EndpointSlice> slices(Collection<EndpointSlice> all) {
-        return all.stream()
-                .filter(slice ->
-                        !RegionNames.imported(slice, RegionNames.PEER_OF).isEmpty())
-                .toList();
+    static boolean listsPods(EndpointSlice slice) {
+        return !RegionNames.imported(slice, RegionNames.PEER_OF).isEmpty();
     }
 
     static PodGroup group(EndpointSlice slice) {

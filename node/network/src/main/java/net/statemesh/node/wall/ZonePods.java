@@ -4,7 +4,6 @@ package net.statemesh.node.wall;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointPort;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashSet;
@@ -15,6 +14,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import net.statemesh.datapath.policy.PodGroup;
+import net.statemesh.machine.Ipv4Range;
 
 /** Which pods a zone has, as far as network policies can tell them apart. Pure. */
 public final class ZonePods {
@@ -27,23 +27,16 @@ public final class ZonePods {
 
     /** Slices that say which pods there are, and not where a Service leads. */
     public static List<EndpointSlice> members(Collection<EndpointSlice> slices) {
-        return slices.stream()
-                .filter(slice -> slice.getMetadata().getLabels() != null
-                        && POD_GROUPS.equals(slice.getMetadata().getLabels().get(MANAGED_BY)))
-                .toList();
+        return slices.stream().filter(ZonePods::listsPods).toList();
     }
 
-    /**
-     * Pods by what policies can tell of them.
-     *
-     * @param own pods of this node by address, of which the API may not have heard yet
-     */
-    static List<PodGroup> groups(Collection<PodGroup> listed, Map<String, Pod> own) {
-        List<PodGroup> groups = new ArrayList<>(listed.size() + own.size());
-        listed.forEach(group -> groups.add(without(own.keySet(), group)));
-        own.forEach((address, pod) ->
-                groups.add(new PodGroup(pod.getMetadata().getNamespace(), labels(pod), ports(pod), Set.of(address))));
-        return groups;
+    static boolean listsPods(EndpointSlice slice) {
+        return slice.getMetadata().getLabels() != null
+                && POD_GROUPS.equals(slice.getMetadata().getLabels().get(MANAGED_BY));
+    }
+
+    static PodGroup group(Pod pod, String address) {
+        return new PodGroup(pod.getMetadata().getNamespace(), labels(pod), ports(pod), Set.of(address));
     }
 
     static SortedMap<String, String> labels(Pod pod) {
@@ -71,11 +64,12 @@ public final class ZonePods {
         }
         Set<String> addresses = new HashSet<>();
         slice.getEndpoints().forEach(endpoint -> addresses.addAll(endpoint.getAddresses()));
+        addresses.removeIf(address -> Ipv4Range.parse(address).isEmpty());
         return new PodGroup(slice.getMetadata().getNamespace(), labels, ports, addresses);
     }
 
     /** A slice can still list the previous owner of a local address. */
-    private static PodGroup without(Set<String> local, PodGroup group) {
+    static PodGroup without(Set<String> local, PodGroup group) {
         if (Collections.disjoint(local, group.addresses())) {
             return group;
         }

@@ -89,6 +89,7 @@ final class ZoneServices {
                                 && which.test(Objects.requireNonNullElseGet(
                                         endpoint.getConditions(), EndpointConditions::new))) {
                             endpoint.getAddresses().stream()
+                                    .filter(address -> Ipv4Range.parse(address).isPresent())
                                     .map(address -> new Target(address, each.getPort()))
                                     .forEach(found::add);
                         }
