@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import net.statemesh.api.ConsistentIndex;
+import net.statemesh.api.Informers;
 import net.statemesh.api.StatusConditions;
 import net.statemesh.api.access.ConsoleNames;
 import net.statemesh.api.billing.Pause;
@@ -49,7 +50,7 @@ public final class ZoneView implements AutoCloseable {
     }
 
     private <T extends HasMetadata> SharedIndexInformer<T> watch(Informable<T> objects) {
-        return parts.keep(objects.runnableInformer(0))
+        return parts.keep(Informers.lean(objects))
                 .exceptionHandler((_, _) -> true)
                 .run();
     }

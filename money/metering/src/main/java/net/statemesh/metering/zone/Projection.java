@@ -9,6 +9,7 @@ import java.util.Collections;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import net.statemesh.api.Informers;
 
 /** Watches a kind in all namespaces, and keeps only a small value for each object. */
 public final class Projection<T extends HasMetadata, V> implements AutoCloseable {
@@ -16,7 +17,7 @@ public final class Projection<T extends HasMetadata, V> implements AutoCloseable
     private final SharedIndexInformer<T> informer;
 
     public Projection(KubernetesClient client, Class<T> kind, Function<T, V> reduce) {
-        informer = client.resources(kind).inAnyNamespace().runnableInformer(0);
+        informer = Informers.paged(client.resources(kind).inAnyNamespace());
         informer.itemStore(
                 new ReducedStateItemStore<>(
                         ReducedStateItemStore.NAME_KEY_STATE, kind, client.getKubernetesSerialization()) {

@@ -19,12 +19,17 @@ public final class IngressNames {
 
     /** Like an application's; the id comes from the uid, so it stays over every change and nobody chooses it. */
     public static String generated(Ingress ingress, ZoneSettings zone) {
+        String name = Hostnames.shortened(
+                ingress.getMetadata().getName().replace('.', '-'), Hostnames.MAX_APPLICATION_NAME_LENGTH);
+        return Hostnames.generated(name, id(ingress), zone);
+    }
+
+    /** The id in its generated host. */
+    public static String id(Ingress ingress) {
         long digest = UUID.nameUUIDFromBytes(ingress.getMetadata().getUid().getBytes(StandardCharsets.UTF_8))
                 .getLeastSignificantBits();
         String digits = Long.toUnsignedString(digest, RADIX);
-        String name = Hostnames.shortened(
-                ingress.getMetadata().getName().replace('.', '-'), Hostnames.MAX_APPLICATION_NAME_LENGTH);
-        return Hostnames.generated(name, digits.substring(digits.length() - Hostnames.ID_LENGTH), zone);
+        return digits.substring(digits.length() - Hostnames.ID_LENGTH);
     }
 
     /** In the order of its rules, whether the zone can give them or not. */

@@ -167,7 +167,9 @@ public final class ApplicationController implements AutoCloseable {
     }
 
     private void reconcile(ObjectKey key) {
-        Application application = cache.applications().getIndexer().getByKey(key.toString());
+        Application cached = cache.applications().getIndexer().getByKey(key.toString());
+        // A status that is planned from an older version than the last one written would only be rejected.
+        Application application = cached == null ? null : written.newer(cached);
         if (application == null || isDeleting(application) || application.getSpec() == null) {
             refusals.forget(key);
             mounts.forget(key);
@@ -205,7 +207,7 @@ public final class ApplicationController implements AutoCloseable {
     /** Where it has not, they are written, which brings the application back. */
     private boolean hasItsPorts(ObjectKey key, Application application, ApplicationStatus status) {
         ZoneSettings settings = zone.get();
-        List<Application> all = applications();
+        List<Application> all = written.holdingUdpPorts(cache);
         Map<Integer, Instant> closed = udpPorts.update(all, clock.instant()).closedTo(key.namespace());
         Map<String, Integer> ports = UdpPorts.allot(application, all, settings, closed.keySet());
         if (!ports.equals(status.udpPorts())) {
@@ -223,14 +225,10 @@ public final class ApplicationController implements AutoCloseable {
     private void notePorts() {
         hostGrants.lock();
         try {
-            udpPorts.update(applications(), clock.instant());
+            udpPorts.update(written.holdingUdpPorts(cache), clock.instant());
         } finally {
             hostGrants.unlock();
         }
-    }
-
-    private List<Application> applications() {
-        return written.over(cache.applications().getIndexer().list());
     }
 
     private void carryOut(ObjectKey key, Application application, ApplicationStatus status, String id) {

@@ -10,6 +10,8 @@ import java.util.stream.Stream;
 import net.statemesh.api.Labels;
 import net.statemesh.api.application.Application;
 import net.statemesh.api.application.Entrypoint;
+import net.statemesh.api.project.Project;
+import net.statemesh.api.project.ProjectSpec;
 import net.statemesh.zone.cache.ApplicationIndex;
 import net.statemesh.zone.cache.ChangeHandler;
 import net.statemesh.zone.cache.ObjectKey;
@@ -38,9 +40,7 @@ public final class ApplicationTriggers {
             addWaiting(pod);
         }));
         cache.runs().addEventHandler(ChangeHandler.of(this::addOwner, this::addOwner));
-        cache.projects()
-                .addEventHandler(ChangeHandler.of(
-                        project -> addProject(project.getMetadata().getName()), gone -> {}));
+        cache.projects().addEventHandler(ChangeHandler.comparing(this::projectChanged, gone -> {}));
     }
 
     /** A node came or went, or is something else now. */
@@ -94,8 +94,12 @@ public final class ApplicationTriggers {
         }
     }
 
-    private void addProject(String project) {
-        cache.applicationIndex().ofProject(project).forEach(this::add);
+    /** The status of a project changes with every pod, and matters to its other applications only under a quota. */
+    void projectChanged(@Nullable Project before, Project after) {
+        ProjectSpec spec = after.getSpec();
+        if (before == null || !Objects.equals(before.getSpec(), spec) || (spec != null && spec.quota() != null)) {
+            cache.applicationIndex().ofProject(after.getMetadata().getName()).forEach(this::add);
+        }
     }
 
     /** Adds the applications that may have waited for what this object has given up. */

@@ -142,9 +142,9 @@ public final class Replacements {
         if (news.isEmpty()) {
             return;
         }
-        Map<String, List<Pod>> lost = cache.pods().getIndexer().list().stream()
+        Map<String, List<Pod>> lost = news.stream()
+                .flatMap(node -> cache.podsOnNode(node).stream())
                 .filter(pod -> !Run.isPodOfOne(pod))
-                .filter(pod -> news.contains(String.valueOf(pod.getSpec().getNodeName())))
                 .collect(Collectors.groupingBy(
                         pod -> owners.of(pod).map(ObjectKey::toString).orElse("")));
         lost.remove("");

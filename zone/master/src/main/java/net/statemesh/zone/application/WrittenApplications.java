@@ -1,11 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.zone.application;
 
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import net.statemesh.api.application.Application;
 import net.statemesh.zone.cache.ObjectKey;
+import net.statemesh.zone.cache.ZoneCache;
 
 /**
  * Applications whose status was written and has not come back by the watch yet. Who grants a host must see what was granted a moment
@@ -14,9 +18,18 @@ import net.statemesh.zone.cache.ObjectKey;
 final class WrittenApplications {
     private final Map<ObjectKey, Application> written = new ConcurrentHashMap<>();
 
+    /** Those whose last written status has a UDP port. */
+    private final Set<ObjectKey> holdsUdpPorts = ConcurrentHashMap.newKeySet();
+
     /** As the API server answered the write. */
     void wrote(Application application) {
-        written.put(ObjectKey.of(application), application);
+        ObjectKey key = ObjectKey.of(application);
+        written.put(key, application);
+        if (application.getStatus().udpPorts().isEmpty()) {
+            holdsUdpPorts.remove(key);
+        } else {
+            holdsUdpPorts.add(key);
+        }
     }
 
     /** The applications of the cache, where it is behind with what was written instead. */
@@ -24,7 +37,18 @@ final class WrittenApplications {
         return cached.stream().map(this::newer).toList();
     }
 
-    private Application newer(Application cached) {
+    /** The applications that may hold a UDP port, including those whose grant the cache does not show yet. */
+    List<Application> holdingUdpPorts(ZoneCache cache) {
+        Set<ObjectKey> keys = new HashSet<>(holdsUdpPorts);
+        cache.applicationIndex().holdingUdpPorts().forEach(holder -> keys.add(ObjectKey.of(holder)));
+        return keys.stream()
+                .map(key -> cache.applications().getIndexer().getByKey(key.toString()))
+                .filter(Objects::nonNull)
+                .map(this::newer)
+                .toList();
+    }
+
+    Application newer(Application cached) {
         ObjectKey key = ObjectKey.of(cached);
         Application mine = written.get(key);
         if (mine == null) {
@@ -41,6 +65,7 @@ final class WrittenApplications {
 
     void forget(ObjectKey key) {
         written.remove(key);
+        holdsUdpPorts.remove(key);
     }
 
     /** Resource versions of one object are numbers that grow (KEP-5504). */

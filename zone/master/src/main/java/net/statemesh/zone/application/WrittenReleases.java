@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import net.statemesh.api.application.Release;
 import net.statemesh.zone.cache.ChangeHandler;
 import net.statemesh.zone.cache.ObjectKey;
@@ -13,39 +14,36 @@ import net.statemesh.zone.cache.ZoneCache;
 /** The releases as the watch showed them, with the master's own writes on top that the watch has not shown yet. */
 final class WrittenReleases {
     private final ZoneCache cache;
-    private final Map<ObjectKey, Release> written = new ConcurrentHashMap<>();
+    /** By application, and then by name. The inner maps are replaced and never changed. */
+    private final Map<ObjectKey, Map<String, Release>> written = new ConcurrentHashMap<>();
 
     WrittenReleases(ZoneCache cache) {
         this.cache = cache;
-        cache.releases().addEventHandler(ChangeHandler.of(present -> {}, gone -> written.remove(ObjectKey.of(gone))));
+        cache.releases()
+                .addEventHandler(ChangeHandler.of(present -> {}, gone -> change(gone, own -> own.remove(name(gone)))));
     }
 
     /** As the API server answered the write. */
     void wrote(Release release) {
-        written.put(ObjectKey.of(release), release);
+        change(release, own -> own.put(name(release), release));
     }
 
     /** As the master wrote it last, where the watch has not shown that yet; else as it is given. */
     Release latest(Release planned) {
-        return written.getOrDefault(ObjectKey.of(planned), planned);
+        return written.getOrDefault(applicationOf(planned), Map.of()).getOrDefault(name(planned), planned);
     }
 
     /** Those that this application owns. What was written is read first: what the cache shows by then is in it, or was never behind. */
     List<Release> of(ObjectKey application, String uid) {
-        Map<ObjectKey, Release> newest = new HashMap<>();
-        written.forEach((key, mine) -> {
-            if (isOf(mine, application)) {
-                newest.put(key, mine);
-            }
-        });
+        Map<String, Release> newest = new HashMap<>(written.getOrDefault(application, Map.of()));
         for (Release cached : cache.releasesOfApplication(application)) {
-            ObjectKey key = ObjectKey.of(cached);
+            String key = name(cached);
             Release mine = newest.get(key);
             if (mine == null || version(mine) <= version(cached)) {
                 newest.put(key, cached);
             }
             if (mine != null && version(mine) <= version(cached)) {
-                written.remove(key, mine);
+                change(mine, own -> own.remove(key, mine));
             }
         }
         return newest.values().stream()
@@ -55,12 +53,24 @@ final class WrittenReleases {
 
     /** The application is gone, and its releases with it. */
     void forget(ObjectKey application) {
-        written.values().removeIf(release -> isOf(release, application));
+        written.remove(application);
     }
 
-    private static boolean isOf(Release release, ObjectKey application) {
-        return release.getMetadata().getNamespace().equals(application.namespace())
-                && release.getSpec().application().equals(application.name());
+    private void change(Release release, Consumer<Map<String, Release>> edit) {
+        written.compute(applicationOf(release), (_, before) -> {
+            Map<String, Release> own = before == null ? new HashMap<>() : new HashMap<>(before);
+            edit.accept(own);
+            return own.isEmpty() ? null : own;
+        });
+    }
+
+    private static ObjectKey applicationOf(Release release) {
+        return new ObjectKey(
+                release.getMetadata().getNamespace(), release.getSpec().application());
+    }
+
+    private static String name(Release release) {
+        return release.getMetadata().getName();
     }
 
     private static boolean isOwnedBy(Release release, String uid) {

@@ -20,6 +20,8 @@ public final class ApplicationIndex {
     private static final String BY_HOST = "host";
     private static final String BY_ID = "id";
     private static final String BY_OBSTACLE = "obstacle";
+    private static final String BY_PORT_USE = "port-use";
+    private static final String HOLDS_UDP_PORTS = "udp";
 
     private final SharedIndexInformer<Application> applications;
 
@@ -31,7 +33,9 @@ public final class ApplicationIndex {
                 BY_ID,
                 application -> Stream.ofNullable(status(application).id()).toList(),
                 BY_OBSTACLE,
-                ApplicationIndex::obstacles));
+                ApplicationIndex::obstacles,
+                BY_PORT_USE,
+                application -> status(application).udpPorts().isEmpty() ? List.of() : List.of(HOLDS_UDP_PORTS)));
     }
 
     /** The hosts that an application holds or requests. */
@@ -55,10 +59,18 @@ public final class ApplicationIndex {
 
     /** Includes every application that holds or requests the host, or whose generated name {@code NAME-ID.SUFFIX} it is. It may list one twice. */
     public List<Application> claiming(String host) {
-        String label = host.split("\\.", 2)[0];
-        return Stream.concat(
-                        read(BY_HOST, host).stream(), read(BY_ID, label.substring(label.lastIndexOf('-') + 1)).stream())
+        return Stream.concat(read(BY_HOST, host).stream(), read(BY_ID, idIn(host)).stream())
                 .toList();
+    }
+
+    /** The id that this host has if it is a generated one. */
+    static String idIn(String host) {
+        String label = host.split("\\.", 2)[0];
+        return label.substring(label.lastIndexOf('-') + 1);
+    }
+
+    public List<Application> holdingUdpPorts() {
+        return read(BY_PORT_USE, HOLDS_UDP_PORTS);
     }
 
     /** The applications that wait until another one gives up a host or a port. */

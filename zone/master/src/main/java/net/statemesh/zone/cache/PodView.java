@@ -23,6 +23,9 @@ public final class PodView {
     /** A write that the watch has not shown after so long is forgotten: the pod came and went while the watch was away. */
     static final Duration FORGET_AFTER = Duration.ofMinutes(1);
 
+    /** A sweep reads every pod that was deleted in the last minute, which is too much for each reconciliation. */
+    private static final Duration SWEEP_INTERVAL = Duration.ofSeconds(1);
+
     private record Write(Pod pod, Instant at) {}
 
     private final ZoneCache cache;
@@ -31,6 +34,8 @@ public final class PodView {
     private final Map<String, Write> draining = new ConcurrentHashMap<>();
     private final Map<String, Write> ending = new ConcurrentHashMap<>();
     private final Map<String, Write> gone = new ConcurrentHashMap<>();
+
+    private volatile Instant sweptAt = Instant.EPOCH;
 
     public PodView(ZoneCache cache, Clock clock) {
         this.cache = cache;
@@ -73,15 +78,22 @@ public final class PodView {
     }
 
     private List<Pod> overlaid(List<Pod> shown, Predicate<Pod> wanted) {
-        Instant oldest = clock.instant().minus(FORGET_AFTER);
-        created.values().removeIf(write -> write.at().isBefore(oldest));
-        draining.values().removeIf(write -> write.at().isBefore(oldest));
-        ending.values().removeIf(write -> write.at().isBefore(oldest));
-        gone.values().removeIf(write -> write.at().isBefore(oldest));
+        forgetOldWrites();
         Map<String, Pod> byUid = new LinkedHashMap<>();
         created.values().stream().map(Write::pod).filter(wanted).forEach(pod -> byUid.put(uid(pod), pod));
         shown.forEach(pod -> byUid.put(uid(pod), pod));
         return byUid.values().stream().map(this::asDraining).map(this::asEnding).toList();
+    }
+
+    private void forgetOldWrites() {
+        Instant now = clock.instant();
+        if (Duration.between(sweptAt, now).abs().compareTo(SWEEP_INTERVAL) >= 0) {
+            sweptAt = now;
+            Instant oldest = now.minus(FORGET_AFTER);
+            Stream.of(created, draining, ending, gone)
+                    .forEach(writes ->
+                            writes.values().removeIf(write -> write.at().isBefore(oldest)));
+        }
     }
 
     private Pod asDraining(Pod pod) {

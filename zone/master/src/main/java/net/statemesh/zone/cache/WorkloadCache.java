@@ -17,9 +17,6 @@ import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
-import io.fabric8.kubernetes.client.informers.cache.BasicItemStore;
-import io.fabric8.kubernetes.client.informers.cache.Cache;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -115,14 +112,7 @@ public final class WorkloadCache implements Stock, AutoCloseable {
     private <T extends HasMetadata> void watch(KubernetesClient client, Class<T> kind) {
         SharedIndexInformer<T> informer =
                 ZoneCache.prepare(client.resources(kind).inAnyNamespace());
-        informer.itemStore(new BasicItemStore<T>(Cache::metaNamespaceKeyFunc) {
-            @Override
-            public T put(String key, T object) {
-                // about half of each object, and no planner reads them
-                object.getMetadata().setManagedFields(new ArrayList<>());
-                return super.put(key, object);
-            }
-        });
+
         informer.addIndexers(Map.of(Followed.BY_CONTROLLER, Followed::byController));
         followed.put(kind, new Followed<>(kind, informer));
     }

@@ -23,6 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import net.statemesh.api.Annotations;
 import net.statemesh.api.ConsistentIndex;
+import net.statemesh.api.Informers;
 import net.statemesh.api.Labels;
 import net.statemesh.api.SystemNames;
 import net.statemesh.api.application.Application;
@@ -51,7 +52,7 @@ public final class ZoneCache implements AutoCloseable {
     /** A selection by it needs the right to this name alone. */
     private static final String NAME = "metadata.name";
 
-    private static final long NO_RESYNC = 0;
+    private static final String BY_POLICY_ENFORCEMENT = "policy-enforcement";
     private static final Logger LOG = LoggerFactory.getLogger(ZoneCache.class);
 
     private final SharedIndexInformer<Application> applications;
@@ -72,6 +73,7 @@ public final class ZoneCache implements AutoCloseable {
     private final SharedIndexInformer<Service> services;
     private final EveryService everyService;
     private final SharedIndexInformer<Ingress> ingresses;
+    private final IngressIndex ingressIndex;
     private final SharedIndexInformer<IngressClass> ingressClasses;
     private final SharedIndexInformer<CustomDomain> domains;
     private final SharedIndexInformer<ConfigMap> settings;
@@ -83,7 +85,9 @@ public final class ZoneCache implements AutoCloseable {
 
     /** @param zoneNodes label selector of the nodes that are the zone's; no controller sees another; empty: all */
     public ZoneCache(KubernetesClient client, String zoneNodes) {
-        applications = prepare(client.resources(Application.class).inAnyNamespace());
+        // Their managed fields tell who has changed a spec.
+        applications =
+                retrying(Informers.paged(client.resources(Application.class).inAnyNamespace()));
         applicationIndex = new ApplicationIndex(applications);
         releases = prepare(client.resources(Release.class).inAnyNamespace());
         releases.addIndexers(Map.of(BY_APPLICATION, release -> List.of(applicationKey(release))));
@@ -104,6 +108,10 @@ public final class ZoneCache implements AutoCloseable {
         Informable<Node> used =
                 zoneNodes.isEmpty() ? client.nodes() : client.nodes().withLabelSelector(zoneNodes);
         nodes = prepare(used);
+        nodes.addIndexers(Map.of(
+                BY_POLICY_ENFORCEMENT,
+                node -> List.of(
+                        String.valueOf("true".equals(Metadata.annotations(node).get(Annotations.WALLS))))));
         leases = prepare(client.leases().inNamespace(ZoneManifests.NODE_LEASE_NAMESPACE));
         namespaces = prepare(client.namespaces());
         quotas = prepare(client.resourceQuotas().inAnyNamespace().withField(NAME, ProjectObjects.NAME));
@@ -115,6 +123,7 @@ public final class ZoneCache implements AutoCloseable {
         ingresses = prepare(client.network().v1().ingresses().inAnyNamespace());
         ingressClasses = prepare(client.network().v1().ingressClasses());
         domains = prepare(client.resources(CustomDomain.class).inAnyNamespace());
+        ingressIndex = new IngressIndex(ingresses);
         settings =
                 prepare(client.configMaps().inNamespace(SystemNames.NAMESPACE).withName(SystemNames.ZONE_CONFIG_MAP));
     }
@@ -199,6 +208,10 @@ public final class ZoneCache implements AutoCloseable {
         return ingresses;
     }
 
+    public IngressIndex ingressIndex() {
+        return ingressIndex;
+    }
+
     public SharedIndexInformer<CustomDomain> domains() {
         return domains;
     }
@@ -255,6 +268,10 @@ public final class ZoneCache implements AutoCloseable {
         return ConsistentIndex.read(pods.getIndexer(), BY_APPLICATION, application.toString());
     }
 
+    public List<Node> nodesWithoutPolicyEnforcement() {
+        return ConsistentIndex.read(nodes.getIndexer(), BY_POLICY_ENFORCEMENT, "false");
+    }
+
     public List<Pod> podsOnNode(String node) {
         return ConsistentIndex.read(pods.getIndexer(), BY_NODE, node);
     }
@@ -302,7 +319,10 @@ public final class ZoneCache implements AutoCloseable {
     }
 
     static <T extends HasMetadata> SharedIndexInformer<T> prepare(Informable<T> resources) {
-        SharedIndexInformer<T> informer = resources.runnableInformer(NO_RESYNC);
+        return retrying(Informers.lean(resources));
+    }
+
+    private static <T extends HasMetadata> SharedIndexInformer<T> retrying(SharedIndexInformer<T> informer) {
         informer.exceptionHandler((started, problem) -> {
             LOG.warn(
                     "watching {} failed, will be tried again: {}",

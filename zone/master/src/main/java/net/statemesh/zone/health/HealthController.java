@@ -25,6 +25,7 @@ import net.statemesh.health.protocol.Envelope;
 import net.statemesh.zone.cache.ChangeHandler;
 import net.statemesh.zone.cache.ZoneCache;
 import net.statemesh.zone.event.EventRecorder;
+import net.statemesh.zone.leader.LateRenewal;
 import net.statemesh.zone.node.NodeStatusWriter;
 import net.statemesh.zone.plan.workload.Metadata;
 import org.jspecify.annotations.Nullable;
@@ -82,7 +83,7 @@ public final class HealthController implements AutoCloseable {
         this.events = events;
         this.reachedAt = listen.getAddress().getHostAddress();
         HealthSecrets secrets = new HealthSecrets(client);
-        HealthSecrets.Start start = secrets.start();
+        HealthSecrets.Start start = LateRenewal.outlast(secrets::start);
         this.loop = new HealthLoop(listen, start.zoneKey(), start.master(), this::output);
         this.documents = new NodeDocuments(secrets);
         this.verdicts =

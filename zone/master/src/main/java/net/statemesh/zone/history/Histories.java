@@ -1,11 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.zone.history;
 
+import io.fabric8.kubernetes.api.model.KubernetesResourceList;
+import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
+import java.util.function.Consumer;
 import net.statemesh.api.history.History;
 import net.statemesh.api.history.HistoryEntry;
 import net.statemesh.api.history.HistorySpec;
@@ -21,8 +24,19 @@ final class Histories {
         this.client = client;
     }
 
-    List<History> all() {
-        return client.resources(History.class).inAnyNamespace().list().getItems();
+    /** Reads one page at a time. */
+    void forEach(long pageSize, Consumer<History> action) {
+        String next = null;
+        do {
+            KubernetesResourceList<History> page = client.resources(History.class)
+                    .inAnyNamespace()
+                    .list(new ListOptionsBuilder()
+                            .withLimit(pageSize)
+                            .withContinue(next)
+                            .build());
+            page.getItems().forEach(action);
+            next = page.getMetadata().getContinue();
+        } while (next != null && !next.isEmpty());
     }
 
     void add(Subject subject, Collection<HistoryEntry> happened, Instant now) {

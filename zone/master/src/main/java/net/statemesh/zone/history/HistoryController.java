@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import net.statemesh.api.Informers;
 import net.statemesh.api.Labels;
 import net.statemesh.api.history.HistoryEntry;
 import net.statemesh.api.run.Run;
@@ -41,7 +42,6 @@ public final class HistoryController implements AutoCloseable {
     /** Events that come together are written together. */
     static final Duration GATHERING = Duration.ofSeconds(1);
 
-    private static final long NO_RESYNC = 0;
     private static final int WORKERS = 1;
     /** First digit. */
     private static final int CLIENT_ERROR = 4;
@@ -72,7 +72,7 @@ public final class HistoryController implements AutoCloseable {
         this.cache = cache;
         this.clock = clock;
         this.histories = new Histories(client);
-        this.events = client.v1().events().inAnyNamespace().runnableInformer(NO_RESYNC);
+        this.events = Informers.paged(client.v1().events().inAnyNamespace());
         // an Event is told once and then only compared
         events.itemStore(new ReducedStateItemStore<>(
                 ReducedStateItemStore.NAME_KEY_STATE,

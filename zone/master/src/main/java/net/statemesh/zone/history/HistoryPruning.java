@@ -4,11 +4,12 @@ package net.statemesh.zone.history;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import net.statemesh.api.access.AuditHistories;
 import net.statemesh.api.history.History;
 import net.statemesh.api.history.HistorySpec;
@@ -19,6 +20,9 @@ final class HistoryPruning {
     static final Duration PERIOD = Duration.ofHours(1);
     /** Histories of applications that are gone, in one project: making and deleting applications fills no store. */
     static final int MAX_WITHOUT_SUBJECT = 100;
+
+    /** A full History is much larger than other objects. */
+    private static final long PAGE_SIZE = 100;
 
     private final Histories histories;
     private final Predicate<Subject> exists;
@@ -32,17 +36,20 @@ final class HistoryPruning {
 
     Duration run() {
         Instant now = clock.instant();
-        Map<String, List<History>> byNamespace = histories.all().stream()
-                .collect(Collectors.groupingBy(history -> history.getMetadata().getNamespace()));
-        for (List<History> inNamespace : byNamespace.values()) {
-            inNamespace.forEach(history -> histories.prune(history, now));
+        Map<String, List<History>> withoutSubject = new HashMap<>();
+        histories.forEach(PAGE_SIZE, history -> {
+            histories.prune(history, now);
             // An audit trail limits its own length, and must not be displaced by deleting applications.
-            List<History> left = inNamespace.stream()
-                    .filter(history -> !exists.test(subject(history)))
-                    .filter(history -> !history.getSpec().kind().equals(AuditHistories.KIND)
-                            || history.getSpec().entries().isEmpty())
-                    .sorted(Comparator.comparing(HistoryPruning::last))
-                    .toList();
+            boolean isAuditTrail = history.getSpec().kind().equals(AuditHistories.KIND)
+                    && !history.getSpec().entries().isEmpty();
+            if (!isAuditTrail && !exists.test(subject(history))) {
+                withoutSubject
+                        .computeIfAbsent(history.getMetadata().getNamespace(), _ -> new ArrayList<>())
+                        .add(history);
+            }
+        });
+        for (List<History> left : withoutSubject.values()) {
+            left.sort(Comparator.comparing(HistoryPruning::last));
             int tooMany = Math.max(0, left.size() - MAX_WITHOUT_SUBJECT);
             left.subList(0, tooMany).forEach(histories::delete);
             left.stream()

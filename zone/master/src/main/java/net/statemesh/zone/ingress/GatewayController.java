@@ -228,7 +228,9 @@ public final class GatewayController implements AutoCloseable {
         RoutePlan plan = plan(route);
         Ingress wanted = plan.wanted(present).orElse(null);
         if (Objects.equals(wanted, present)) {
-            HostClaims claims = IngressHosts.claims(cache, zone.get());
+            HostClaims claims = present == null
+                    ? new HostClaims(List.of(), List.of(), zone.get())
+                    : IngressHosts.around(present, cache, zone.get());
             plan.status(present, claims, service -> cache.everyService().find(namespace, service), clock.instant())
                     .ifPresent(status -> objects.writeStatus(route, status));
             if (present == null || holdsItsHosts(present, claims)) {

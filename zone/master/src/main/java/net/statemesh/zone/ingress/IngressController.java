@@ -7,7 +7,6 @@ import io.fabric8.kubernetes.api.model.networking.v1.IngressClass;
 import io.fabric8.kubernetes.api.model.networking.v1.IngressLoadBalancerIngress;
 import io.fabric8.kubernetes.api.model.networking.v1.IngressLoadBalancerIngressBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.informers.cache.Cache;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -19,7 +18,6 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import net.statemesh.api.ConsistentIndex;
 import net.statemesh.api.Reason;
 import net.statemesh.api.ZoneSettings;
 import net.statemesh.api.application.Application;
@@ -135,8 +133,7 @@ public final class IngressController implements AutoCloseable {
     }
 
     private void addAllIn(String namespace) {
-        ConsistentIndex.read(cache.ingresses().getIndexer(), Cache.NAMESPACE_INDEX, namespace)
-                .forEach(ingress -> queue.add(ObjectKey.of(ingress)));
+        cache.ingressIndex().ofProject(namespace).forEach(ingress -> queue.add(ObjectKey.of(ingress)));
     }
 
     /** For when the zone has other settings. */
@@ -159,7 +156,7 @@ public final class IngressController implements AutoCloseable {
         IngressVerdict verdict = ours
                 ? IngressVerdict.of(
                         ingress,
-                        IngressHosts.claims(cache, now),
+                        IngressHosts.around(ingress, cache, now),
                         name -> cache.everyService().find(key.namespace(), name))
                 : IngressVerdict.ofForeign(ingress, classes, now);
         if (!verdict.hosts().equals(IngressNames.held(ingress))) {
@@ -177,7 +174,7 @@ public final class IngressController implements AutoCloseable {
     }
 
     private boolean hasServedPath(Ingress ingress, ZoneSettings now) {
-        return IngressHosts.claims(cache, now).rulesOf(ingress).paths().stream()
+        return IngressHosts.around(ingress, cache, now).rulesOf(ingress).paths().stream()
                 .anyMatch(path -> path.refused() == null);
     }
 

@@ -10,11 +10,17 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import io.fabric8.kubernetes.client.informers.cache.Cache;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import net.statemesh.api.ConsistentIndex;
+import net.statemesh.api.Informers;
 import net.statemesh.zone.cache.ChangeHandler;
 import net.statemesh.zone.queue.WorkQueue;
 import net.statemesh.zone.queue.Workers;
@@ -24,6 +30,7 @@ import org.slf4j.LoggerFactory;
 
 /** Keeps the {@link PodGroupSlices} of every namespace in sync on upstream Kubernetes. The embedded API server maintains its own. */
 public final class PodGroupController implements AutoCloseable {
+    private static final String BY_GROUP = "pod-group";
     private static final int WORKERS = 2;
     private static final Duration SYNC_RETRY = Duration.ofMillis(100);
     private static final Logger LOG = LoggerFactory.getLogger(PodGroupController.class);
@@ -32,48 +39,80 @@ public final class PodGroupController implements AutoCloseable {
     private final SharedIndexInformer<Pod> pods;
     private final SharedIndexInformer<EndpointSlice> slices;
     private final WorkQueue<String> queue = new WorkQueue<>();
+
+    /** The names of the groups that have changed, by namespace. */
+    private final Map<String, Set<String>> changed = new ConcurrentHashMap<>();
+
     private final Workers<String> workers;
 
     /** Starts at once; {@code pods} must have synced. */
     public PodGroupController(KubernetesClient client, SharedIndexInformer<Pod> pods) {
         this.client = client;
         this.pods = pods;
-        slices = client.discovery()
+        slices = Informers.lean(client.discovery()
                 .v1()
                 .endpointSlices()
                 .inAnyNamespace()
-                .withLabel(PodGroupSlices.MANAGED_BY, PodGroupSlices.MANAGER)
-                .runnableInformer(0);
+                .withLabel(PodGroupSlices.MANAGED_BY, PodGroupSlices.MANAGER));
+        slices.addIndexers(Map.of(BY_GROUP, slice -> List.of(key(slice, PodGroupSlices.groupOf(slice)))));
+        pods.addIndexers(Map.of(
+                BY_GROUP, pod -> groupOf(pod).map(group -> key(pod, group)).toList()));
         slices.exceptionHandler((_, problem) -> {
             LOG.warn("watching pod groups failed and will be retried: {}", problem.toString());
             return true;
         });
-        slices.addEventHandler(ChangeHandler.of(this::enqueue, this::enqueue));
-        pods.addEventHandler(ChangeHandler.comparing(
-                (before, after) -> {
-                    if (before == null || !PodGroupSlices.member(before).equals(PodGroupSlices.member(after))) {
-                        enqueue(after);
-                    }
-                },
-                this::enqueue));
+        slices.addEventHandler(ChangeHandler.of(this::sliceChanged, this::sliceChanged));
+        pods.addEventHandler(ChangeHandler.comparing(this::podChanged, gone -> podChanged(null, gone)));
         var _ = slices.start();
         workers = Workers.start("pod-groups", WORKERS, queue, this::reconcile);
     }
 
-    private void enqueue(HasMetadata object) {
-        queue.add(object.getMetadata().getNamespace());
+    private void sliceChanged(EndpointSlice slice) {
+        note(slice.getMetadata().getNamespace(), List.of(PodGroupSlices.groupOf(slice)));
+        queue.add(slice.getMetadata().getNamespace());
     }
 
-    /** New slices come first, so that no pod is without a group. A rejected write does not keep a stale address in another slice. */
+    private void podChanged(@Nullable Pod before, Pod after) {
+        if (before == null || !PodGroupSlices.member(before).equals(PodGroupSlices.member(after))) {
+            note(
+                    after.getMetadata().getNamespace(),
+                    Stream.of(before, after)
+                            .filter(Objects::nonNull)
+                            .flatMap(PodGroupController::groupOf)
+                            .toList());
+            queue.add(after.getMetadata().getNamespace());
+        }
+    }
+
+    private void note(String namespace, Collection<String> groups) {
+        changed.compute(namespace, (_, known) -> {
+            Set<String> all = known == null ? new HashSet<>() : known;
+            all.addAll(groups);
+            return all;
+        });
+    }
+
     private void reconcile(String namespace) {
         if (!slices.hasSynced()) {
             queue.addAfter(namespace, SYNC_RETRY);
             return;
         }
+        Set<String> groups = Objects.requireNonNullElse(changed.remove(namespace), Set.of());
+        try {
+            synchronize(namespace, groups);
+        } catch (RuntimeException e) {
+            note(namespace, groups);
+            throw e;
+        }
+    }
+
+    /** New slices come first, so that no pod is without a group. A rejected write does not keep a stale address in another slice. */
+    private void synchronize(String namespace, Set<String> groups) {
         Map<String, EndpointSlice> stale = new HashMap<>();
-        in(namespace, slices).forEach(slice -> stale.put(slice.getMetadata().getName(), slice));
+        in(namespace, groups, slices)
+                .forEach(slice -> stale.put(slice.getMetadata().getName(), slice));
         KubernetesClientException failure = null;
-        for (EndpointSlice wanted : PodGroupSlices.of(namespace, in(namespace, pods))) {
+        for (EndpointSlice wanted : PodGroupSlices.of(namespace, in(namespace, groups, pods))) {
             try {
                 write(wanted, stale.remove(wanted.getMetadata().getName()));
             } catch (KubernetesClientException e) {
@@ -104,8 +143,20 @@ public final class PodGroupController implements AutoCloseable {
                 endpoints.stream().map(Endpoint::getAddresses).toList());
     }
 
-    private static <T> List<T> in(String namespace, SharedIndexInformer<T> informer) {
-        return ConsistentIndex.read(informer.getIndexer(), Cache.NAMESPACE_INDEX, namespace);
+    private static <T> List<T> in(String namespace, Set<String> groups, SharedIndexInformer<T> informer) {
+        return groups.stream()
+                .flatMap(group ->
+                        ConsistentIndex.read(informer.getIndexer(), BY_GROUP, Cache.namespaceKeyFunc(namespace, group))
+                                .stream())
+                .toList();
+    }
+
+    private static Stream<String> groupOf(Pod pod) {
+        return PodGroupSlices.member(pod).map(member -> member.group().name()).stream();
+    }
+
+    private static String key(HasMetadata object, String group) {
+        return Cache.namespaceKeyFunc(object.getMetadata().getNamespace(), group);
     }
 
     @Override

@@ -33,13 +33,15 @@ final class PodGroupSlices {
     /** A slice with this label would become part of that Service. */
     private static final String SERVICE_NAME = "kubernetes.io/service-name";
 
+    private static final int GROUP_NAME_LENGTH = ("pods-" + new UUID(0, 0)).length();
+
     private PodGroupSlices() {}
 
     /** All that a network policy can tell about a pod. */
     record Member(Group group, String address) {}
 
     record Group(SortedMap<String, String> labels, List<EndpointPort> ports) {
-        private String name() {
+        String name() {
             List<String> named = ports.stream()
                     .map(port -> port.getName() + "=" + port.getPort() + "/" + port.getProtocol())
                     .toList();
@@ -62,6 +64,12 @@ final class PodGroupSlices {
         labels.put(MANAGED_BY, MANAGER);
         return Ipv4Range.parse(status.getPodIP())
                 .map(address -> new Member(new Group(labels, ports(pod)), address.toString()));
+    }
+
+    /** The name of the group that a slice belongs to. */
+    static String groupOf(EndpointSlice slice) {
+        String name = slice.getMetadata().getName();
+        return name.substring(0, Math.min(name.length(), GROUP_NAME_LENGTH));
     }
 
     static List<EndpointSlice> of(String namespace, List<Pod> pods) {

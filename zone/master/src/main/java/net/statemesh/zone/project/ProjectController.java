@@ -9,7 +9,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import net.statemesh.api.Annotations;
 import net.statemesh.api.Finalizers;
 import net.statemesh.api.Labels;
 import net.statemesh.api.SystemNames;
@@ -87,11 +86,7 @@ public final class ProjectController implements AutoCloseable {
     }
 
     private List<String> unwalled() {
-        return cache.nodes().getIndexer().list().stream()
-                .filter(node -> !"true"
-                        .equals(Objects.requireNonNullElse(
-                                        node.getMetadata().getAnnotations(), Map.<String, String>of())
-                                .get(Annotations.WALLS)))
+        return cache.nodesWithoutPolicyEnforcement().stream()
                 .map(node -> node.getMetadata().getName())
                 .sorted()
                 .toList();

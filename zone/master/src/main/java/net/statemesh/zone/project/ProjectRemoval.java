@@ -7,9 +7,11 @@ import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
+import io.fabric8.kubernetes.client.informers.cache.Cache;
 import java.util.List;
 import java.util.Map;
 import net.statemesh.api.ApiGroup;
+import net.statemesh.api.ConsistentIndex;
 import net.statemesh.api.Labels;
 import net.statemesh.api.SystemNames;
 import net.statemesh.api.application.Application;
@@ -64,9 +66,7 @@ final class ProjectRemoval {
 
     /** Gives those that are not gone yet. */
     private <T extends HasMetadata> List<T> deleteAll(SharedIndexInformer<T> informer, String project) {
-        List<T> all = informer.getIndexer().list().stream()
-                .filter(each -> project.equals(each.getMetadata().getNamespace()))
-                .toList();
+        List<T> all = ConsistentIndex.read(informer.getIndexer(), Cache.NAMESPACE_INDEX, project);
         all.stream().filter(ProjectRemoval::isPresent).forEach(each -> ExactDeletion.delete(client, each));
         return all;
     }

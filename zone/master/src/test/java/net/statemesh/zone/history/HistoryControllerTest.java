@@ -12,6 +12,7 @@ import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import net.statemesh.api.SystemNames;
@@ -101,6 +102,17 @@ class HistoryControllerTest {
         prune(NOW);
         assertThat(history(PROJECT, "application.app-0")).isNull();
         assertThat(history(PROJECT, "application.app-1")).isNotNull();
+    }
+
+    @Test
+    void pruningReadsEveryPage() {
+        for (int i = 0; i < 5; i++) {
+            store("app-" + i, NOW);
+        }
+        List<String> read = new ArrayList<>();
+        new Histories(zone.admin())
+                .forEach(2, history -> read.add(history.getSpec().name()));
+        assertThat(read).containsExactly("app-0", "app-1", "app-2", "app-3", "app-4");
     }
 
     @Test

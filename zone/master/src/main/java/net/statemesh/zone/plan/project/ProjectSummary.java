@@ -19,6 +19,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Says how a project is doing. */
 public final class ProjectSummary {
+    /** Every project stores the message, and is written again when it changes. */
+    private static final int MAX_NAMED_NODES = 10;
+
     private final Project project;
     private final String actor;
     private final Instant now;
@@ -73,8 +76,13 @@ public final class ProjectSummary {
                         unwalled.isEmpty()
                                 ? null
                                 : "network policies are written down, but StateMesh does not enforce them on "
-                                        + String.join(", ", unwalled));
+                                        + namedNodes());
         return new ProjectStatus(
                 phase, Objects.requireNonNullElse(project.getMetadata().getGeneration(), 0L), usage, conditions.list());
+    }
+
+    private String namedNodes() {
+        int named = Math.min(unwalled.size(), MAX_NAMED_NODES);
+        return String.join(", ", unwalled.subList(0, named)) + (named < unwalled.size() ? " and other nodes" : "");
     }
 }

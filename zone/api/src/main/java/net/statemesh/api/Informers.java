@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.api;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.client.dsl.Informable;
+import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
+import io.fabric8.kubernetes.client.informers.cache.BasicItemStore;
+import io.fabric8.kubernetes.client.informers.cache.Cache;
+import java.util.ArrayList;
+
+/** Creates informers for kinds of which a large zone has many objects. They do not resync, and the caller starts them. */
+public final class Informers {
+    /** A page is cached before the next one is requested, which bounds the time and memory of each response. */
+    private static final long PAGE_OBJECTS = 500;
+
+    private static final long NO_RESYNC = 0;
+
+    private Informers() {}
+
+    /** Keeps whole objects. */
+    public static <T extends HasMetadata> SharedIndexInformer<T> paged(Informable<T> objects) {
+        return objects.withLimit(PAGE_OBJECTS).runnableInformer(NO_RESYNC);
+    }
+
+    /** Keeps objects without their managed fields, which are about half of their memory. */
+    public static <T extends HasMetadata> SharedIndexInformer<T> lean(Informable<T> objects) {
+        return paged(objects).itemStore(new BasicItemStore<T>(Cache::metaNamespaceKeyFunc) {
+            @Override
+            public T put(String key, T object) {
+                object.getMetadata().setManagedFields(new ArrayList<>());
+                return super.put(key, object);
+            }
+        });
+    }
+}
