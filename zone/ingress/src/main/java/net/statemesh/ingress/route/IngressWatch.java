@@ -46,6 +46,7 @@ final class IngressWatch implements AutoCloseable {
     private final SharedIndexInformer<Ingress> ingresses;
     private final SharedIndexInformer<Service> services;
     private final SharedIndexInformer<Pod> otherPods;
+    private final PodsByNode otherPodsByNode;
     private final DomainWatch domains;
     private final Consumer<String> changed;
     private @Nullable Daemon asking;
@@ -70,6 +71,7 @@ final class IngressWatch implements AutoCloseable {
         services = KubernetesRoutes.informer(client.services().inAnyNamespace(), RoutedParts.ofServices());
         otherPods = KubernetesRoutes.informer(
                 client.pods().inAnyNamespace().withoutLabel(Labels.APPLICATION), RoutedParts.ofOtherPods());
+        otherPodsByNode = new PodsByNode(otherPods);
         ingresses.addEventHandler(new Changes<>(ingress -> changed.accept(IngressRoutes.key(ingress))));
         for (SharedIndexInformer<? extends HasMetadata> backends :
                 List.of(applications, replicas, services, otherPods)) {
@@ -117,6 +119,16 @@ final class IngressWatch implements AutoCloseable {
 
     List<String> keys() {
         return ingresses.getStore().list().stream().map(IngressRoutes::key).toList();
+    }
+
+    /** The Ingresses of the projects that have a pod on one of these nodes. */
+    List<String> keysBeside(PodsByNode replicasByNode, Set<String> nodes) {
+        return Stream.concat(replicasByNode.on(nodes), otherPodsByNode.on(nodes))
+                .map(pod -> pod.getMetadata().getNamespace())
+                .distinct()
+                .flatMap(namespace -> in(ingresses, namespace).stream())
+                .map(IngressRoutes::key)
+                .toList();
     }
 
     /** Whether nothing is missing that routes are made of; until then those that were saved stay. */

@@ -30,6 +30,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import net.statemesh.api.ConsistentIndex;
 import net.statemesh.api.ControlAddresses;
+import net.statemesh.api.Informers;
 import net.statemesh.api.Labels;
 import net.statemesh.api.SystemNames;
 import net.statemesh.api.ZoneSettings;
@@ -48,12 +49,11 @@ public final class KubernetesRoutes implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(KubernetesRoutes.class);
     private static final String BY_APPLICATION = "application";
     private static final long NO_RESYNC = 0;
-    /** Of a list, taken in and reduced before the next are asked for. */
-    private static final long PAGE_OBJECTS = 500;
 
     private final LiveRoutes routes;
     private final SharedIndexInformer<Application> applications;
     private final SharedIndexInformer<Pod> pods;
+    private final PodsByNode podsByNode;
     private final SharedIndexInformer<Node> nodes;
     private final SharedIndexInformer<ConfigMap> settings;
     private final SharedIndexInformer<Pod> routers;
@@ -78,12 +78,13 @@ public final class KubernetesRoutes implements AutoCloseable {
         this.routes = routes;
         applications = informer(client.resources(Application.class).inAnyNamespace(), RoutedParts.ofApplications());
         pods = informer(client.pods().inAnyNamespace().withLabel(Labels.APPLICATION), RoutedParts.ofPods());
-        nodes = client.nodes().runnableInformer(NO_RESYNC);
+        nodes = informer(client.nodes(), RoutedParts.ofNodes());
         settings = client.configMaps()
                 .inNamespace(SystemNames.NAMESPACE)
                 .withName(SystemNames.ZONE_CONFIG_MAP)
                 .runnableInformer(NO_RESYNC);
         pods.addIndexers(Map.of(BY_APPLICATION, pod -> List.of(applicationOf(pod))));
+        podsByNode = new PodsByNode(pods);
         applications.addEventHandler(onChange(application -> ApplicationRoutes.key(
                 application.getMetadata().getNamespace(),
                 application.getMetadata().getName())));
@@ -123,7 +124,7 @@ public final class KubernetesRoutes implements AutoCloseable {
     }
 
     static <T extends HasMetadata> SharedIndexInformer<T> informer(Informable<T> objects, RoutedParts<T> kept) {
-        return objects.withLimit(PAGE_OBJECTS).runnableInformer(NO_RESYNC).itemStore(kept);
+        return Informers.paged(objects).itemStore(kept);
     }
 
     /** @param changed told that everything has, when the list is there */
@@ -154,11 +155,9 @@ public final class KubernetesRoutes implements AutoCloseable {
 
     /** A node died or came back. */
     private void noteNode(String node) {
-        pods.getStore().list().stream()
-                .filter(pod -> node.equals(pod.getSpec().getNodeName()))
-                .map(KubernetesRoutes::applicationOf)
-                .forEach(this::noteChange);
-        ingresses.keys().forEach(this::noteChange);
+        Set<String> changedNodes = Set.of(node);
+        podsByNode.on(changedNodes).map(KubernetesRoutes::applicationOf).forEach(this::noteChange);
+        ingresses.keysBeside(podsByNode, changedNodes).forEach(this::noteChange);
     }
 
     /** @param key of an application or an Ingress; empty: all of them */
@@ -301,8 +300,8 @@ public final class KubernetesRoutes implements AutoCloseable {
             return Set.of();
         }
         Set<Endpoint> lost = new HashSet<>();
-        pods.getStore().list().stream()
-                .filter(this::isLost)
+        podsByNode
+                .on(deadNodes)
                 .collect(Collectors.groupingBy(KubernetesRoutes::applicationOf))
                 .forEach((key, replicas) -> {
                     Application application = applications.getStore().getByKey(key);
@@ -310,7 +309,7 @@ public final class KubernetesRoutes implements AutoCloseable {
                         routesOf(application, zone, replicas).ifPresent(routes -> lost.addAll(routes.alive()));
                     }
                 });
-        for (String key : ingresses.keys()) {
+        for (String key : ingresses.keysBeside(podsByNode, deadNodes)) {
             understood(key, () -> ingresses.routes(key, zone, this::isLost))
                     .ifPresent(routes -> lost.addAll(routes.alive()));
         }

@@ -4,6 +4,8 @@ package net.statemesh.ingress.route;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerPort;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.NodeStatus;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodSpec;
@@ -48,6 +50,18 @@ final class RoutedParts<T extends HasMetadata> implements ItemStore<T> {
             Pod parts = reduced(whole);
             parts.getMetadata().setAnnotations(null);
             return parts;
+        });
+    }
+
+    /** Conditions and addresses. */
+    static RoutedParts<Node> ofNodes() {
+        return new RoutedParts<>(whole -> {
+            NodeStatus status = new NodeStatus();
+            if (whole.getStatus() != null) {
+                status.setConditions(whole.getStatus().getConditions());
+                status.setAddresses(whole.getStatus().getAddresses());
+            }
+            return new Node(null, null, reduced(whole.getMetadata()), null, status);
         });
     }
 
