@@ -11,7 +11,9 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import net.statemesh.api.application.Application;
 import net.statemesh.api.application.ApplicationSpec;
 import net.statemesh.api.application.ApplicationStatus;
@@ -28,6 +30,7 @@ final class Customers implements AutoCloseable {
     static final int PORT = 8000;
     static final int APPLICATIONS_PER_PROJECT = 10;
 
+    private static final String PREFIX = "customer-";
     private static final int TIMEOUT_MINUTES = 10;
     private static final ApplicationSpec SPEC = ApplicationSpec.of(ContainerSpec.of("web", "simulated:1")
                     .withPorts(List.of(PortSpec.tcp(PORT)))
@@ -53,12 +56,48 @@ final class Customers implements AutoCloseable {
         return count;
     }
 
-    /** Adds projects until there are that many ready applications, and returns the name of the last project. */
+    /** Deploys projects until there are that many ready applications, and returns the name of the last project. */
     String growTo(int wanted) {
+        return grow(wanted, this::addProject);
+    }
+
+    /** The same with copies. Each is awaited, so that etcd does not run ahead of the API server's watches. */
+    String growTo(int wanted, ProjectCopies copies) {
+        return grow(wanted, number -> {
+            CompletableFuture<String> seen = expect(project(number) + "/" + application(0));
+            copies.copy(number);
+            seen.join();
+        });
+    }
+
+    private String grow(int wanted, IntConsumer addProject) {
         int last = wanted / APPLICATIONS_PER_PROJECT;
-        Parallel.forEach(Math.ceilDiv(count, APPLICATIONS_PER_PROJECT), last, this::addProject);
+        Parallel.forEach(count / APPLICATIONS_PER_PROJECT, last, number -> {
+            addProject.accept(number);
+            if ((number + 1) % 50 == 0) {
+                System.err.println(
+                        "bench: about " + (number + 1) * APPLICATIONS_PER_PROJECT + " applications are ready");
+            }
+        });
         count = wanted;
         return project(last - 1);
+    }
+
+    /** Returns the URLs of every n-th ready application. */
+    List<String> sampleUrls(int n) {
+        List<String> urls = ready().toList();
+        return IntStream.range(0, urls.size() / n)
+                .mapToObj(i -> urls.get(i * n))
+                .toList();
+    }
+
+    /** One URL for each application of the customers that has a ready replica. */
+    Stream<String> ready() {
+        return applications.getStore().list().stream()
+                .filter(application -> application.getMetadata().getNamespace().startsWith(PREFIX))
+                .map(application -> Objects.requireNonNullElse(application.getStatus(), ApplicationStatus.NONE))
+                .filter(status -> status.readyReplicas() > 0)
+                .map(status -> status.urls().getFirst());
     }
 
     /** Returns the URL of a new application once its replica is ready. */
@@ -69,17 +108,14 @@ final class Customers implements AutoCloseable {
     private void addProject(int number) {
         Project project = new Project();
         project.setMetadata(new ObjectMetaBuilder().withName(project(number)).build());
-        project.setSpec(ProjectSpec.ownedBy(null));
+        project.setSpec(ProjectSpec.ownedBy("owner"));
         CompletableFuture<String> ready = expect(project(number));
         client.resource(project).create();
         ready.join();
         IntStream.range(0, APPLICATIONS_PER_PROJECT)
-                .mapToObj(each -> start(project(number), "app-" + each))
+                .mapToObj(each -> start(project(number), application(each)))
                 .toList()
                 .forEach(CompletableFuture::join);
-        if ((number + 1) % 50 == 0) {
-            System.err.println("bench: about " + (number + 1) * APPLICATIONS_PER_PROJECT + " applications are ready");
-        }
     }
 
     private CompletableFuture<String> start(String project, String name) {
@@ -120,8 +156,12 @@ final class Customers implements AutoCloseable {
         }
     }
 
-    private static String project(int number) {
-        return "customer-" + number;
+    static String project(int number) {
+        return PREFIX + number;
+    }
+
+    static String application(int number) {
+        return "app-" + number;
     }
 
     @Override

@@ -20,6 +20,7 @@ import java.time.ZonedDateTime;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -48,7 +49,7 @@ final class SimulatedNodes implements AutoCloseable {
     private static final int FIRST_SLOT = 2016;
     private static final int MAX_NODES = 1000;
     private static final Duration RENEWAL = Duration.ofSeconds(10);
-    private static final int THREADS = 16;
+    private static final int THREADS = 32;
     private static final Map<String, Quantity> CAPACITY = Map.of(
             "cpu", new Quantity("16"),
             "memory", new Quantity("64Gi"),
@@ -61,9 +62,16 @@ final class SimulatedNodes implements AutoCloseable {
     private final SimulatedServers servers;
     private final Map<String, State> states = new ConcurrentHashMap<>();
     private final SharedIndexInformer<Pod> pods;
+    private volatile boolean renews = true;
 
     /** @param running the node's pods by UID */
-    private record State(AtomicInteger lastAddress, Map<String, SentBytes> running) {}
+    private record State(AtomicInteger lastAddress, Map<String, SentBytes> running) {
+        String nextAddress() {
+            return new Ipv4Range(lastAddress.incrementAndGet(), Integer.SIZE).toString();
+        }
+    }
+
+    record Placement(String node, String address) {}
 
     SimulatedNodes(KubernetesClient client, SimulatedServers servers) {
         this.client = client;
@@ -83,11 +91,28 @@ final class SimulatedNodes implements AutoCloseable {
         Parallel.forEach(states.size(), count, this::add);
     }
 
+    /** Runs a pod that is not created through the API. Consecutive numbers go to different nodes. */
+    Placement run(int number, String podUid) {
+        String node = name(number % states.size());
+        State state = Objects.requireNonNull(states.get(node));
+        state.running().put(podUid, SentBytes.NONE);
+        return new Placement(node, state.nextAddress());
+    }
+
+    /** Renewals cost much CPU time, and nothing reads them while the controllers are suspended. */
+    void renewLeases(boolean enabled) {
+        renews = enabled;
+    }
+
+    private static String name(int number) {
+        return "simulated-" + number;
+    }
+
     private void add(int number) {
-        String name = "simulated-" + number;
+        String name = name(number);
         Ipv4Range range = ZoneAddresses.DEFAULT.podRange(FIRST_SLOT + number);
         String address = ZoneAddresses.DEFAULT.nodeAddress(FIRST_SLOT + number).toString();
-        SigningKey key = SigningKey.ofText(name);
+        SigningKey key = SigningKey.ofText("%064x".formatted(number + 1));
         State state = new State(new AtomicInteger(range.first() + 1), new ConcurrentHashMap<>());
         states.put(name, state);
         servers.addMeter(address, key, state.running());
@@ -134,8 +159,7 @@ final class SimulatedNodes implements AutoCloseable {
         String node = pod.getSpec().getNodeName();
         State state = node == null ? null : states.get(node);
         if (state != null && state.running().put(pod.getMetadata().getUid(), SentBytes.NONE) == null) {
-            PodStatus status =
-                    running(pod, new Ipv4Range(state.lastAddress().incrementAndGet(), Integer.SIZE).toString());
+            PodStatus status = running(pod, state.nextAddress());
             Pod running = pod.edit()
                     .editMetadata()
                     .withResourceVersion(null)
@@ -204,6 +228,9 @@ final class SimulatedNodes implements AutoCloseable {
 
         @Override
         public void run() {
+            if (!renews) {
+                return;
+            }
             lease.getSpec().setRenewTime(ZonedDateTime.now(ZoneOffset.UTC));
             try {
                 lease = client.resource(lease).update();
