@@ -118,7 +118,7 @@ scenario("customers are isolated from each other and from their applications", a
     for (const section of ["apps/shop/releases", "vms", "domains", "volumes", "buckets", "files", "billing", "members"]) {
       await guest.go(`/projects/${project}/${section}`);
       await guest.page.locator("main :is(table, .empty, .facts)").first().waitFor();
-      deepEqual(await guest.page.locator("main button:not(.quiet)").allInnerTexts(), [], section);
+      deepEqual(await guest.page.locator("main button:not(.quiet)").allInnerTexts(), section === "members" ? ["Leave"] : [], section);
     }
     const attempts: [string, string, object?][] = [
       ["PATCH", `${applications}/shop`, { spec: { stopped: true } }],

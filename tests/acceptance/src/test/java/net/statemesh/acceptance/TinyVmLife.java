@@ -125,7 +125,7 @@ abstract class TinyVmLife extends VmGuarantees {
     void rejectedInputLeavesNothingBehind() throws IOException {
         GuestMachine bad = new GuestMachine(zone, "bad", "root");
         Path file = Files.writeString(zone.home().resolve("input"), "#!/bin/sh\n");
-        assertThat(bad.create("--image=" + file).err()).contains("SM-VM-002", "truncated");
+        assertThat(bad.create("--image=" + file).err()).contains("SM-VM-002", "a text file");
         assertThat(bad.create("--image=tiny", "--user-data=" + guest.key() + ".pub")
                         .err())
                 .contains("SM-VM-003");
@@ -136,11 +136,24 @@ abstract class TinyVmLife extends VmGuarantees {
                                 "--memory=128Mi",
                                 "--user-data=" + file)
                         .err())
-                .contains("SM-VM-002", "was expected");
+                .contains("SM-VM-002", "The accepted formats are");
         await().untilAsserted(() -> assertThat(
                         zone.kubectl("get", "virtualmachines,applications,pods,secrets,configmaps,pvc,volumes")
                                 .succeeded())
                 .doesNotContainPattern("\\bbad\\b"));
+
+        bad.create(
+                        "--image=http://demo/absent",
+                        "--checksum=sha256:" + "0".repeat(64),
+                        "--disk=64Mi",
+                        "--memory=128Mi",
+                        "--no-wait")
+                .succeeded();
+        bad.awaitPhase("Failed");
+        assertThat(bad.status().path("message").asText()).contains("HTTP 404");
+        await().untilAsserted(() ->
+                assertThat(zone.kubectl("get", "pods,pvc,volumes").succeeded()).doesNotContainPattern("\\bbad\\b"));
+        bad.run("delete", "--yes").succeeded();
     }
 
     @Test
@@ -182,6 +195,7 @@ abstract class TinyVmLife extends VmGuarantees {
         guest.run("restart").succeeded();
         guest.awaitPage(PAGE);
         assertThat(Replicas.names(zone, "demo")).hasSize(1).doesNotContain(pod);
+        assertThat(guest.run("console", "--previous").succeeded()).contains("Restarting system");
     }
 
     @Test

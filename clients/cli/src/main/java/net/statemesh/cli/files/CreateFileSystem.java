@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import net.statemesh.api.ApiGroup;
+import net.statemesh.api.error.ErrorKind;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.api.files.FileSystemNames;
 import net.statemesh.api.files.FileSystemSpec;
@@ -120,7 +121,11 @@ final class CreateFileSystem extends FilesVerb {
             new MetadataService(fileSystems, name).run(List.of("probe"));
             return Optional.empty();
         } catch (StateMeshException e) {
-            return Optional.of(e);
+            if (e.code().kind() == ErrorKind.USER) {
+                return Optional.of(e);
+            }
+            session.console().progress("  ! The bucket's key was not tested. " + e.sentence());
+            return Optional.empty();
         }
     }
 

@@ -88,6 +88,7 @@ final class MasterLife {
         conflicts();
         members();
         new PlayedMachines(zone, BESIDE).run(); // It migrates, so it needs the nodes that the next step removes.
+        new PlayedMachines(zone, PROJECT).rejectImage();
         nodes();
         await().untilAsserted(() -> assertThat(readyReason(UNHEARD)).isEqualTo(Reason.NODE_SILENT));
         for (Pod stranded : List.of(first, second)) {

@@ -8,8 +8,9 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
+import java.util.stream.Stream;
 import net.statemesh.api.SystemNames;
 import net.statemesh.api.vm.RunnerPod;
 import net.statemesh.api.vm.VirtualMachine;
@@ -18,7 +19,7 @@ import net.statemesh.api.vm.VmStatus;
 import net.statemesh.api.volume.VolumeNames;
 import net.statemesh.contract.StateMeshCommand;
 
-/** A virtual machine whose guest migrates and then powers off, and one whose image is rejected. They stay until their project is deleted. */
+/** A virtual machine whose guest migrates and then powers off. It stays until its project is deleted. */
 record PlayedMachines(PlayedCloud zone, String project) {
     void run() {
         KubernetesClient admin = zone.admin();
@@ -43,41 +44,7 @@ record PlayedMachines(PlayedCloud zone, String project) {
                 admin.pods().inNamespace(project).withName(source.pod()).get() == null);
         operator.run("node", "uncordon", source.node());
         String pod = await().until(() -> machine.get().getStatus().pod(), name -> name.contains("-incoming-"));
-        exit(pod, RunnerPod.EXIT_POWERED_OFF);
-        await().until(() -> machine.get().getStatus().phase() == VmStatus.Phase.STOPPED);
-        rejectImage();
-    }
-
-    /** The played nodes make every pod ready, so the rejection is recorded as the master would record it. */
-    private void rejectImage() {
-        KubernetesClient admin = zone.admin();
-        Resource<VirtualMachine> machine = admin.resources(VirtualMachine.class)
-                .inNamespace(project)
-                .resource(admin.getKubernetesSerialization().unmarshal("""
-            metadata: {name: played-bad}
-            spec: {stopped: true, image: {source: tiny}, disks: [{name: root, size: 1Gi}]}
-            """, VirtualMachine.class));
-        machine.create();
-        Resource<PersistentVolumeClaim> claim =
-                admin.persistentVolumeClaims().inNamespace(project).withName("played-bad-root");
-        String id = VolumeNames.idOfClaim(
-                await().until(claim::get, Objects::nonNull).getMetadata().getUid());
-        PatchContext merge = PatchContext.of(PatchType.JSON_MERGE);
-        claim.patch(merge, "{\"spec\":{\"volumeName\":\"" + id + "\"}}");
-        machine.patch(merge, """
-            {"metadata": {"annotations": {"statemesh.net/stop-reason": "BootDataRejected", "statemesh.net/empty-claims": "played-bad-root"}}}
-            """);
-        await().until(
-                        () -> machine.get().getStatus(),
-                        status -> status != null && status.phase() == VmStatus.Phase.FAILED);
-        await().until(() -> Optional.ofNullable(claim.get())
-                .map(PersistentVolumeClaim::isMarkedForDeletion)
-                .orElse(true));
-    }
-
-    private void exit(String pod, int exitCode) {
-        zone.admin()
-                .pods()
+        admin.pods()
                 .inNamespace(project)
                 .withName(pod)
                 .editStatus(running -> running.edit()
@@ -85,11 +52,39 @@ record PlayedMachines(PlayedCloud zone, String project) {
                         .editFirstContainerStatus()
                         .withNewLastState()
                         .withNewTerminated()
-                        .withExitCode(exitCode)
+                        .withExitCode(RunnerPod.EXIT_POWERED_OFF)
                         .endTerminated()
                         .endLastState()
                         .endContainerStatus()
                         .endStatus()
                         .build());
+        await().until(() -> machine.get().getStatus().phase() == VmStatus.Phase.STOPPED);
+    }
+
+    /** The played nodes make every pod ready, so the rejection is recorded as the master would record it. */
+    void rejectImage() {
+        KubernetesClient admin = zone.admin();
+        Resource<VirtualMachine> machine = admin.resources(VirtualMachine.class)
+                .inNamespace(project)
+                .resource(admin.getKubernetesSerialization().unmarshal("""
+            metadata: {name: played-bad}
+            spec: {stopped: true, image: {source: tiny}, disks: [{name: root, size: 1Gi}, {name: data, size: 1Gi}]}
+            """, VirtualMachine.class));
+        machine.create();
+        PatchContext merge = PatchContext.of(PatchType.JSON_MERGE);
+        List<Resource<PersistentVolumeClaim>> claims = Stream.of("played-bad-root", "played-bad-data")
+                .map(admin.persistentVolumeClaims().inNamespace(project)::withName)
+                .toList();
+        for (Resource<PersistentVolumeClaim> claim : claims) {
+            String uid =
+                    await().until(claim::get, Objects::nonNull).getMetadata().getUid();
+            claim.patch(merge, "{\"spec\":{\"volumeName\":\"" + VolumeNames.idOfClaim(uid) + "\"}}");
+        }
+        machine.patch(merge, """
+            {"metadata": {"annotations": {"statemesh.net/stop-reason": "BootDataRejected", "statemesh.net/empty-claims": "played-bad-root,played-bad-data"}}}
+            """);
+        await().until(() ->
+                claims.stream().map(Resource::get).allMatch(claim -> claim == null || claim.isMarkedForDeletion()));
+        machine.delete();
     }
 }

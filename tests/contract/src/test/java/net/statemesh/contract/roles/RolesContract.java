@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import net.statemesh.api.SystemNames;
+import net.statemesh.api.price.PriceList;
 import net.statemesh.contract.engine.ApiClient;
 import net.statemesh.contract.engine.AuditedEngine;
 import net.statemesh.contract.engine.Call;
@@ -30,6 +31,10 @@ abstract class RolesContract {
                 new CustomerLife(zone).run();
             }
             Set<Call> calls = new HashSet<>(engine.calls());
+            // The billing service grants this permission. A zone without it, like this one, shows no prices.
+            calls.removeIf(call -> call.verb().equals("get")
+                    && call.namespace().equals(PriceList.NAMESPACE)
+                    && call.name().equals(PriceList.NAME));
             calls.addAll(DemandedRights.of(admin, PlayedCloud.MASTER));
             List<Holder> holders = List.of(
                     Holder.of(admin, PlayedCloud.MASTER, List.of(SystemNames.MASTERS_GROUP), calls),

@@ -102,7 +102,7 @@ public final class Roles {
                         List.of("gatewayclasses/status", "gateways/status", "httproutes/status", "grpcroutes/status"),
                         List.of("update")),
                 rule(METRICS, "pods", "list"),
-                wall(RBAC, "rolebindings"),
+                named(rule(RBAC, "rolebindings", "create", "patch", "delete"), ProjectObjects.NAME),
                 // the members of projects
                 rule(RBAC, List.of("rolebindings"), FOLLOW),
                 named(rule(RBAC, "rolebindings", "create", "patch", "delete"), ConsoleNames.MEMBERS_ROLE),
