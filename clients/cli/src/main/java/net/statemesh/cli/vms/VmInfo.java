@@ -55,8 +55,14 @@ final class VmInfo extends VmVerb {
                         .collect(Collectors.joining(", ")));
         machine.status().urls().forEach(url -> facts.say("url", url));
         spec.disks()
-                .forEach(disk ->
-                        facts.say("disk", disk.name() + ", " + disk.size() + ", on the volume " + disk.claim(name)));
+                .forEach(disk -> facts.say(
+                        "disk",
+                        disk.name() + ", " + disk.size()
+                                + (volumes.stream()
+                                                .anyMatch(
+                                                        volume -> volume.name().equals(disk.claim(name)))
+                                        ? ", on the volume " + disk.claim(name)
+                                        : ", without a volume")));
         volumes.stream()
                 .flatMap(volume -> VolumeSnapshots.of(volume).stream())
                 .distinct()

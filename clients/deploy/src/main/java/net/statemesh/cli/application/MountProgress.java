@@ -45,6 +45,8 @@ final class MountProgress {
             causes = Statuses.status(application).replicaStatuses().stream()
                     .filter(replica -> Reason.VOLUME_NOT_MOUNTED.equals(replica.reason()) && replica.message() != null)
                     .map(ReplicaStatus::message)
+                    // A node repeats its last cause until its next attempt.
+                    .filter(cause -> ready.stream().noneMatch(name -> cause.contains("'" + name + "' is not ready")))
                     .map("waiting for a mount: "::concat)
                     .limit(1)
                     .toList();

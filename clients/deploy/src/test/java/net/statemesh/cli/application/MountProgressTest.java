@@ -47,6 +47,17 @@ class MountProgressTest implements DeployListener {
     }
 
     @Test
+    void outdatedCauseOfAReplicaIsNotShown() {
+        application.withObject("/status/replicaStatuses/0").put("message", "the file system 'uploads' is not ready");
+        ObjectNode fileSystem = JSON.createObjectNode();
+        fileSystem.putObject("status").put("phase", "Ready");
+
+        new MountProgress(_ -> Optional.of(fileSystem), this).show(application);
+
+        assertThat(lines).isEmpty();
+    }
+
+    @Test
     void callerWhoMayNotReadFileSystemsSeesTheReplicasCause() {
         new MountProgress(
                         _ -> {
