@@ -3,6 +3,8 @@ package net.statemesh.block.store;
 
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.List;
+import java.util.function.Function;
 import java.util.zip.CRC32C;
 
 /**
@@ -29,6 +31,20 @@ public record Blocks(byte[] seals, byte[] data) {
 
     public static Blocks holes(int count) {
         return new Blocks(new byte[count * SEAL_BYTES], new byte[0]);
+    }
+
+    /** Concatenates neighbouring parts, all of which have their data. */
+    public static Blocks join(List<Blocks> parts) {
+        return parts.size() == 1
+                ? parts.getFirst()
+                : new Blocks(concat(parts, Blocks::seals), concat(parts, Blocks::data));
+    }
+
+    private static byte[] concat(List<Blocks> parts, Function<Blocks, byte[]> field) {
+        byte[] all = new byte
+                [parts.stream().map(field).mapToInt(bytes -> bytes.length).sum()];
+        parts.stream().map(field).forEach(ByteBuffer.wrap(all)::put);
+        return all;
     }
 
     public int count() {

@@ -21,6 +21,11 @@ public final class AttachedVolume implements AutoCloseable {
     private static final Geometry GEOMETRY = Geometry.STANDARD;
     private static final int BLOCK_BYTES = GEOMETRY.blockBytes();
 
+    /** A write of this size or more may wait for the rest of its extent. */
+    private static final int MIN_BULK_BYTES = 256 << 10;
+
+    private static final long MAX_BULK_WAIT_MILLIS = 50;
+
     @FunctionalInterface
     private interface Piece {
         CompletableFuture<Boolean> of(long firstBlock, int count, int from);
@@ -28,10 +33,14 @@ public final class AttachedVolume implements AutoCloseable {
 
     private final Tenure tenure;
     private final VolumeKey key;
+    private final WriteCombiner combiner;
 
     AttachedVolume(Tenure tenure, VolumeKey key) {
         this.tenure = tenure;
         this.key = key;
+        combiner = new WriteCombiner(GEOMETRY, tenure::write, tenure.loop, task -> {
+            var _ = tenure.loop.schedule(task, MAX_BULK_WAIT_MILLIS, TimeUnit.MILLISECONDS);
+        });
     }
 
     /** Before anything else. An IOException says why it does not serve; it is closed then. */
@@ -84,8 +93,11 @@ public final class AttachedVolume implements AutoCloseable {
     }
 
     public CompletableFuture<?> write(long offset, byte[] clear) {
+        boolean isBulk = clear.length >= MIN_BULK_BYTES;
         return inExtents(
-                offset, clear.length, (first, count, from) -> tenure.write(first, key.seal(first, clear, from, count)));
+                offset,
+                clear.length,
+                (first, count, from) -> combiner.write(first, key.seal(first, clear, from, count), isBulk));
     }
 
     /** Gives the room back if that can be now; the content is undefined afterwards. Up to 4 GiB. */
@@ -96,6 +108,7 @@ public final class AttachedVolume implements AutoCloseable {
     /** Up to 4 GiB. */
     public CompletableFuture<?> zero(long offset, long length) {
         if (!tenure.volume().filling()) {
+            combiner.releaseAll();
             return tenure.perform((head, done) ->
                     head.erase(offset / BLOCK_BYTES, (int) (length / BLOCK_BYTES), () -> done.accept(true)));
         }
