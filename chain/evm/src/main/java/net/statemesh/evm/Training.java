@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Shows the JVM every instruction before it compiles the interpreter. At the first one that compiled code has never seen the JVM throws it away,
- * and the node is three times slower for seconds; better before its first block than in the midst of one.
+ * and the node is three times slower for seconds; better once, when its load begins, than again and again under load.
  */
 public final class Training {
     private static final int BLOCKS = 150;
@@ -35,7 +35,7 @@ public final class Training {
 
     private Training() {}
 
-    /** To be called once when a node starts; takes some seconds of one thread, and changes nothing. */
+    /** To be called once; takes some seconds of one thread, and changes nothing. */
     public static void run() {
         run(BLOCKS, null);
     }

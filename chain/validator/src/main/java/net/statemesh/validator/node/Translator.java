@@ -4,6 +4,7 @@ package net.statemesh.validator.node;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import net.statemesh.evm.Training;
 import net.statemesh.evm.interpreter.CodeCache;
 
@@ -11,6 +12,7 @@ import net.statemesh.evm.interpreter.CodeCache;
 final class Translator implements AutoCloseable {
     private static final int MOST_WAITING = 16;
 
+    private final AtomicBoolean isTrained = new AtomicBoolean();
     private final ThreadPoolExecutor thread = new ThreadPoolExecutor(
             1,
             1,
@@ -28,13 +30,16 @@ final class Translator implements AutoCloseable {
         return thread;
     }
 
-    /** Lets the JVM see all instructions before they are needed. */
-    void train() {
-        thread.execute(Training::run);
+    CodeCache codes(long capacityBytes) {
+        return new CodeCache(capacityBytes, this::translate);
     }
 
-    CodeCache codes(long capacityBytes) {
-        return new CodeCache(capacityBytes, thread::execute);
+    /** The first hot contract shows that the JVM will compile the interpreter, so it should see all instructions now. An idle node never pays for that. */
+    private void translate(Runnable translation) {
+        thread.execute(translation);
+        if (!isTrained.getAndSet(true)) {
+            thread.execute(Training::run);
+        }
     }
 
     @Override

@@ -80,7 +80,6 @@ public final class ValidatorNode implements AutoCloseable {
         EventCodec codec = new EventCodec(reading, recovery);
 
         Translator translator = parts.keep(new Translator());
-        translator.train();
         Engine engine = engine(settings.network(), translator.codes(CODE_CACHE_BYTES));
         Ledger.open(store, engine, settings.network().genesis());
         Word genesis = Ledger.hash(store, 0);

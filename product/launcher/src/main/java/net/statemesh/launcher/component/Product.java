@@ -19,6 +19,9 @@ public record Product(Path root, Path javaHome, String classPath) {
     public static final String ROOT_PROPERTY = "statemesh.product";
     private static final String MAIN = "net.statemesh.launcher.Main";
 
+    /** It needs few classes, and a process loads all classes of its cache, so it shares the smallest one. */
+    private static final String SUPERVISOR = "supervisor";
+
     /** The product that this process was started from. */
     public static Product running() {
         return new Product(
@@ -48,7 +51,7 @@ public record Product(Path root, Path javaHome, String classPath) {
     /** As in {@code bin/statemesh}, the roles without a cache of their own share the pages of one that is not relocated. */
     private List<String> cacheOptions(String role) {
         Path own = root.resolve("aot").resolve(role + ".aot");
-        Path shared = own.resolveSibling("controllers.aot");
+        Path shared = own.resolveSibling(role.equals(SUPERVISOR) ? "tower.aot" : "controllers.aot");
         if (!cachesFit()) {
             return List.of();
         }

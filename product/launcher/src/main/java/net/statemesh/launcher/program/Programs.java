@@ -24,6 +24,7 @@ import net.statemesh.launcher.control.ControlProgress;
 import net.statemesh.launcher.folder.ZoneFolders;
 import net.statemesh.launcher.host.Host;
 import net.statemesh.launcher.pki.ZoneIdentity;
+import net.statemesh.launcher.role.LibraryDefaults;
 import net.statemesh.launcher.role.Role;
 import net.statemesh.launcher.role.RoleLog;
 import net.statemesh.launcher.role.RoleOptions;
@@ -195,6 +196,7 @@ public final class Programs {
                             .toList(),
                     List.of());
         }
+        LibraryDefaults.apply();
         RoleLog.configure();
         role.get().body().run(options.get());
     }

@@ -31,15 +31,18 @@ class CachesTest {
     }
 
     @Test
-    void roleWithoutACacheSharesThatOfTheControllers() throws Exception {
+    void roleWithoutACacheSharesThatOfAnotherRole() throws Exception {
         makeProduct();
         Files.createFile(root.resolve("aot/controllers.aot"));
+        Files.createFile(root.resolve("aot/tower.aot"));
         Files.writeString(
                 root.resolve("aot/processor"),
                 bash("-c", ". src/main/product/bin/caches.sh; read_processor; echo \"$processor\""));
 
         assertThat(new Product(root, root, "").command("billing", root.resolve("config")))
                 .contains("-XX:AOTCache=" + root.resolve("aot/controllers.aot"), "-XX:ArchiveRelocationMode=0");
+        assertThat(new Product(root, root, "").command("supervisor", root.resolve("config")))
+                .contains("-XX:AOTCache=" + root.resolve("aot/tower.aot"), "-XX:ArchiveRelocationMode=0");
     }
 
     private void makeProduct() throws IOException {
