@@ -52,6 +52,11 @@ final class Companion implements AutoCloseable {
         return process.children().anyMatch(ProcessHandle::isAlive);
     }
 
+    /** Whether the script itself has exited. */
+    boolean hasEnded() {
+        return !process.isAlive();
+    }
+
     /** To the process that it was started for. */
     void signal(String signal) {
         process.children()

@@ -56,7 +56,9 @@ abstract class FileSystemLife extends ZoneSubject<EmbeddedZone> {
 
     @AfterAll
     final void stopBucket() {
-        bucket.close();
+        if (bucket != null) {
+            bucket.close();
+        }
     }
 
     @Test

@@ -1,13 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.acceptance;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.contentOf;
+
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 
 /** A customer's own bucket outside the zone, on SeaweedFS. */
 final class InternetBucket implements AutoCloseable {
     static final String KEY = "customer-key";
+
+    /** Requests are bound to this interface, so that none takes the default route when the namespace is missing. */
+    private final String link = "sm-s3-" + UUID.randomUUID().toString().substring(0, 8);
 
     private final String endpoint;
     private final Companion server;
@@ -23,8 +30,13 @@ final class InternetBucket implements AutoCloseable {
                 script,
                 folder.resolve("seaweedfs").toString(),
                 prefix,
-                KEY);
-        ZoneSubject.await().untilAsserted(() -> request("", "-X", "PUT"));
+                KEY,
+                link);
+        ZoneSubject.await()
+                .failFast(() -> assertThat(server.hasEnded())
+                        .as(() -> contentOf(server.log().toFile()))
+                        .isFalse())
+                .untilAsserted(() -> request("", "-X", "PUT"));
     }
 
     String url(String folder) {
@@ -44,6 +56,8 @@ final class InternetBucket implements AutoCloseable {
         List<String> command = new ArrayList<>(List.of(
                 "curl",
                 "-fsS",
+                "--interface",
+                "if!" + link,
                 "--noproxy",
                 "*",
                 "--max-time",
