@@ -6,8 +6,10 @@ import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.logging.Level;
@@ -82,6 +84,7 @@ final class ChainAdmissions {
         if (nodes.equals(applied)) {
             return;
         }
+        Map<String, Address> before = Objects.requireNonNullElse(applied, Map.of());
         applied = null;
         ChainState state = ChainState.at(chain);
         RegistryViews registry = state.registry();
@@ -93,13 +96,21 @@ final class ChainAdmissions {
                             RegistryCalls.createZone(zone, zone),
                             RegistryCalls.setLive(zone, true)));
         }
+        Set<Address> keys = Set.copyOf(nodes.values());
         for (Tower tower : state.towers().towersIn(zone)) {
-            if (!nodes.containsValue(tower.nodeKey()) && registry.standingOf(tower) != Admission.REVOKED) {
+            if (!keys.contains(tower.nodeKey()) && registry.standingOf(tower) != Admission.REVOKED) {
                 send("revoke " + tower.node(), List.of(RegistryCalls.revoke(zone, tower.nodeKey())));
             }
         }
-        nodes.forEach(this::admit);
+        changed(before, nodes).forEach(this::admit);
         applied = Map.copyOf(nodes);
+    }
+
+    /** Checking an admission takes several requests to the chain, so a node that joins must not cause a check of all others. */
+    static Map<String, Address> changed(Map<String, Address> before, Map<String, Address> now) {
+        Map<String, Address> changed = new HashMap<>(now);
+        before.forEach(changed::remove);
+        return changed;
     }
 
     private void admit(String node, Address key) {
