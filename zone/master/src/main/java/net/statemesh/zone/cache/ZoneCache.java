@@ -53,6 +53,7 @@ public final class ZoneCache implements AutoCloseable {
     private static final String NAME = "metadata.name";
 
     private static final String BY_POLICY_ENFORCEMENT = "policy-enforcement";
+    private static final String UNREPORTED = "unreported";
     private static final Logger LOG = LoggerFactory.getLogger(ZoneCache.class);
 
     private final SharedIndexInformer<Application> applications;
@@ -108,10 +109,7 @@ public final class ZoneCache implements AutoCloseable {
         Informable<Node> used =
                 zoneNodes.isEmpty() ? client.nodes() : client.nodes().withLabelSelector(zoneNodes);
         nodes = prepare(used);
-        nodes.addIndexers(Map.of(
-                BY_POLICY_ENFORCEMENT,
-                node -> List.of(
-                        String.valueOf("true".equals(Metadata.annotations(node).get(Annotations.WALLS))))));
+        nodes.addIndexers(Map.of(BY_POLICY_ENFORCEMENT, node -> List.of(enforcement(node))));
         leases = prepare(client.leases().inNamespace(ZoneManifests.NODE_LEASE_NAMESPACE));
         namespaces = prepare(client.namespaces());
         quotas = prepare(client.resourceQuotas().inAnyNamespace().withField(NAME, ProjectObjects.NAME));
@@ -268,8 +266,16 @@ public final class ZoneCache implements AutoCloseable {
         return ConsistentIndex.read(pods.getIndexer(), BY_APPLICATION, application.toString());
     }
 
+    /** A node of a dedicated cluster does not report it, and starts no pod without it. */
     public List<Node> nodesWithoutPolicyEnforcement() {
-        return ConsistentIndex.read(nodes.getIndexer(), BY_POLICY_ENFORCEMENT, "false");
+        return (isDedicatedCluster() ? Stream.of("false") : Stream.of("false", UNREPORTED))
+                .flatMap(value -> ConsistentIndex.read(nodes.getIndexer(), BY_POLICY_ENFORCEMENT, value).stream())
+                .toList();
+    }
+
+    private static String enforcement(Node node) {
+        String reported = Metadata.annotations(node).get(Annotations.WALLS);
+        return reported == null ? UNREPORTED : String.valueOf(reported.equals("true"));
     }
 
     public List<Pod> podsOnNode(String node) {
