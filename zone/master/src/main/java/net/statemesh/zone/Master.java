@@ -1,11 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.zone;
 
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -81,6 +84,12 @@ public final class Master implements AutoCloseable {
     /** What it sees of its zone, for Prometheus. */
     public MeterBinder figures() {
         return new MasterFigures(this::leads, () -> view);
+    }
+
+    /** All pods of the zone from the master's cache, or empty until it is filled. The caller must not change them. */
+    public Optional<List<Pod>> cachedPods() {
+        return Optional.ofNullable(view)
+                .map(seen -> seen.cache().pods().getStore().list());
     }
 
     public boolean leads() {

@@ -40,6 +40,7 @@ import net.statemesh.zone.Master;
 import net.statemesh.zone.MasterConfig;
 import net.statemesh.zone.install.ConsoleManifests;
 import net.statemesh.zone.install.RegistryRoles;
+import net.statemesh.zone.usage.ResourceMetrics;
 
 /** The master of a control machine. Its process also runs {@link ControlImages}. */
 final class ControlMasterProgram implements Program {
@@ -82,11 +83,11 @@ final class ControlMasterProgram implements Program {
                 ChainAdmissions.start(machine, client, parts);
             }
             // The JDK reads its HTTP server's limits once, so the token service must have set them by now.
-            ControlMetrics.start(parts, machine, NAME, client, master);
+            ResourceMetrics usage = ControlMetrics.start(parts, machine, NAME, client, master);
             parts.keep(Meters.inMaster(client, master));
             parts.keep(ZoneConsole.start(machine, RegistryTokens.PORT));
             parts.keep(new ApplicationMetrics(client, master::leads, ControlRouter.STATUS_PORT)
-                    .serve(new Prometheus(folder), machine.meshAddress()));
+                    .serve(new Prometheus(folder), machine.meshAddress(), () -> ControlMetrics.allPods(usage)));
             Metrics metrics = parts.keep(new Metrics(master.figures()));
             parts.keep(StatusPages.start(
                     new InetSocketAddress(InetAddress.getLoopbackAddress(), STATUS_PORT),

@@ -2,6 +2,7 @@
 package net.statemesh.launcher.program;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.metrics.v1beta1.PodMetrics;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.IOException;
@@ -55,7 +56,8 @@ final class ControlMetrics {
     }
 
     /** @param identity the master's identity, with which it reads from kubelets */
-    static void start(Parts parts, ControlMachine machine, String identity, KubernetesClient client, Master master)
+    static ResourceMetrics start(
+            Parts parts, ControlMachine machine, String identity, KubernetesClient client, Master master)
             throws IOException {
         SSLContext tls = MutualTls.of(machine.folder(), identity);
         ResourceMetrics metrics = new ResourceMetrics(
@@ -64,7 +66,8 @@ final class ControlMetrics {
                         tls, node -> URI.create("https://" + node + ":10250/stats/summary?only_cpu_and_memory=true"))),
                 parts.keep(new NodeReader(
                         tls, node -> URI.create("http://" + node + ":" + NetworkService.STATUS_PORT + "/traffic"))),
-                Clock.systemUTC());
+                Clock.systemUTC(),
+                master::cachedPods);
         parts.keep(new MetricsServer(
                 new InetSocketAddress(machine.meshAddress(), PORT), forApiServers(machine.folder()), metrics));
         parts.keep(Daemon.start("resource-metrics", Set.of(KubernetesClientException.class), () -> {
@@ -73,6 +76,14 @@ final class ControlMetrics {
             }
             return PUBLISH_INTERVAL;
         }));
+        return metrics;
+    }
+
+    /** Without a request to the API server, which would time out in a large zone. */
+    static List<PodMetrics> allPods(ResourceMetrics metrics) {
+        return metrics.allPods().stream()
+                .map(pod -> metrics.client().getKubernetesSerialization().convertValue(pod, PodMetrics.class))
+                .toList();
     }
 
     private static SSLContext forApiServers(ZoneFolder folder) throws IOException {

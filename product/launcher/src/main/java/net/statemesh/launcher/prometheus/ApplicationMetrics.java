@@ -9,7 +9,6 @@ import com.sun.net.httpserver.HttpsServer;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.metrics.v1beta1.PodMetrics;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
@@ -18,9 +17,12 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.stream.Collectors;
@@ -43,8 +45,16 @@ public record ApplicationMetrics(KubernetesClient client, BooleanSupplier leads,
     private static final Logger LOG = Logger.getLogger(ApplicationMetrics.class.getName());
     private static final int ROUTER_TIMEOUT_MILLIS = 3000;
 
+    /** Together with the router's, it stays below the ten seconds that Prometheus waits. */
+    private static final Duration USAGE_TIMEOUT = Duration.ofSeconds(5);
+
     /** Listens until the result is closed, if the zone has a Prometheus. */
     public Parts serve(Prometheus prometheus, String address) throws IOException {
+        return serve(prometheus, address, () -> client.top().pods().metrics().getItems());
+    }
+
+    /** The same for a master that measures the pods itself. */
+    public Parts serve(Prometheus prometheus, String address, Supplier<List<PodMetrics>> pods) throws IOException {
         Parts parts = new Parts();
         if (prometheus.isEnabled() && Files.exists(prometheus.folder().certificate(Prometheus.NAME))) {
             SSLContext tls = MutualTls.of(prometheus.folder(), Prometheus.NAME);
@@ -58,14 +68,15 @@ public record ApplicationMetrics(KubernetesClient client, BooleanSupplier leads,
                 }
             });
             server.setExecutor(Thread::startVirtualThread);
-            server.createContext(Metrics.PATH, this::respond);
+            UsageSamples usage = new UsageSamples(() -> series(pods.get()), USAGE_TIMEOUT, System::nanoTime);
+            server.createContext(Metrics.PATH, exchange -> respond(exchange, usage));
             server.start();
             parts.keep(() -> server.stop(0));
         }
         return parts;
     }
 
-    private void respond(HttpExchange exchange) throws IOException {
+    private void respond(HttpExchange exchange, UsageSamples usage) throws IOException {
         try (exchange) {
             X509Certificate peer =
                     (X509Certificate) ((HttpsExchange) exchange).getSSLSession().getPeerCertificates()[0];
@@ -73,7 +84,7 @@ public record ApplicationMetrics(KubernetesClient client, BooleanSupplier leads,
                 exchange.sendResponseHeaders(HttpURLConnection.HTTP_FORBIDDEN, -1);
                 return;
             }
-            byte[] body = (requests() + (leads.getAsBoolean() ? usage() : "")).getBytes(StandardCharsets.UTF_8);
+            byte[] body = (requests() + (leads.getAsBoolean() ? usage.get() : "")).getBytes(StandardCharsets.UTF_8);
             exchange.getResponseHeaders().set("Content-Type", Metrics.TYPE);
             exchange.sendResponseHeaders(HttpURLConnection.HTTP_OK, body.length);
             exchange.getResponseBody().write(body);
@@ -94,13 +105,9 @@ public record ApplicationMetrics(KubernetesClient client, BooleanSupplier leads,
         }
     }
 
-    private String usage() {
+    private static String series(List<PodMetrics> pods) {
         Map<String, Double> series = new TreeMap<>();
-        try {
-            client.top().pods().metrics().getItems().forEach(pod -> add(pod, series));
-        } catch (KubernetesClientException e) {
-            LOG.log(Level.FINE, "event=pod-metrics-not-read", e);
-        }
+        pods.forEach(pod -> add(pod, series));
         return series.entrySet().stream()
                 .map(entry -> entry.getKey() + " " + entry.getValue() + "\n")
                 .collect(Collectors.joining());
