@@ -13,7 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
+import net.statemesh.api.Informers;
 import net.statemesh.api.application.Application;
 import net.statemesh.api.application.ApplicationSpec;
 import net.statemesh.api.application.ApplicationStatus;
@@ -83,21 +83,19 @@ final class Customers implements AutoCloseable {
         return project(last - 1);
     }
 
-    /** Returns the URLs of every n-th ready application. */
-    List<String> sampleUrls(int n) {
-        List<String> urls = ready().toList();
-        return IntStream.range(0, urls.size() / n)
-                .mapToObj(i -> urls.get(i * n))
-                .toList();
-    }
-
-    /** One URL for each application of the customers that has a ready replica. */
-    Stream<String> ready() {
-        return applications.getStore().list().stream()
-                .filter(application -> application.getMetadata().getNamespace().startsWith(PREFIX))
-                .map(application -> Objects.requireNonNullElse(application.getStatus(), ApplicationStatus.NONE))
-                .filter(status -> status.readyReplicas() > 0)
-                .map(status -> status.urls().getFirst());
+    /** Lists the URL of each ready application. A watch that resumes within the transaction of a copy misses the rest of it, so this reads them again. */
+    List<String> readyUrls() {
+        try (SharedIndexInformer<Application> fresh = Informers.lean(
+                        client.resources(Application.class).inAnyNamespace())
+                .run()) {
+            return fresh.getStore().list().stream()
+                    .filter(application ->
+                            application.getMetadata().getNamespace().startsWith(PREFIX))
+                    .map(application -> Objects.requireNonNullElse(application.getStatus(), ApplicationStatus.NONE))
+                    .filter(status -> status.readyReplicas() > 0)
+                    .map(status -> status.urls().getFirst())
+                    .toList();
+        }
     }
 
     /** Returns the URL of a new application once its replica is ready. */

@@ -9,6 +9,8 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -37,6 +39,7 @@ final class ProjectCopies {
     private static final String OWN = "/apis/" + ApiGroup.API_VERSION;
     private static final String NETWORKING = "/apis/networking.k8s.io/v1";
     private static final String RBAC = "/apis/rbac.authorization.k8s.io/v1";
+    private static final String ADDRESSES = "ipaddresses";
     private static final String CORE = "/api/v1";
 
     /** The first id has five digits in base 36, as all ids do. */
@@ -88,7 +91,7 @@ final class ProjectCopies {
         read(ofProject, "configmaps", CORE + in + "configmaps");
 
         String labelled = "?labelSelector=" + Labels.APPLICATION + "%3D" + application;
-        read(ofApplication, "ipaddresses", NETWORKING + "/ipaddresses" + named(serviceAddress));
+        read(ofApplication, ADDRESSES, NETWORKING + "/ipaddresses" + named(serviceAddress));
         read(ofApplication, "services/specs", CORE + in + "services" + labelled);
         read(ofApplication, "services/endpoints", CORE + in + "endpoints" + labelled);
         read(ofApplication, "endpointslices", "/apis/discovery.k8s.io/v1" + in + "endpointslices" + labelled);
@@ -171,6 +174,13 @@ final class ProjectCopies {
                     .replaceAll(word ->
                             words.containsKey(word.group()) ? words.get(word.group()) : uid(word.group(), salt));
             JsonNode object = withGroupName(parse(json));
+            if (stored.prefix().equals(ADDRESSES)) {
+                // The API server deletes an old address whose Service it has not seen yet.
+                object.withObject("/metadata")
+                        .put(
+                                "creationTimestamp",
+                                Instant.now().truncatedTo(ChronoUnit.SECONDS).toString());
+            }
             String path = Stream.of("/metadata/namespace", "/metadata/name")
                     .map(field -> object.at(field).asText())
                     .filter(part -> !part.isEmpty())

@@ -48,7 +48,10 @@ final class SimulatedNodes implements AutoCloseable {
 
     private static final int FIRST_SLOT = 2016;
     private static final int MAX_NODES = 1000;
-    private static final Duration RENEWAL = Duration.ofSeconds(10);
+
+    /** Twice a kubelet's interval. At its rate, the renewals of 1,000 nodes and a restart together overload two CPUs. */
+    private static final Duration RENEWAL = Duration.ofSeconds(20);
+
     private static final int THREADS = 32;
     private static final Map<String, Quantity> CAPACITY = Map.of(
             "cpu", new Quantity("16"),
@@ -127,7 +130,8 @@ final class SimulatedNodes implements AutoCloseable {
                 .withLeaseDurationSeconds(40)
                 .endSpec()
                 .build();
-        var _ = threads.scheduleAtFixedRate(
+        // A fixed rate would build up a backlog under load, in which new nodes and pods wait for minutes.
+        var _ = threads.scheduleWithFixedDelay(
                 new Renewal(client.resource(lease).create()),
                 RENEWAL.toMillis() * number / MAX_NODES,
                 RENEWAL.toMillis(),

@@ -11,8 +11,10 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import net.statemesh.api.node.NodeLife;
 import net.statemesh.bench.Figures;
 import net.statemesh.bench.failover.Product;
 
@@ -32,9 +34,9 @@ record Step(
     private static final int APPLICATIONS_PER_NODE = 10;
 
     /** The last applications of each size are deployed through the API, and the others are copies. */
-    private static final int DEPLOYED_TOGETHER = 200;
+    private static final int DEPLOYED_TOGETHER = 100;
 
-    private static final int DEPLOYED_ALONE = 20;
+    private static final int DEPLOYED_ALONE = 50;
     private static final int VISITED_ONE_IN = 100;
     private static final Duration QUIET_TIME = Duration.ofSeconds(5);
     private static final int MAX_QUIET_WRITES = 10;
@@ -51,10 +53,17 @@ record Step(
         awaitBill(copied);
         awaitBill(deployed);
         deploy(deployed, rest());
-        for (String url : customers.sampleUrls(VISITED_ONE_IN)) {
-            awaitResponse(url);
+        List<String> urls = customers.readyUrls();
+        for (int i = 0; i < urls.size(); i += VISITED_ONE_IN) {
+            awaitResponse(urls.get(i));
         }
-        figure("ready", (double) customers.ready().count(), "applications");
+        figure(
+                "ready-nodes",
+                (double) client.nodes().list().getItems().stream()
+                        .filter(node -> NodeLife.of(node) == NodeLife.READY)
+                        .count(),
+                "nodes");
+        figure("ready", urls.size(), "applications");
         services.mebibytes(Services.PEAK).forEach((name, peak) -> figure("peak-memory-" + name, peak, "MiB"));
     }
 
