@@ -34,7 +34,7 @@ final class Translator implements AutoCloseable {
         return new CodeCache(capacityBytes, this::translate);
     }
 
-    /** The first hot contract shows that the JVM will compile the interpreter, so it should see all instructions now. An idle node never pays for that. */
+    /** The first hot contract shows that the JVM will compile the interpreter, so it should see all instructions now. This keeps the work out of the start. */
     private void translate(Runnable translation) {
         thread.execute(translation);
         if (!isTrained.getAndSet(true)) {

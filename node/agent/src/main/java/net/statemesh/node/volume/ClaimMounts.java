@@ -198,7 +198,7 @@ final class ClaimMounts implements MountRecovery.Mounts {
                             : storageClass == null
                                     ? "it is being provisioned"
                                     : "its class '" + storageClass
-                                            + "' has not provisioned it: kubectl get storageclasses");
+                                            + "' has not provisioned it yet; if this lasts, check kubectl get storageclasses");
         }
         return api.volume(claim.getSpec().getVolumeName())
                 .filter(volume -> volume.getSpec().getCsi() != null)

@@ -67,7 +67,8 @@ class MountedVolumeTest {
     @Test
     void writesInFlightSurviveRestartsOfTheService() throws Exception {
         FutureTask<SystemProgram.Result> load = new FutureTask<>(() -> shell("while [ ! -e stop ]; do "
-                + fio("--size=8m --rw=randwrite --bsrange=4k-256k --iodepth=32") + "; echo >>rounds; done"));
+                + fio("--size=8m --rw=randwrite --bsrange=4k-256k --iodepth=32") + "; "
+                + fio("--size=8m --rw=write --bs=768k --iodepth=4") + "; echo >>rounds; done"));
         Thread.startVirtualThread(load);
         Path rounds = point.resolve("rounds");
         for (int restart = 0; restart < 3; restart++) {
