@@ -128,9 +128,11 @@ final class SimulatedNodes implements AutoCloseable {
                 .withNewSpec()
                 .withHolderIdentity(name)
                 .withLeaseDurationSeconds(40)
+                // The controller manager never notices the renewals of a Lease that it has first seen without this.
+                .withRenewTime(ZonedDateTime.now(ZoneOffset.UTC))
                 .endSpec()
                 .build();
-        // A fixed rate would build up a backlog under load, in which new nodes and pods wait for minutes.
+        // A fixed rate would build up a backlog under load, in which new pods wait for minutes.
         var _ = threads.scheduleWithFixedDelay(
                 new Renewal(client.resource(lease).create()),
                 RENEWAL.toMillis() * number / MAX_NODES,
