@@ -210,10 +210,10 @@ abstract class FileSystemLife extends ZoneSubject<EmbeddedZone> {
                 .succeeded();
         zone.kubectl("apply", "-n", "other", "-f", write(folder, claim("stolen", ", volumeName: " + volume)))
                 .succeeded();
-        await().untilAsserted(() -> assertThat(zone.kubectl("get", "pvc", "stolen", "-n", "other", "-o", "yaml")
+        await().untilAsserted(() -> assertThat(zone.kubectl("get", "pvc", "stolen", "-n", "other", "-o", "json")
                         .succeeded())
                 .contains("the claim's name selects")
-                .doesNotContain("phase: Bound"));
+                .doesNotContain("\"Bound\""));
 
         delete("web");
         ok("files", "delete", "media", "--yes");
