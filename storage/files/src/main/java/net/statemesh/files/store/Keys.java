@@ -2,10 +2,9 @@
 package net.statemesh.files.store;
 
 import java.io.ByteArrayInputStream;
-import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
-import java.security.KeyStore;
+import java.security.PrivateKey;
 import java.security.SecureRandom;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
@@ -13,13 +12,13 @@ import java.security.spec.PKCS8EncodedKeySpec;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
-import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import net.statemesh.files.model.Bytes;
 import net.statemesh.identity.AlternativeNames;
 import net.statemesh.identity.CertificateAuthority;
 import net.statemesh.identity.Identity;
+import net.statemesh.identity.KeyManagers;
 import net.statemesh.identity.Subject;
 import net.statemesh.identity.Trust;
 import net.statemesh.identity.Usage;
@@ -54,19 +53,14 @@ public record Keys(Bytes dataKey, Bytes authority, Bytes certificate, Bytes priv
 
     public SSLContext tls() {
         try {
-            KeyStore own = KeyStore.getInstance("JKS");
-            own.load(null, null);
-            own.setKeyEntry(
-                    "member",
-                    KeyFactory.getInstance("EC").generatePrivate(new PKCS8EncodedKeySpec(privateKey.array())),
-                    new char[0],
-                    new X509Certificate[] {parse(certificate)});
-            KeyManagerFactory keys = KeyManagerFactory.getInstance("SunX509");
-            keys.init(own, new char[0]);
+            PrivateKey own = KeyFactory.getInstance("EC").generatePrivate(new PKCS8EncodedKeySpec(privateKey.array()));
             SSLContext context = SSLContext.getInstance("TLSv1.3");
-            context.init(keys.getKeyManagers(), new TrustManager[] {Trust.in(List.of(parse(authority)))}, null);
+            context.init(
+                    KeyManagers.of(own, List.of(parse(certificate))),
+                    new TrustManager[] {Trust.in(List.of(parse(authority)))},
+                    null);
             return context;
-        } catch (GeneralSecurityException | IOException e) {
+        } catch (GeneralSecurityException e) {
             throw new IllegalStateException("the file system's certificate cannot be used", e);
         }
     }

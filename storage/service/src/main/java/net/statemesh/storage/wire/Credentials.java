@@ -1,20 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.storage.wire;
 
-import java.io.IOException;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
-import java.security.KeyStore;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
+import java.util.List;
 import java.util.function.Predicate;
 import javax.net.ssl.KeyManager;
-import javax.net.ssl.KeyManagerFactory;
-import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
 import net.statemesh.identity.Identity;
+import net.statemesh.identity.KeyManagers;
 import net.statemesh.identity.PemFiles;
 import net.statemesh.identity.Subject;
+import net.statemesh.identity.Trust;
 
 /** The files by which a process shows who it is, and knows others. A peer goes by its node's name, or is the {@link #CONTROLLER}. */
 public record Credentials(Path certificate, Path key, Path authority) {
@@ -36,27 +34,13 @@ public record Credentials(Path certificate, Path key, Path authority) {
 
     public KeyManager keyManager() {
         Identity own = Identity.load(certificate, key);
-        try {
-            KeyStore store = emptyStore();
-            store.setKeyEntry("own", own.key(), new char[0], own.chain().toArray(X509Certificate[]::new));
-            KeyManagerFactory factory = KeyManagerFactory.getInstance("SunX509");
-            factory.init(store, new char[0]);
-            return factory.getKeyManagers()[0];
-        } catch (GeneralSecurityException | IOException e) {
-            throw new IllegalStateException("the key " + key + " cannot be used", e);
-        }
-    }
-
-    /** Never written; PKCS #12 would spend time on guarding it. */
-    private static KeyStore emptyStore() throws GeneralSecurityException, IOException {
-        KeyStore store = KeyStore.getInstance("JKS");
-        store.load(null, null);
-        return store;
+        return KeyManagers.of(own.key(), own.chain())[0];
     }
 
     /** Takes certificates of the zone's authority, and of these peers only. */
     public X509TrustManager trusting(Predicate<String> peers) {
-        X509TrustManager zone = ofAuthority();
+        X509TrustManager zone =
+                Trust.in(List.of(PemFiles.readCertificates(authority).getFirst()));
         return new X509TrustManager() {
             @Override
             public void checkClientTrusted(X509Certificate[] chain, String type) throws CertificateException {
@@ -81,18 +65,5 @@ public record Credentials(Path certificate, Path key, Path authority) {
                 return zone.getAcceptedIssuers();
             }
         };
-    }
-
-    private X509TrustManager ofAuthority() {
-        try {
-            KeyStore trusted = emptyStore();
-            trusted.setCertificateEntry(
-                    "zone", PemFiles.readCertificates(authority).getFirst());
-            TrustManagerFactory factory = TrustManagerFactory.getInstance("PKIX");
-            factory.init(trusted);
-            return (X509TrustManager) factory.getTrustManagers()[0];
-        } catch (GeneralSecurityException | IOException e) {
-            throw new IllegalStateException("every Java platform has PKIX", e);
-        }
     }
 }
