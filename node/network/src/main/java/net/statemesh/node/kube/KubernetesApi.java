@@ -1,10 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.node.kube;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.EventBuilder;
-import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeBuilder;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
@@ -23,9 +21,7 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
-import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import java.io.File;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -34,22 +30,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
-import net.statemesh.api.SystemNames;
 import net.statemesh.api.health.HealthDocument;
 import net.statemesh.node.kube.NodeApi.Following;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** {@link NodeApi} with the node's own client certificate, from its kubeconfig. */
 public final class KubernetesApi implements NodeApi {
-    /** Objects that are listed at once. */
-    private static final long PAGE = 500;
-
-    private static final Logger LOG = LoggerFactory.getLogger(KubernetesApi.class);
     private static final String LEASES = "kube-node-lease";
     private static final int NOT_FOUND = 404;
     private static final int CONFLICT = 409;
@@ -61,11 +47,12 @@ public final class KubernetesApi implements NodeApi {
 
     private final String nodeName;
     private final KubernetesClient client;
-    private final List<SharedIndexInformer<?>> informers = new CopyOnWriteArrayList<>();
+    private final NodeWatches watches;
 
     private KubernetesApi(String nodeName, KubernetesClient client) {
         this.nodeName = nodeName;
         this.client = client;
+        watches = new NodeWatches(nodeName, client);
     }
 
     /** Reads the kubeconfig; does not connect yet. */
@@ -104,131 +91,37 @@ public final class KubernetesApi implements NodeApi {
 
     @Override
     public void followPods(PodListener listener) {
-        SharedIndexInformer<Pod> informer = client.pods()
-                .inAnyNamespace()
-                .withField("spec.nodeName", nodeName)
-                .runnableInformer(0);
-        informer.addEventHandler(new Handler<>(listener::changed, listener::gone));
-        follow(informer, () -> listener.listed(informer.getStore().list()));
+        watches.followPods(listener);
     }
 
     @Override
     public void followNodes(NodesListener listener) {
-        SharedIndexInformer<Node> informer =
-                client.nodes().withLimit(PAGE).runnableInformer(0).itemStore(new NodeStore());
-        NodeChanges changes = new NodeChanges(informer.getStore()::list, listener);
-        informer.addEventHandler(changes);
-        follow(informer, changes::tell);
+        watches.followNodes(listener);
     }
 
     @Override
     public void followServices(ServicesListener listener) {
-        followBoth(
-                client.services().inAnyNamespace().withLimit(PAGE).runnableInformer(0),
-                client.discovery()
-                        .v1()
-                        .endpointSlices()
-                        .inAnyNamespace()
-                        .withLimit(PAGE)
-                        .runnableInformer(0),
-                listener::services);
+        watches.followServices(listener);
     }
 
     @Override
     public void followPolicies(PoliciesListener listener) {
-        followBoth(
-                client.network()
-                        .v1()
-                        .networkPolicies()
-                        .inAnyNamespace()
-                        .withLimit(PAGE)
-                        .runnableInformer(0),
-                client.namespaces().runnableInformer(0),
-                listener::policies);
-    }
-
-    /** Tells of both when both are there: half of them would mean something else. */
-    private <A extends HasMetadata, B extends HasMetadata> void followBoth(
-            SharedIndexInformer<A> first,
-            SharedIndexInformer<B> second,
-            BiConsumer<Supplier<List<A>>, Supplier<List<B>>> listener) {
-        LeanStore<A> firstStore = new LeanStore<>();
-        LeanStore<B> secondStore = new LeanStore<>();
-        Runnable tell = () -> {
-            if (first.hasSynced() && second.hasSynced()) {
-                listener.accept(firstStore, secondStore);
-            }
-        };
-        first.addEventHandler(new Handler<>(_ -> tell.run(), _ -> tell.run()));
-        second.addEventHandler(new Handler<>(_ -> tell.run(), _ -> tell.run()));
-        follow(first.itemStore(firstStore), tell);
-        follow(second.itemStore(secondStore), tell);
+        watches.followPolicies(listener);
     }
 
     @Override
     public void followHealth(Consumer<HealthDocument> listener) {
-        SharedIndexInformer<Secret> informer = client.secrets()
-                .inNamespace(SystemNames.NAMESPACE)
-                .withName(HealthDocument.secretName(nodeName))
-                .runnableInformer(0);
-        informer.addEventHandler(new Handler<>(secret -> health(secret).ifPresent(listener), _ -> {}));
-        follow(informer, () -> {});
+        watches.followHealth(listener);
     }
 
     @Override
     public Following followConfigMap(String namespace, String name, Runnable changed) {
-        return following(
-                client.configMaps().inNamespace(namespace).withName(name).runnableInformer(0), changed);
+        return watches.followConfigMap(namespace, name, changed);
     }
 
     @Override
     public Following followSecret(String namespace, String name, Runnable changed) {
-        return following(client.secrets().inNamespace(namespace).withName(name).runnableInformer(0), changed);
-    }
-
-    private <T extends HasMetadata> Following following(SharedIndexInformer<T> informer, Runnable changed) {
-        informer.addEventHandler(new Handler<>(_ -> changed.run(), _ -> changed.run()));
-        follow(informer, () -> {});
-        return () -> {
-            informers.remove(informer);
-            informer.close();
-        };
-    }
-
-    private Optional<HealthDocument> health(Secret secret) {
-        byte[] document = decoded(secret.getData()).get(HealthDocument.KEY);
-        try {
-            return document == null
-                    ? Optional.empty()
-                    : Optional.of(new ObjectMapper().readValue(document, HealthDocument.class));
-        } catch (IOException e) {
-            LOG.error(
-                    "node={} secret={} is not a health document",
-                    nodeName,
-                    secret.getMetadata().getName());
-            return Optional.empty();
-        }
-    }
-
-    private <T extends HasMetadata> void follow(SharedIndexInformer<T> informer, Runnable listed) {
-        informers.add(informer);
-        String kind = HasMetadata.getKind(informer.getApiTypeClass());
-        informer.exceptionHandler((started, failure) -> {
-            LOG.info(
-                    "node={} watch={} state={} cause={}",
-                    nodeName,
-                    kind,
-                    started ? "lost" : "waiting",
-                    String.valueOf(failure));
-            return true;
-        });
-        informer.start().whenComplete((_, failure) -> {
-            if (failure == null) {
-                listed.run();
-            } else {
-                LOG.error("node={} watch={} state=ended", nodeName, kind, failure);
-            }
-        });
+        return watches.followSecret(namespace, name, changed);
     }
 
     @Override
@@ -402,7 +295,7 @@ public final class KubernetesApi implements NodeApi {
 
     @Override
     public void close() {
-        informers.forEach(SharedIndexInformer::close);
+        watches.close();
         client.close();
     }
 }
