@@ -19,8 +19,6 @@ import net.statemesh.api.ApiGroup;
 import net.statemesh.api.SystemNames;
 import net.statemesh.api.access.ConsoleNames;
 import net.statemesh.api.domain.CertificateSecrets;
-import net.statemesh.api.volume.BackupAccess;
-import net.statemesh.api.volume.VolumeNames;
 import net.statemesh.zone.leader.ZoneLease;
 import net.statemesh.zone.plan.gateway.GatewayApi;
 import net.statemesh.zone.plan.project.ProjectObjects;
@@ -40,11 +38,10 @@ public final class Roles {
     /** Usage of pods; a cluster need not have it. */
     static final String METRICS = "metrics.k8s.io";
 
-    private static final String CERTIFICATES = "certificates.k8s.io";
-    private static final String COORDINATION = "coordination.k8s.io";
+    static final String COORDINATION = "coordination.k8s.io";
     static final String RBAC = "rbac.authorization.k8s.io";
-    private static final String GROUP = "Group";
-    private static final String ACCOUNT = "ServiceAccount";
+    static final String GROUP = "Group";
+    static final String ACCOUNT = "ServiceAccount";
     private static final List<String> LIST = List.of("list");
     static final List<String> FOLLOW = List.of("list", "watch");
 
@@ -237,78 +234,6 @@ public final class Roles {
                 named(rule("", "resourcequotas", "get"), ProjectObjects.NAME),
                 rule("networking.k8s.io", "networkpolicies", "list"),
                 named(rule("networking.k8s.io", "networkpolicies", "get"), ProjectObjects.NAME));
-    }
-
-    /** Of all Secrets, the controller of volumes reads their keys, and in each project what opens its buckets. */
-    static List<HasMetadata> ofVolumeController() {
-        String name = VolumeNames.KEY_NAMESPACE;
-        return List.of(
-                clusterRole(
-                        name,
-                        rule(ApiGroup.GROUP, "volumes", "list", "watch", "create", "update", "delete"),
-                        rule(ApiGroup.GROUP, "volumes/status", "update"),
-                        rule(ApiGroup.GROUP, "filesystems", "list", "watch", "create", "update"),
-                        rule("", "persistentvolumeclaims", "list", "watch", "update"),
-                        rule("", "resourcequotas", "list", "watch", "create"),
-                        named(rule("", "resourcequotas", "update", "delete"), SystemNames.SNAPSHOT_QUOTA),
-                        rule("", "persistentvolumes", "list", "watch", "create", "update", "delete"),
-                        rule(
-                                "",
-                                List.of("persistentvolumeclaims/status", "persistentvolumes/status"),
-                                List.of("update")),
-                        rule("", List.of("nodes"), FOLLOW),
-                        rule("", "nodes/status", "patch"),
-                        rule("storage.k8s.io", List.of("storageclasses"), FOLLOW),
-                        named(rule("", "secrets", "get"), BackupAccess.SECRET),
-                        named(rule("", "secrets", "get"), BackupAccess.RESTORE_SECRET)),
-                binding(name, VolumeNames.CONTROLLER_GROUP),
-                role(name, name, rule("", "secrets", "get", "create", "delete")),
-                roleBinding(name, name)
-                        .addNewSubject(RBAC, GROUP, VolumeNames.CONTROLLER_GROUP, null)
-                        .addNewSubject("", ACCOUNT, VolumeNames.CONTROLLER, SystemNames.NAMESPACE)
-                        .build());
-    }
-
-    /** On a cluster, storage services read the directory and ask for certificates; the controller gives both, and makes no pods. */
-    static List<HasMetadata> ofStoragePods() {
-        String keys = VolumeNames.KEY_NAMESPACE;
-        String services = VolumeNames.SERVICES;
-        String controller = VolumeNames.CONTROLLER;
-        String membership = controller + "-membership";
-        String requests = "certificatesigningrequests";
-        return List.of(
-                account(services),
-                clusterRole(services, rule(CERTIFICATES, requests, "create", "list", "watch")),
-                accountBinding(services, services),
-                role(keys, services, named(rule("", List.of("configmaps"), FOLLOW), VolumeNames.DIRECTORY)),
-                accountBinding(keys, services, services),
-                account(controller),
-                clusterRole(
-                        membership,
-                        rule(CERTIFICATES, requests, "get", "list", "watch"),
-                        rule(CERTIFICATES, List.of(requests + "/approval", requests + "/status"), List.of("update")),
-                        named(rule(CERTIFICATES, "signers", "approve", "sign"), VolumeNames.SIGNER)),
-                accountBinding(membership, controller),
-                role(
-                        keys,
-                        membership,
-                        rule("", "configmaps", "list", "watch", "create", "update"),
-                        rule(COORDINATION, "leases", "get", "create", "patch")),
-                accountBinding(keys, membership, controller),
-                role(SystemNames.NAMESPACE, membership, rule("", List.of("pods"), FOLLOW)),
-                accountBinding(SystemNames.NAMESPACE, membership, controller));
-    }
-
-    private static RoleBinding accountBinding(String namespace, String role, String account) {
-        return roleBinding(namespace, role)
-                .addNewSubject("", ACCOUNT, account, SystemNames.NAMESPACE)
-                .build();
-    }
-
-    private static ClusterRoleBinding accountBinding(String role, String account) {
-        return clusterBinding(role)
-                .addNewSubject("", ACCOUNT, account, SystemNames.NAMESPACE)
-                .build();
     }
 
     static Role zoneReader() {

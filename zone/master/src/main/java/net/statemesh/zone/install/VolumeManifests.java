@@ -30,7 +30,7 @@ public final class VolumeManifests {
     public static List<HasMetadata> onCluster(
             ZoneSettings zone, String image, StorageSettings storage, List<StorageClass> present) {
         List<HasMetadata> all = new ArrayList<>(besides(present));
-        all.addAll(Roles.ofStoragePods());
+        all.addAll(VolumeRoles.ofStoragePods());
         all.add(driver());
         all.add(StoragePods.services(zone, image, storage));
         all.add(StoragePods.controller(image, storage));
@@ -100,7 +100,7 @@ public final class VolumeManifests {
                 .withName(VolumeNames.KEY_NAMESPACE)
                 .endMetadata()
                 .build());
-        all.addAll(Roles.ofVolumeController());
+        all.addAll(VolumeRoles.ofVolumeController());
         all.add(storageClass(free.apply("standard"), "3", "any")
                 .edit()
                 .editMetadata()

@@ -1,0 +1,104 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.zone.install;
+
+import static net.statemesh.zone.install.Roles.ACCOUNT;
+import static net.statemesh.zone.install.Roles.COORDINATION;
+import static net.statemesh.zone.install.Roles.FOLLOW;
+import static net.statemesh.zone.install.Roles.GROUP;
+import static net.statemesh.zone.install.Roles.RBAC;
+import static net.statemesh.zone.install.Roles.account;
+import static net.statemesh.zone.install.Roles.binding;
+import static net.statemesh.zone.install.Roles.clusterBinding;
+import static net.statemesh.zone.install.Roles.clusterRole;
+import static net.statemesh.zone.install.Roles.named;
+import static net.statemesh.zone.install.Roles.role;
+import static net.statemesh.zone.install.Roles.roleBinding;
+import static net.statemesh.zone.install.Roles.rule;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.rbac.ClusterRoleBinding;
+import io.fabric8.kubernetes.api.model.rbac.RoleBinding;
+import java.util.List;
+import net.statemesh.api.ApiGroup;
+import net.statemesh.api.SystemNames;
+import net.statemesh.api.volume.BackupAccess;
+import net.statemesh.api.volume.VolumeNames;
+
+/** The permissions of the volume controller and the storage services. */
+final class VolumeRoles {
+    private static final String CERTIFICATES = "certificates.k8s.io";
+
+    private VolumeRoles() {}
+
+    /** Of all Secrets, the controller of volumes reads their keys, and in each project what opens its buckets. */
+    static List<HasMetadata> ofVolumeController() {
+        String name = VolumeNames.KEY_NAMESPACE;
+        return List.of(
+                clusterRole(
+                        name,
+                        rule(ApiGroup.GROUP, "volumes", "list", "watch", "create", "update", "delete"),
+                        rule(ApiGroup.GROUP, "volumes/status", "update"),
+                        rule(ApiGroup.GROUP, "filesystems", "list", "watch", "create", "update"),
+                        rule("", "persistentvolumeclaims", "list", "watch", "update"),
+                        rule("", "resourcequotas", "list", "watch", "create"),
+                        named(rule("", "resourcequotas", "update", "delete"), SystemNames.SNAPSHOT_QUOTA),
+                        rule("", "persistentvolumes", "list", "watch", "create", "update", "delete"),
+                        rule(
+                                "",
+                                List.of("persistentvolumeclaims/status", "persistentvolumes/status"),
+                                List.of("update")),
+                        rule("", List.of("nodes"), FOLLOW),
+                        rule("", "nodes/status", "patch"),
+                        rule("storage.k8s.io", List.of("storageclasses"), FOLLOW),
+                        named(rule("", "secrets", "get"), BackupAccess.SECRET),
+                        named(rule("", "secrets", "get"), BackupAccess.RESTORE_SECRET)),
+                binding(name, VolumeNames.CONTROLLER_GROUP),
+                role(name, name, rule("", "secrets", "get", "create", "delete")),
+                roleBinding(name, name)
+                        .addNewSubject(RBAC, GROUP, VolumeNames.CONTROLLER_GROUP, null)
+                        .addNewSubject("", ACCOUNT, VolumeNames.CONTROLLER, SystemNames.NAMESPACE)
+                        .build());
+    }
+
+    /** On a cluster, storage services read the directory and ask for certificates; the controller gives both, and makes no pods. */
+    static List<HasMetadata> ofStoragePods() {
+        String keys = VolumeNames.KEY_NAMESPACE;
+        String services = VolumeNames.SERVICES;
+        String controller = VolumeNames.CONTROLLER;
+        String membership = controller + "-membership";
+        String requests = "certificatesigningrequests";
+        return List.of(
+                account(services),
+                clusterRole(services, rule(CERTIFICATES, requests, "create", "list", "watch")),
+                accountBinding(services, services),
+                role(keys, services, named(rule("", List.of("configmaps"), FOLLOW), VolumeNames.DIRECTORY)),
+                accountBinding(keys, services, services),
+                account(controller),
+                clusterRole(
+                        membership,
+                        rule(CERTIFICATES, requests, "get", "list", "watch"),
+                        rule(CERTIFICATES, List.of(requests + "/approval", requests + "/status"), List.of("update")),
+                        named(rule(CERTIFICATES, "signers", "approve", "sign"), VolumeNames.SIGNER)),
+                accountBinding(membership, controller),
+                role(
+                        keys,
+                        membership,
+                        rule("", "configmaps", "list", "watch", "create", "update"),
+                        rule(COORDINATION, "leases", "get", "create", "patch")),
+                accountBinding(keys, membership, controller),
+                role(SystemNames.NAMESPACE, membership, rule("", List.of("pods"), FOLLOW)),
+                accountBinding(SystemNames.NAMESPACE, membership, controller));
+    }
+
+    private static RoleBinding accountBinding(String namespace, String role, String account) {
+        return roleBinding(namespace, role)
+                .addNewSubject("", ACCOUNT, account, SystemNames.NAMESPACE)
+                .build();
+    }
+
+    private static ClusterRoleBinding accountBinding(String role, String account) {
+        return clusterBinding(role)
+                .addNewSubject("", ACCOUNT, account, SystemNames.NAMESPACE)
+                .build();
+    }
+}
