@@ -2,6 +2,9 @@
 package net.statemesh.api;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.RequestConfig;
+import io.fabric8.kubernetes.client.RequestConfigBuilder;
 import io.fabric8.kubernetes.client.dsl.Informable;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import io.fabric8.kubernetes.client.informers.cache.BasicItemStore;
@@ -15,7 +18,19 @@ public final class Informers {
 
     private static final long NO_RESYNC = 0;
 
+    /** The API server's own limit. A page that times out starts the whole list again, which adds to the load that has delayed it. */
+    private static final int PAGE_TIMEOUT_MILLIS = 60_000;
+
     private Informers() {}
+
+    /** Returns a client for the informers of a service that runs beside its API server. It shares the given client's connections, and needs no closing. */
+    public static KubernetesClient listClient(KubernetesClient client) {
+        RequestConfig requests = new RequestConfigBuilder(
+                        client.getConfiguration().getRequestConfig())
+                .withRequestTimeout(PAGE_TIMEOUT_MILLIS)
+                .build();
+        return client.newClient(requests).adapt(KubernetesClient.class);
+    }
 
     /** Keeps whole objects. */
     public static <T extends HasMetadata> SharedIndexInformer<T> paged(Informable<T> objects) {

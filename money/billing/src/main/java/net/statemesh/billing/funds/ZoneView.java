@@ -42,10 +42,11 @@ public final class ZoneView implements AutoCloseable {
     /** Returns once the caches are filled. */
     public ZoneView(KubernetesClient client) {
         this.client = client;
-        projects = watch(client.resources(Project.class));
-        pods = watch(client.pods().inAnyNamespace());
-        volumes = watch(client.resources(Volume.class).inAnyNamespace());
-        quotas = watch(client.resourceQuotas().inAnyNamespace());
+        KubernetesClient lists = Informers.listClient(client);
+        projects = watch(lists.resources(Project.class));
+        pods = watch(lists.pods().inAnyNamespace());
+        volumes = watch(lists.resources(Volume.class).inAnyNamespace());
+        quotas = watch(lists.resourceQuotas().inAnyNamespace());
         prices = watch(client.configMaps().inNamespace(PriceList.NAMESPACE).withName(PriceList.NAME));
     }
 

@@ -17,7 +17,7 @@ public final class Projection<T extends HasMetadata, V> implements AutoCloseable
     private final SharedIndexInformer<T> informer;
 
     public Projection(KubernetesClient client, Class<T> kind, Function<T, V> reduce) {
-        informer = Informers.paged(client.resources(kind).inAnyNamespace());
+        informer = Informers.paged(Informers.listClient(client).resources(kind).inAnyNamespace());
         informer.itemStore(
                 new ReducedStateItemStore<>(
                         ReducedStateItemStore.NAME_KEY_STATE, kind, client.getKubernetesSerialization()) {

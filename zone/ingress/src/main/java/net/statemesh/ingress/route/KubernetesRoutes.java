@@ -76,9 +76,10 @@ public final class KubernetesRoutes implements AutoCloseable {
     public KubernetesRoutes(KubernetesClient client, LiveRoutes routes, @Nullable Endpoint localConsole) {
         console = new ConsoleRoutes(client, localConsole, this::noteChange);
         this.routes = routes;
-        applications = informer(client.resources(Application.class).inAnyNamespace(), RoutedParts.ofApplications());
-        pods = informer(client.pods().inAnyNamespace().withLabel(Labels.APPLICATION), RoutedParts.ofPods());
-        nodes = informer(client.nodes(), RoutedParts.ofNodes());
+        KubernetesClient lists = Informers.listClient(client);
+        applications = informer(lists.resources(Application.class).inAnyNamespace(), RoutedParts.ofApplications());
+        pods = informer(lists.pods().inAnyNamespace().withLabel(Labels.APPLICATION), RoutedParts.ofPods());
+        nodes = informer(lists.nodes(), RoutedParts.ofNodes());
         settings = client.configMaps()
                 .inNamespace(SystemNames.NAMESPACE)
                 .withName(SystemNames.ZONE_CONFIG_MAP)

@@ -85,7 +85,8 @@ public final class ZoneCache implements AutoCloseable {
     }
 
     /** @param zoneNodes label selector of the nodes that are the zone's; no controller sees another; empty: all */
-    public ZoneCache(KubernetesClient client, String zoneNodes) {
+    public ZoneCache(KubernetesClient api, String zoneNodes) {
+        KubernetesClient client = Informers.listClient(api);
         // Their managed fields tell who has changed a spec.
         applications =
                 retrying(Informers.paged(client.resources(Application.class).inAnyNamespace()));

@@ -72,7 +72,7 @@ public final class HistoryController implements AutoCloseable {
         this.cache = cache;
         this.clock = clock;
         this.histories = new Histories(client);
-        this.events = Informers.paged(client.v1().events().inAnyNamespace());
+        this.events = Informers.paged(Informers.listClient(client).v1().events().inAnyNamespace());
         // an Event is told once and then only compared
         events.itemStore(new ReducedStateItemStore<>(
                 ReducedStateItemStore.NAME_KEY_STATE,

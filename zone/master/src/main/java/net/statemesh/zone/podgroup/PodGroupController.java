@@ -49,7 +49,8 @@ public final class PodGroupController implements AutoCloseable {
     public PodGroupController(KubernetesClient client, SharedIndexInformer<Pod> pods) {
         this.client = client;
         this.pods = pods;
-        slices = Informers.lean(client.discovery()
+        slices = Informers.lean(Informers.listClient(client)
+                .discovery()
                 .v1()
                 .endpointSlices()
                 .inAnyNamespace()
