@@ -58,7 +58,9 @@ public final class CurrentClasses {
                 try (JarOutputStream to = new JarOutputStream(out)) {
                     for (JarEntry entry : entries) {
                         byte[] content = content(from, entry);
-                        to.putNextEntry(new JarEntry(entry.getName()));
+                        JarEntry copy = new JarEntry(entry.getName());
+                        copy.setTimeLocal(entry.getTimeLocal());
+                        to.putNextEntry(copy);
                         to.write(isOld(entry, content) ? current(tool, content) : content);
                         to.closeEntry();
                     }

@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.launcher.packaging;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.jar.JarEntry;
+import java.util.jar.JarFile;
+import java.util.jar.JarOutputStream;
+import java.util.jar.Manifest;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import net.statemesh.machine.AtomicFile;
+
+/**
+ * {@code UnsignedJars FOLDER} removes the signatures from the JAR files in a folder. An AOT cache leaves out signed classes, so every process would
+ * verify Bouncy Castle's signature when it starts. A file whose content does not match its signature fails the packaging.
+ */
+public final class UnsignedJars {
+    private static final Pattern SIGNATURE = Pattern.compile("META-INF/[^/]+\\.(SF|RSA|DSA|EC)");
+
+    private UnsignedJars() {}
+
+    public static void main(String[] arguments) throws IOException {
+        try (Stream<Path> files = Files.list(Path.of(arguments[0]))) {
+            for (Path jar :
+                    files.filter(file -> file.toString().endsWith(".jar")).toList()) {
+                removeSignature(jar);
+            }
+        }
+    }
+
+    private static void removeSignature(Path jar) throws IOException {
+        try (JarFile from = new JarFile(jar.toFile())) {
+            if (from.stream().noneMatch(UnsignedJars::isSignature)) {
+                return;
+            }
+            AtomicFile.replace(jar, out -> {
+                try (JarOutputStream to = new JarOutputStream(out)) {
+                    for (JarEntry entry : Collections.list(from.entries())) {
+                        if (!isSignature(entry)) {
+                            copy(from, entry, to);
+                        }
+                    }
+                }
+            });
+        }
+    }
+
+    private static boolean isSignature(JarEntry entry) {
+        return SIGNATURE.matcher(entry.getName()).matches();
+    }
+
+    private static void copy(JarFile from, JarEntry entry, JarOutputStream to) throws IOException {
+        JarEntry copy = new JarEntry(entry.getName());
+        copy.setTimeLocal(entry.getTimeLocal());
+        to.putNextEntry(copy);
+        try (InputStream content = from.getInputStream(entry)) {
+            if (entry.getName().equals(JarFile.MANIFEST_NAME)) {
+                // Its other sections have the digest of each file.
+                Manifest manifest = new Manifest(content);
+                manifest.getEntries().clear();
+                manifest.write(to);
+            } else {
+                content.transferTo(to);
+            }
+        }
+    }
+}
