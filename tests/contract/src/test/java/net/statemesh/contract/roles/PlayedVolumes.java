@@ -38,7 +38,8 @@ record PlayedVolumes(PlayedCloud zone, String project) {
                 .withName(other)
                 .patch(merge, "{\"metadata\":{\"labels\":{\"" + LABEL + "\":\"" + name + "\"}}}");
         zone.admin().resource("""
-            {"apiVersion":"v1","kind":"PersistentVolume","metadata":{"name":"%s"},"spec":{"capacity":{"storage":"1Gi"},"accessModes":["ReadWriteOnce"],
+            {"apiVersion":"v1","kind":"PersistentVolume","metadata":{"name":"%s"},"spec":{"storageClassName":"played","capacity":{"storage":"1Gi"},
+             "accessModes":["ReadWriteOnce"],
              "local":{"path":"/played"},"nodeAffinity":{"required":{"nodeSelectorTerms":[{"matchExpressions":[{"key":"%s","operator":"In","values":["%1$s"]}]}]}}}}
             """.formatted(name, LABEL)).create();
         claim.patch(merge, "{\"spec\":{\"volumeName\":\"" + name + "\"}}");
