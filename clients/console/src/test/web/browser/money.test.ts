@@ -3,7 +3,7 @@ import { equal, match } from "node:assert/strict";
 import { parseDollars } from "../../../main/web/core/money";
 import { MINUTES, scenario, Visitor } from "./Visitor";
 import { TestWallet } from "./wallet";
-import { savedCustomer, statemesh, zoneFile } from "./zone";
+import { operatorKey, savedCustomer, statemesh, zoneFile } from "./zone";
 
 scenario("the customer is billed, and an operator claims the earnings", async (step) => {
   const { key, project } = savedCustomer();
@@ -68,10 +68,17 @@ scenario("the customer is billed, and an operator claims the earnings", async (s
     equal((await micros("In the wallet")) - held, (await micros("Claimed")) - claimed);
   });
 
-  await step("an owner turns on automatic claims", async () => {
+  await step("an owner with earnings turns on automatic claims, and a wallet without any is refused", async () => {
     await customer.link("Earnings").click();
-    await customer.submit("Claim automatically", { "Threshold in dollars": "5" });
-    await customer.sees("Automatic from $5.00");
+    await customer.press("Claim automatically");
+    await customer.fill({ "Threshold in dollars": "5" });
+    await customer.press("Sign and save");
+    await customer.sees("has no settled earnings yet");
+
+    const owner = await Visitor.withWallet(new TestWallet(operatorKey("node-1")));
+    await owner.link("Earnings").click();
+    await owner.submit("Claim automatically", { "Threshold in dollars": "5" });
+    await owner.sees("Automatic from $5.00");
   });
 
   await step("everyone sees prices, blocks and transactions", async () => {

@@ -15,6 +15,8 @@ export const kubectl = async (...words: string[]) =>
 
 export const zoneFile = (name: string) => JSON.parse(readFileSync(`${folder}/${name}`, "utf8"));
 
+export const operatorKey = (node: string) => readFileSync(`${folder}/nodes/${node}/tower/operator.key`, "utf8").trim();
+
 const settings = zoneFile("zone.json");
 export const CONSOLE = `https://console.${settings.name}.${settings.domain}:${settings.httpsPort}`;
 

@@ -23,7 +23,10 @@ function Actions({ wallet, claimableMicros }: WalletSummary) {
     <>
       <FormButton label="Claim automatically" title="Claim automatically" submit="Sign and save" work={({ amount }) => automate(amount)}>
         <WalletChoice />
-        <AmountField label="Threshold in dollars" hint="The zone claims after each settlement that leaves this much due. 0 turns it off." />
+        <AmountField
+          label="Threshold in dollars"
+          hint="The zone claims after each settlement that leaves this much due. 0 turns it off. You can set this after your first earnings are settled."
+        />
       </FormButton>
       {claimableMicros > 0n && (
         <ActionButton
