@@ -88,7 +88,7 @@
     <dependency>
       <groupId>org.webjars.npm</groupId>
       <artifactId>preact</artifactId>
-      <version>10.28.0</version>
+      <version>10.26.4</version>
       <scope>provided</scope>
     </dependency>
     <dependency>

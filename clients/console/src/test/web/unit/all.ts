@@ -5,5 +5,6 @@ import "./text.test";
 import "./logs.test";
 import "./forms.test";
 import "./views.test";
+import "./rendering.test";
 
 test.run();
