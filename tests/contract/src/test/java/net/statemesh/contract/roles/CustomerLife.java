@@ -217,6 +217,8 @@ final class CustomerLife {
                 .redirectError(home.resolve("kubectl.err").toFile())
                 .redirectInput(ProcessBuilder.Redirect.from(Path.of("/dev/null").toFile()));
         command.environment().put("HOME", home.toString());
+        // Older clients execute over SPDY, which needs another permission than the WebSocket of `apps exec`.
+        command.environment().put("KUBECTL_REMOTE_COMMAND_WEBSOCKETS", "false");
         try {
             SystemProgram.Result ended =
                     SystemProgram.of(command).limit(PATIENCE).run();
