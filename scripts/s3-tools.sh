@@ -22,7 +22,7 @@ conda_environment() {
 # Puts `aws`, a `python3` with boto3, `rclone` and `restic` on the PATH.
 install_s3_clients() {
   local folder=$root/.build/s3-clients
-  install_packages rclone:rclone restic:restic
+  install_packages rclone:rclone restic:restic libnss-myhostname # These clients do not resolve names below .localhost themselves.
   has_s3_clients && return
   PATH=$folder/bin:$PATH
   has_s3_clients || conda_environment "$folder" "${s3_python_packages[@]}" || {

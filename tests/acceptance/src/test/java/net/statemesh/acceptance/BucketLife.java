@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -21,7 +22,7 @@ abstract class BucketLife extends ZoneSubject<EmbeddedZone> {
     static final String SERVER = "statemesh-objects";
 
     BucketClient photos;
-    private Path files;
+    Path files;
 
     BucketLife(EmbeddedZone zone) {
         super(zone);
@@ -85,7 +86,7 @@ abstract class BucketLife extends ZoneSubject<EmbeddedZone> {
     /** The example's image has no S3 client, so the request is signed outside, with the variables that the replica has. */
     @Test
     @Order(4)
-    void workloadReachesItsBucketAndItsVolumeIsBackedUpThere() {
+    void workloadReachesItsBucket() {
         ok("deploy", "diary", "--image", image(), "--bucket", "photos", "--volume", "data:/data:320Mi");
         BucketClient inside = photos;
         for (String line : in("busybox env | busybox grep ^AWS_").lines().toList()) {
@@ -101,14 +102,8 @@ abstract class BucketLife extends ZoneSubject<EmbeddedZone> {
                         .err())
                 .contains("SM-BUCKET-004", "diary");
 
-        BucketClient backups = photos.with("STATEMESH_BACKUP_PASSPHRASE", "a passphrase for a test");
-        backups.run(Shell.statemesh(), "volumes", "backup", "diary-data", "--to", "s3://photos/diary")
-                .succeeded();
-        backups.run(Shell.statemesh(), "volumes", "restore", "again", "--backup", "s3://photos/diary")
-                .succeeded();
-        ok("deploy", "diary", "--volume", "again:/data", "--bucket", "");
+        ok("deploy", "diary", "--bucket", "");
         assertThat(in("busybox cat /data/note; echo \" $BUCKET_NAME\"")).isEqualTo("a note \n");
-        delete("diary");
     }
 
     @Test
@@ -169,47 +164,6 @@ abstract class BucketLife extends ZoneSubject<EmbeddedZone> {
 
     @Test
     @Order(7)
-    void bucketsReturnFromABackupOfTheirVolume() {
-        zone.createProject("archive");
-        ok("buckets", "create", "papers", "--project", "archive");
-        BucketClient.of(zone, "archive", "papers", "default")
-                .aws("s3", "cp", files.resolve("note.txt").toString(), "s3://papers")
-                .succeeded();
-        BucketClient backups = photos.with("STATEMESH_BACKUP_PASSPHRASE", "a passphrase for a test");
-        backups.run(
-                        Shell.statemesh(),
-                        "volumes",
-                        "backup",
-                        SERVER,
-                        "--to",
-                        "s3://photos/archive",
-                        "--project",
-                        "archive")
-                .succeeded();
-        ok("buckets", "delete", "papers", "--force", "--yes", "--project", "archive");
-        await().untilAsserted(() -> assertThat(zone.kubectl("get", "pods,pvc", "-n", "archive", "-o", "name")
-                        .succeeded())
-                .isEmpty());
-
-        backups.run(
-                        Shell.statemesh(),
-                        "volumes",
-                        "restore",
-                        SERVER,
-                        "--backup",
-                        "s3://photos/archive",
-                        "--project",
-                        "archive")
-                .succeeded();
-        ok("buckets", "create", "papers", "--project", "archive");
-        assertThat(BucketClient.of(zone, "archive", "papers", "default")
-                        .aws("s3", "cp", "s3://papers/note.txt", "-")
-                        .succeeded())
-                .isEqualTo("a note");
-    }
-
-    @Test
-    @Order(8)
     void volumeGrowsForAnUploadThatIsLargerThanIt() {
         List<String> server = Replicas.containers(zone, SERVER);
         photos.boto("large", "1040").succeeded();
@@ -222,7 +176,14 @@ abstract class BucketLife extends ZoneSubject<EmbeddedZone> {
         assertThat(Replicas.containers(zone, SERVER)).isEqualTo(server);
     }
 
-    private String in(String script) {
+    /** Runs the CLI with the keys of the bucket and a passphrase for backups. */
+    final Shell.Result volumes(String... arguments) {
+        return photos.with("STATEMESH_BACKUP_PASSPHRASE", "a passphrase for a test")
+                .run(Stream.concat(Stream.of(Shell.statemesh(), "volumes"), Stream.of(arguments))
+                        .toArray(String[]::new));
+    }
+
+    final String in(String script) {
         return ok("apps", "exec", "diary", "--", "sh", "-ec", script);
     }
 

@@ -26,7 +26,41 @@ class BucketTest extends ZoneSubjects<EmbeddedZone> {
         }
 
         @Test
+        @Order(8)
+        void volumeIsBackedUpToABucket() {
+            volumes("backup", "diary-data", "--to", "s3://photos/diary").succeeded();
+            volumes("restore", "again", "--backup", "s3://photos/diary").succeeded();
+            ok("deploy", "diary", "--volume", "again:/data");
+            assertThat(in("busybox cat /data/note")).isEqualTo("a note");
+            delete("diary");
+        }
+
+        @Test
         @Order(9)
+        void bucketsReturnFromABackupOfTheirVolume() {
+            zone.createProject("archive");
+            ok("buckets", "create", "papers", "--project", "archive");
+            BucketClient.of(zone, "archive", "papers", "default")
+                    .aws("s3", "cp", files.resolve("note.txt").toString(), "s3://papers")
+                    .succeeded();
+            volumes("backup", SERVER, "--to", "s3://photos/archive", "--project", "archive")
+                    .succeeded();
+            ok("buckets", "delete", "papers", "--force", "--yes", "--project", "archive");
+            await().untilAsserted(() -> assertThat(zone.kubectl("get", "pods,pvc", "-n", "archive", "-o", "name")
+                            .succeeded())
+                    .isEmpty());
+
+            volumes("restore", SERVER, "--backup", "s3://photos/archive", "--project", "archive")
+                    .succeeded();
+            ok("buckets", "create", "papers", "--project", "archive");
+            assertThat(BucketClient.of(zone, "archive", "papers", "default")
+                            .aws("s3", "cp", "s3://papers/note.txt", "-")
+                            .succeeded())
+                    .isEqualTo("a note");
+        }
+
+        @Test
+        @Order(10)
         void billHasTheServerItsVolumeAndItsDownloads() {
             await().atMost(Duration.ofMinutes(4))
                     .pollInterval(Duration.ofSeconds(10))

@@ -1,8 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.acceptance;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /** Buckets in a zone with a control machine and upstream kubelets. */
@@ -20,6 +24,15 @@ class KubernetesBucketTest extends ZoneSubjects<EmbeddedZone> {
     class Life extends BucketLife {
         Life() {
             super(zone());
+        }
+
+        /** The endpoint of a zone on one machine has a loopback address. */
+        @Test
+        @Order(8)
+        void backupToAPrivateAddressIsRefused() {
+            assertThat(volumes("backup", "diary-data", "--to", "s3://photos/diary")
+                            .err())
+                    .contains("SM-VOLUME-003", "has a private or link-local address");
         }
     }
 }
