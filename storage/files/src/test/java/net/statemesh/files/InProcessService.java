@@ -98,9 +98,12 @@ final class InProcessService implements AutoCloseable {
         passTimeUntil(() -> admin.status().mounts().isEmpty());
     }
 
+    /** The service sees each step before the next one, so that it never takes several of them for a stall. */
     void passTimeUntil(BooleanSupplier condition) {
         await().pollInterval(Duration.ofMillis(50)).until(() -> {
             skippedMillis.addAndGet(TERMS.session().toMillis() / 10);
+            service.tick();
+            engine.run(_ -> {});
             return condition.getAsBoolean();
         });
     }

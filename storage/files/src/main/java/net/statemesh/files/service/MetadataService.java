@@ -76,7 +76,8 @@ public final class MetadataService implements AutoCloseable {
         return listener.getLocalPort();
     }
 
-    private void tick() {
+    /** Queues a check for expired sessions, unless one is waiting. A timer calls this regularly. */
+    public void tick() {
         if (isTicking.compareAndSet(false, true)) {
             engine.submit(batch -> {
                 isTicking.set(false);
