@@ -43,6 +43,7 @@ public final class MetadataService implements AutoCloseable {
     private final Sessions sessions;
     private final SSLContext tls;
     private final Terms terms;
+    private final Thread acceptor;
     private final ServerSocket listener = new ServerSocket();
     private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
@@ -69,7 +70,7 @@ public final class MetadataService implements AutoCloseable {
                 sessions::releaseResponses, 0, LEASE_CHECK.toMillis(), TimeUnit.MILLISECONDS);
         long tickMillis = Math.min(TICK.toMillis(), terms.cache().toMillis() / 3);
         var _ = timer.scheduleWithFixedDelay(this::tick, tickMillis, tickMillis, TimeUnit.MILLISECONDS);
-        Thread.ofPlatform().name("files-accept").daemon().start(this::acceptAll);
+        acceptor = Thread.ofPlatform().name("files-accept").daemon().start(this::acceptAll);
     }
 
     public int port() {
@@ -158,6 +159,13 @@ public final class MetadataService implements AutoCloseable {
     public void close() throws IOException {
         timer.shutdownNow();
         listener.close();
+        // The port stays bound until the blocked call of accept has returned.
+        LockSupport.unpark(acceptor);
+        try {
+            acceptor.join();
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
         for (Socket socket : sockets) {
             socket.close();
         }
