@@ -4,7 +4,7 @@ package net.statemesh.identity;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
-import java.security.cert.Certificate;
+import java.security.cert.X509Certificate;
 import java.util.List;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
@@ -13,11 +13,11 @@ import javax.net.ssl.X509TrustManager;
 public final class Trust {
     private Trust() {}
 
-    public static X509TrustManager in(List<? extends Certificate> roots) {
+    public static X509TrustManager in(List<X509Certificate> roots) {
         try {
             KeyStore store = KeyStore.getInstance("JKS");
             store.load(null, null);
-            for (Certificate each : roots) {
+            for (X509Certificate each : roots) {
                 store.setCertificateEntry("root-" + store.size(), each);
             }
             TrustManagerFactory factory = TrustManagerFactory.getInstance("PKIX");
