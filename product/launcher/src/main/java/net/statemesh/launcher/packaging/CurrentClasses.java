@@ -12,13 +12,11 @@ import java.lang.classfile.ClassHierarchyResolver;
 import java.lang.classfile.ClassTransform;
 import java.lang.constant.ClassDesc;
 import java.nio.ByteBuffer;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import java.util.jar.JarOutputStream;
-import java.util.stream.Stream;
 import net.statemesh.machine.AtomicFile;
 import org.jspecify.annotations.Nullable;
 
@@ -33,11 +31,7 @@ public final class CurrentClasses {
     private CurrentClasses() {}
 
     public static void main(String[] arguments) throws IOException {
-        List<Path> jars;
-        try (Stream<Path> files = Files.list(Path.of(arguments[0]))) {
-            jars = files.filter(file -> file.toString().endsWith(".jar")).toList();
-        }
-        for (Path jar : jars) {
+        for (Path jar : JarFiles.in(Path.of(arguments[0]))) {
             update(jar);
         }
     }
@@ -58,9 +52,7 @@ public final class CurrentClasses {
                 try (JarOutputStream to = new JarOutputStream(out)) {
                     for (JarEntry entry : entries) {
                         byte[] content = content(from, entry);
-                        JarEntry copy = new JarEntry(entry.getName());
-                        copy.setTimeLocal(entry.getTimeLocal());
-                        to.putNextEntry(copy);
+                        to.putNextEntry(JarFiles.entryLike(entry));
                         to.write(isOld(entry, content) ? current(tool, content) : content);
                         to.closeEntry();
                     }

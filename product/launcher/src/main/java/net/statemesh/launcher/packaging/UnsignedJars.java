@@ -3,7 +3,6 @@ package net.statemesh.launcher.packaging;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.jar.JarEntry;
@@ -11,7 +10,6 @@ import java.util.jar.JarFile;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import net.statemesh.machine.AtomicFile;
 
 /**
@@ -24,11 +22,8 @@ public final class UnsignedJars {
     private UnsignedJars() {}
 
     public static void main(String[] arguments) throws IOException {
-        try (Stream<Path> files = Files.list(Path.of(arguments[0]))) {
-            for (Path jar :
-                    files.filter(file -> file.toString().endsWith(".jar")).toList()) {
-                removeSignature(jar);
-            }
+        for (Path jar : JarFiles.in(Path.of(arguments[0]))) {
+            removeSignature(jar);
         }
     }
 
@@ -54,9 +49,7 @@ public final class UnsignedJars {
     }
 
     private static void copy(JarFile from, JarEntry entry, JarOutputStream to) throws IOException {
-        JarEntry copy = new JarEntry(entry.getName());
-        copy.setTimeLocal(entry.getTimeLocal());
-        to.putNextEntry(copy);
+        to.putNextEntry(JarFiles.entryLike(entry));
         try (InputStream content = from.getInputStream(entry)) {
             if (entry.getName().equals(JarFile.MANIFEST_NAME)) {
                 // Its other sections have the digest of each file.
