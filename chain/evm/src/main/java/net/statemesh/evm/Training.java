@@ -21,8 +21,9 @@ import net.statemesh.evm.type.Word;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Shows the JVM every instruction before it compiles the interpreter. At the first one that compiled code has never seen the JVM throws it away,
- * and the node is three times slower for seconds; better once, when its load begins, than again and again under load.
+ * Warms up the JIT compiler by executing every instruction. If JIT-compiled code meets an instruction for the first
+ * time, the JVM deoptimizes it and the node runs three times slower for seconds. Training pays that cost once, instead
+ * of repeatedly under load.
  */
 public final class Training {
     private static final int BLOCKS = 150;
@@ -35,7 +36,7 @@ public final class Training {
 
     private Training() {}
 
-    /** To be called once; takes some seconds of one thread, and changes nothing. */
+    /** Runs the warm-up on a temporary state. Call it once; it takes a few seconds. */
     public static void run() {
         run(BLOCKS, null);
     }
@@ -70,7 +71,7 @@ public final class Training {
         try {
             executor.execute(transaction);
         } catch (InvalidTransactionException e) {
-            throw new IllegalStateException("the training's own transaction is wrong", e);
+            throw new IllegalStateException("a warm-up transaction is invalid", e);
         }
     }
 }

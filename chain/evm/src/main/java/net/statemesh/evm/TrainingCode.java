@@ -6,41 +6,41 @@ import net.statemesh.evm.interpreter.Opcode;
 import net.statemesh.evm.type.Bytes;
 
 /**
- * Writes a contract that carries out every instruction, with short and with long operands, and takes both sides of branches. Called without input
- * it loops; called with some it ends in the way that the input's length says.
+ * Generates the warm-up contract, which executes every instruction with short and long operands and takes both sides of
+ * branches. Without input it loops. Otherwise the input's length selects how it terminates.
  */
 final class TrainingCode {
-    private static final int ROOM_BYTES = 1 << 13;
+    private static final int CAPACITY_BYTES = 1 << 13;
     private static final int LOOPS = 6;
     private static final int INNER_GAS = 3_000;
-    private static final int[] ENDS = {
+    private static final int[] TERMINATORS = {
         Opcode.STOP, Opcode.RETURN, Opcode.REVERT, Opcode.INVALID, Opcode.SELFDESTRUCT, Opcode.JUMP, Opcode.SSTORE
     };
     private static final int[] CALLS = {Opcode.CALL, Opcode.CALLCODE, Opcode.DELEGATECALL, Opcode.STATICCALL};
 
-    private final ByteBuffer code = ByteBuffer.allocate(ROOM_BYTES);
+    private final ByteBuffer code = ByteBuffer.allocate(CAPACITY_BYTES);
 
     private TrainingCode() {}
 
     static Bytes write() {
         TrainingCode training = new TrainingCode();
-        training.ends();
+        training.terminators();
         training.loop();
         byte[] written = new byte[training.code.position()];
         training.code.flip().get(written);
         return Bytes.wrap(written);
     }
 
-    private void ends() {
-        for (int i = 0; i < ENDS.length; i++) {
+    private void terminators() {
+        for (int i = 0; i < TERMINATORS.length; i++) {
             add(Opcode.CALLDATASIZE, Opcode.PUSH1, i + 1, Opcode.EQ, Opcode.ISZERO);
             int branch = jumpForward(Opcode.JUMPI);
-            add(Opcode.PUSH1, 3, Opcode.PUSH1, 32, ENDS[i], Opcode.STOP);
-            land(branch);
+            add(Opcode.PUSH1, 3, Opcode.PUSH1, 32, TERMINATORS[i], Opcode.STOP);
+            bindJump(branch);
         }
     }
 
-    /** The number of loops left stays on the stack. */
+    /** Emits the main loop, whose counter stays on the stack. */
     private void loop() {
         add(Opcode.PUSH1, LOOPS);
         int start = code.position();
@@ -56,7 +56,7 @@ final class TrainingCode {
         }
         stackInstructions();
         calls();
-        // a branch that is taken every second time, then a function
+        // a branch that is taken in every second iteration, then a computed jump
         add(Opcode.DUP1, Opcode.PUSH1, 1, Opcode.AND);
         int branch = jumpForward(Opcode.JUMPI);
         add(
@@ -70,7 +70,7 @@ final class TrainingCode {
                 Opcode.STOP,
                 Opcode.JUMPDEST);
         drop(1);
-        land(branch);
+        bindJump(branch);
         add(Opcode.PUSH1, 1, Opcode.SWAP1, Opcode.SUB, Opcode.DUP1);
         add(Opcode.PUSH2, start >>> Byte.SIZE, start, Opcode.JUMPI, Opcode.STOP);
     }
@@ -80,7 +80,7 @@ final class TrainingCode {
         return !isFlow && (opcode < Opcode.PUSH0 || opcode >= Opcode.LOG0) && Opcode.isDefined(opcode);
     }
 
-    /** Small numbers; for arithmetic, in other forms, long ones or both. */
+    /** Pushes small operands. For arithmetic, form 1 mixes small and long operands, and form 2 uses only long ones. */
     private void operands(int opcode, int form) {
         boolean areSmall = opcode >= Opcode.KECCAK256 && opcode != Opcode.BLOCKHASH;
         for (int i = 0; i < Opcode.takes(opcode); i++) {
@@ -109,10 +109,10 @@ final class TrainingCode {
         drop(33 + 16);
     }
 
-    /** Inputs of all lengths; what the gas does not suffice for runs out of it. */
+    /** Emits calls to the contract itself for every way to terminate, including running out of gas. */
     private void calls() {
         for (int opcode : CALLS) {
-            for (int length = 1; length <= ENDS.length; length++) {
+            for (int length = 1; length <= TERMINATORS.length; length++) {
                 add(Opcode.PUSH1, 32, Opcode.PUSH0, Opcode.PUSH1, length, Opcode.PUSH0);
                 if (opcode == Opcode.CALL || opcode == Opcode.CALLCODE) {
                     add(Opcode.PUSH0);
@@ -138,7 +138,7 @@ final class TrainingCode {
         return code.position() - 3;
     }
 
-    private void land(int operandAt) {
+    private void bindJump(int operandAt) {
         code.putShort(operandAt, (short) code.position());
         add(Opcode.JUMPDEST);
     }

@@ -30,19 +30,22 @@ import net.statemesh.evm.type.Fork;
 import net.statemesh.evm.type.Word;
 import org.jspecify.annotations.Nullable;
 
-/** Executes the transactions of one block, one after the other, on one journal. One thread at a time. */
+/**
+ * Executes the transactions of one block in order, on one journal. An invalid transaction changes nothing. Not
+ * thread-safe.
+ */
 public final class TransactionExecutor {
     private final Journal journal;
     private final BlockContext block;
     private final SenderChecks checks;
     private final Precompiles precompiles;
     private final Machine machine;
-    /** Looked up by the first transaction, because every transaction warms them. */
+    /** Cached, because every transaction warms these accounts. */
     private final List<AccountState> precompileAccounts = new ArrayList<>();
 
     private long blockGasLeft;
 
-    /** @param tracer hears of everything; null for speed */
+    /** Creates an executor. Pass a null tracer for full speed. */
     public TransactionExecutor(
             Journal journal,
             BlockContext block,
@@ -59,35 +62,36 @@ public final class TransactionExecutor {
     }
 
     /**
-     * Executes a transaction and ends it in the journal.
+     * Validates and executes a transaction, then ends it in the journal.
      *
-     * @throws InvalidTransactionException when the block must not contain it; nothing has changed then
+     * @throws InvalidTransactionException if the block must not contain the transaction
      */
     public TransactionResult execute(Transaction transaction) throws InvalidTransactionException {
         return execute(transaction, checks.sender(transaction));
     }
 
-    /** The same for a sender that {@link SenderChecks} has found before. */
+    /** Executes a transaction whose sender {@link SenderChecks} has already recovered. */
     public TransactionResult execute(Transaction transaction, Address senderAddress)
             throws InvalidTransactionException {
         return execute(transaction, senderAddress, false);
     }
 
     /**
-     * Answers what a transaction would come to. Its sender needs no key, so it may be a contract; the caller has taken care of the nonce.
+     * Executes a transaction without checking its nonce, and allows a contract as the sender. The journal changes as
+     * usual.
      */
     public TransactionResult simulate(Transaction transaction, Address senderAddress)
             throws InvalidTransactionException {
         return execute(transaction, senderAddress, true);
     }
 
-    private TransactionResult execute(Transaction transaction, Address senderAddress, boolean isQuestion)
+    private TransactionResult execute(Transaction transaction, Address senderAddress, boolean isSimulation)
             throws InvalidTransactionException {
         SenderChecks.checkFork(transaction, block.fork());
         AccountState sender = journal.account(senderAddress);
         Word gasPrice = gasPrice(transaction);
         checkBlock(transaction);
-        if (!isQuestion) {
+        if (!isSimulation) {
             checkSender(transaction, sender);
         }
         checkFunds(transaction, sender);
@@ -122,12 +126,12 @@ public final class TransactionExecutor {
         if (transaction.maxFeePerGas().compareTo(base) < 0) {
             throw rejected(
                     Rejection.MAX_FEE_BELOW_BASE_FEE,
-                    "the max fee is " + transaction.maxFeePerGas().toBigInteger() + " wei a gas; this block takes "
+                    "the max fee is " + transaction.maxFeePerGas().toBigInteger() + " wei per gas; the block's base fee is "
                             + base.toBigInteger());
         }
-        Word room = transaction.maxFeePerGas().minus(base);
+        Word maxTip = transaction.maxFeePerGas().minus(base);
         Word tip = transaction.maxPriorityFeePerGas();
-        return base.plus(tip.compareTo(room) < 0 ? tip : room);
+        return base.plus(tip.compareTo(maxTip) < 0 ? tip : maxTip);
     }
 
     private void checkBlock(Transaction transaction) throws InvalidTransactionException {
@@ -150,12 +154,12 @@ public final class TransactionExecutor {
         if (order != 0) {
             throw rejected(
                     order < 0 ? Rejection.NONCE_TOO_LOW : Rejection.NONCE_TOO_HIGH,
-                    "the nonce is " + Long.toUnsignedString(transaction.nonce()) + "; the next of " + sender.address()
+                    "the nonce is " + Long.toUnsignedString(transaction.nonce()) + "; the next nonce of " + sender.address()
                             + " is " + Long.toUnsignedString(sender.nonce()));
         }
         if (isContract(sender)) {
             throw rejected(
-                    Rejection.SENDER_HAS_CODE, sender.address() + " is a contract, which sends nothing (EIP-3607)");
+                    Rejection.SENDER_HAS_CODE, sender.address() + " is a contract and cannot send transactions (EIP-3607)");
         }
     }
 
@@ -175,7 +179,7 @@ public final class TransactionExecutor {
         journal.setNonce(sender, sender.nonce() + 1);
     }
 
-    /** What EIP-2929, EIP-2930 and EIP-3651 make warm from the start. */
+    /** Marks the accounts and slots that start warm (EIP-2929, EIP-2930, EIP-3651). */
     private void warmUp(Transaction transaction, AccountState sender) {
         journal.warm(sender);
         journal.warm(journal.account(block.coinbase()));
@@ -225,15 +229,15 @@ public final class TransactionExecutor {
         return refund;
     }
 
-    /** Gives back what was not used and pays the block's maker; the base fee goes nowhere (EIP-1559). */
+    /** Refunds unused gas and pays the priority fee to the coinbase. The base fee is burned (EIP-1559). */
     private void settle(Transaction transaction, AccountState sender, Word gasPrice, long used) {
         Word unused = Word.of(wei(gasPrice, transaction.gasLimit() - used));
         journal.setBalance(sender, sender.balance().plus(unused));
-        AccountState maker = journal.account(block.coinbase());
+        AccountState feeRecipient = journal.account(block.coinbase());
         Word fee = Word.of(wei(gasPrice.minus(block.baseFee()), used));
-        journal.touch(maker);
+        journal.touch(feeRecipient);
         if (!fee.isZero()) {
-            journal.setBalance(maker, maker.balance().plus(fee));
+            journal.setBalance(feeRecipient, feeRecipient.balance().plus(fee));
         }
     }
 

@@ -10,13 +10,13 @@ import net.statemesh.evm.type.Bytes;
 import net.statemesh.evm.type.Word;
 
 /**
- * What a valid transaction has come to; a failed one has paid its gas and changed nothing else.
+ * The result of a valid transaction. A failed one still pays for its gas and uses its nonce.
  *
- * @param halt empty after success
- * @param gasUsed what the sender has paid for
- * @param output what was returned, or the reason given by REVERT
- * @param created the contract that a creation has created
- * @param gasPrice what was paid, in wei a gas
+ * @param halt empty on success
+ * @param gasUsed gas charged after refunds
+ * @param output the return data or REVERT data
+ * @param created the new contract, after a successful creation
+ * @param gasPrice the effective price, in wei per gas
  */
 public record TransactionResult(
         Address sender,

@@ -5,9 +5,9 @@ import java.math.BigInteger;
 import net.statemesh.evm.type.Word;
 
 /**
- * A number modulo the field's prime p, in Montgomery form (times 2^256 mod p): four longs, least significant first, below p. Source:
- * Montgomery, "Modular multiplication without trial division" (1985); coarsely integrated operand scanning, which needs no fifth long because
- * p has 254 bits.
+ * An element of the prime field, in Montgomery form (multiplied by 2^256 mod p). Its four limbs, least significant
+ * first, are always below p. Source: Montgomery, "Modular multiplication without trial division" (1985). Coarsely
+ * integrated operand scanning needs no fifth limb, because p has 254 bits.
  */
 record Fp(long l0, long l1, long l2, long l3) {
     static final BigInteger P =
@@ -27,7 +27,7 @@ record Fp(long l0, long l1, long l2, long l3) {
     static final Fp ZERO = new Fp(0, 0, 0, 0);
     static final Fp ONE = raw(R);
 
-    /** A number below p. */
+    /** Converts a value below p. */
     static Fp of(BigInteger value) {
         return raw(value).times(R_SQUARED);
     }
@@ -88,7 +88,7 @@ record Fp(long l0, long l1, long l2, long l3) {
         return new Fp(d0, d1, d2, P3 - l3 - c);
     }
 
-    /** By Euclid; zero has no inverse. */
+    /** Returns the inverse. This element must not be zero. */
     Fp inverse() {
         BigInteger value = new Word(l3, l2, l1, l0).toBigInteger();
         return raw(value.modInverse(P)).times(R_CUBED);
@@ -98,7 +98,7 @@ record Fp(long l0, long l1, long l2, long l3) {
         return times(this);
     }
 
-    /** The sum of four longs, which is below 2p, modulo p. */
+    /** Reduces a value below 2p modulo p. */
     private static Fp reduced(long s0, long s1, long s2, long s3) {
         long d0 = s0 - P0;
         long c = borrow(s0, P0, d0);
@@ -124,7 +124,10 @@ record Fp(long l0, long l1, long l2, long l3) {
         return Long.compareUnsigned(a, b) < 0 ? 1 : 0;
     }
 
-    /** Montgomery product: each round adds a limb of this times b, then makes the lowest limb zero by adding a multiple of p. */
+    /**
+     * Returns the Montgomery product. Each round adds one limb times b, then clears the lowest limb by adding a
+     * multiple of p.
+     */
     Fp times(Fp b) {
         long low = l0 * b.l0;
         long a = Math.unsignedMultiplyHigh(l0, b.l0);

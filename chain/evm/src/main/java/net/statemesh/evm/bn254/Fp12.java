@@ -3,11 +3,11 @@ package net.statemesh.evm.bn254;
 
 import java.math.BigInteger;
 
-/** c0 + c1 w with w^2 = v; the values of the pairing are here. */
+/** The element c0 + c1 w, with w^2 = v. Pairing values lie in this field. */
 record Fp12(Fp6 c0, Fp6 c1) {
     static final Fp12 ONE = new Fp12(Fp6.ONE, Fp6.ZERO);
 
-    /** xi^(k (p - 1) / 6): what raising to p makes of w^k, besides conjugating its coefficient. */
+    /** The coefficients xi^(k (p - 1) / 6), by which the Frobenius map multiplies w^k. */
     private static final Fp2[] FROBENIUS = new Fp2[6];
 
     static {
@@ -18,7 +18,6 @@ record Fp12(Fp6 c0, Fp6 c1) {
         }
     }
 
-    /** xi^(k (p - 1) / 6). */
     static Fp2 frobenius(int k) {
         return FROBENIUS[k];
     }
@@ -34,7 +33,7 @@ record Fp12(Fp6 c0, Fp6 c1) {
         return new Fp12(t0.plus(t1.timesV()), cross.minus(t0).minus(t1));
     }
 
-    /** Times a line: a + b w + c w^3. */
+    /** Multiplies by the line a + b w + c w^3. */
     Fp12 timesLine(Fp2 a, Fp2 b, Fp2 c) {
         Fp6 t0 = c0.times(a);
         Fp6 t1 = c1.timesSparse(b, c);
@@ -48,7 +47,7 @@ record Fp12(Fp6 c0, Fp6 c1) {
         return new Fp12(square.minus(product).minus(product.timesV()), product.plus(product));
     }
 
-    /** To the power of p^6; the inverse of what has been through the easy part of the final exponentiation. */
+    /** Raises to the power p^6. After the easy part of the final exponentiation, this equals the inverse. */
     Fp12 conjugate() {
         return new Fp12(c0, c1.negate());
     }
@@ -58,7 +57,7 @@ record Fp12(Fp6 c0, Fp6 c1) {
         return new Fp12(c0.times(norm), c1.negate().times(norm));
     }
 
-    /** To the power of p. */
+    /** Raises to the power p (the Frobenius map). */
     Fp12 toP() {
         return new Fp12(
                 new Fp6(

@@ -3,11 +3,11 @@ package net.statemesh.evm.bn254;
 
 import java.math.BigInteger;
 
-/** c0 + c1 i with i^2 = -1. */
+/** The element c0 + c1 i, with i^2 = -1. */
 record Fp2(Fp c0, Fp c1) {
     static final Fp2 ZERO = new Fp2(Fp.ZERO, Fp.ZERO);
     static final Fp2 ONE = new Fp2(Fp.ONE, Fp.ZERO);
-    /** 9 + i, neither a square nor a cube: the next fields are built on it. */
+    /** The non-residue 9 + i, which is neither a square nor a cube and defines Fp6 and Fp12. */
     static final Fp2 XI = new Fp2(Fp.of(9), Fp.ONE);
 
     boolean isZero() {
@@ -49,7 +49,6 @@ record Fp2(Fp c0, Fp c1) {
         return new Fp2(c0.plus(c1).times(c0.minus(c1)), c0.times(c1).twice());
     }
 
-    /** Times 9 + i. */
     Fp2 timesXi() {
         Fp eight0 = c0.twice().twice().twice();
         Fp eight1 = c1.twice().twice().twice();

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.evm.bn254;
 
-/** c0 + c1 v + c2 v^2 with v^3 = 9 + i. */
+/** The element c0 + c1 v + c2 v^2, with v^3 = 9 + i. */
 record Fp6(Fp2 c0, Fp2 c1, Fp2 c2) {
     static final Fp6 ZERO = new Fp6(Fp2.ZERO, Fp2.ZERO, Fp2.ZERO);
     static final Fp6 ONE = new Fp6(Fp2.ONE, Fp2.ZERO, Fp2.ZERO);
@@ -18,7 +18,7 @@ record Fp6(Fp2 c0, Fp2 c1, Fp2 c2) {
         return new Fp6(c0.negate(), c1.negate(), c2.negate());
     }
 
-    /** Karatsuba in three terms: six products. */
+    /** Uses three-term Karatsuba, which needs six products. */
     Fp6 times(Fp6 b) {
         Fp2 t0 = c0.times(b.c0);
         Fp2 t1 = c1.times(b.c1);
@@ -29,7 +29,7 @@ record Fp6(Fp2 c0, Fp2 c1, Fp2 c2) {
         return new Fp6(t0.plus(t12.timesXi()), t01.plus(t2.timesXi()), t02.plus(t1));
     }
 
-    /** Times b0 + b1 v. */
+    /** Multiplies by b0 + b1 v. */
     Fp6 timesSparse(Fp2 b0, Fp2 b1) {
         Fp2 t0 = c0.times(b0);
         Fp2 t1 = c1.times(b1);

@@ -15,7 +15,7 @@ public record G1Point(Fp x, Fp y, Fp z) {
 
     public static final G1Point INFINITY = new G1Point(Fp.ONE, Fp.ONE, Fp.ZERO);
 
-    /** The point with these coordinates; empty when it is not on the curve. (0, 0) stands for infinity. */
+    /** Returns the point, or empty if it is not on the curve. (0, 0) means infinity. */
     public static Optional<G1Point> of(Word x, Word y) {
         BigInteger xNumber = x.toBigInteger();
         BigInteger yNumber = y.toBigInteger();
@@ -35,7 +35,7 @@ public record G1Point(Fp x, Fp y, Fp z) {
         return z.isZero();
     }
 
-    /** With Z = 1. */
+    /** Normalizes Z to 1. */
     public G1Point affine() {
         if (isInfinity()) {
             return this;
@@ -45,7 +45,7 @@ public record G1Point(Fp x, Fp y, Fp z) {
         return new G1Point(x.times(square), y.times(square).times(inverse), Fp.ONE);
     }
 
-    /** 64 bytes: x and y of the affine form; zeros for infinity. */
+    /** Encodes the affine x and y in 64 bytes. Infinity is all zeros. */
     public byte[] toBytes() {
         byte[] out = new byte[2 * Word.BYTES];
         if (!isInfinity()) {
@@ -94,7 +94,7 @@ public record G1Point(Fp x, Fp y, Fp z) {
         return new G1Point(x3, y3, z3);
     }
 
-    /** Times a scalar of 256 bits, four at a time. */
+    /** Multiplies by a scalar, using 4-bit windows. */
     public G1Point times(Word scalar) {
         G1Point[] multiples = new G1Point[1 << WINDOW_BITS];
         multiples[0] = INFINITY;

@@ -8,15 +8,14 @@ import net.statemesh.evm.type.Word;
 /** A point of the twist y^2 = x^3 + 3 / (9 + i) over {@link Fp2} in Jacobian coordinates; Z = 0 is the point at infinity. */
 public record G2Point(Fp2 x, Fp2 y, Fp2 z) {
     private static final Fp2 B = new Fp2(Fp.of(3), Fp.ZERO).times(Fp2.XI.inverse());
-    /** 6 u^2 for the curve's parameter u. */
     private static final BigInteger SIX_U_SQUARED =
             Pairing.U.multiply(Pairing.U).multiply(BigInteger.valueOf(6));
 
     public static final G2Point INFINITY = new G2Point(Fp2.ONE, Fp2.ONE, Fp2.ZERO);
 
     /**
-     * The point with x = x0 + x1 i and y = y0 + y1 i; empty when it is not on the curve or not in the group of prime order. Zeros stand for
-     * infinity.
+     * Returns the point with x = x0 + x1 i and y = y0 + y1 i, or empty if it is not in the curve's prime-order
+     * subgroup. All zeros mean infinity.
      */
     public static Optional<G2Point> of(Word x0, Word x1, Word y0, Word y1) {
         for (Word each : new Word[] {x0, x1, y0, y1}) {
@@ -34,7 +33,7 @@ public record G2Point(Fp2 x, Fp2 y, Fp2 z) {
         return isOnCurve && point.isInGroup() ? Optional.of(point) : Optional.empty();
     }
 
-    /** Raising the coordinates to p is the same as multiplying by 6 u^2 in the group of prime order, and nowhere else on the twist. */
+    /** Tests subgroup membership: the Frobenius map equals multiplication by 6 u^2 only in the prime-order subgroup. */
     private boolean isInGroup() {
         G2Point product = INFINITY;
         for (int bit = SIX_U_SQUARED.bitLength() - 1; bit >= 0; bit--) {
@@ -46,7 +45,7 @@ public record G2Point(Fp2 x, Fp2 y, Fp2 z) {
         return product.isSameAs(toP());
     }
 
-    /** The endomorphism that raising to p is on the curve that this is the twist of; Z must be 1. */
+    /** Applies the Frobenius endomorphism of the untwisted curve. Z must be 1. */
     G2Point toP() {
         return new G2Point(x.conjugate().times(Fp12.frobenius(2)), y.conjugate().times(Fp12.frobenius(3)), Fp2.ONE);
     }
@@ -77,7 +76,7 @@ public record G2Point(Fp2 x, Fp2 y, Fp2 z) {
         return new G2Point(x3, y3, y.times(z).twice());
     }
 
-    /** Plus a point with Z = 1. */
+    /** Adds a point with Z = 1. */
     G2Point plusAffine(G2Point other) {
         if (isInfinity()) {
             return other;

@@ -14,12 +14,11 @@ public final class Pairing {
 
     private static final BigInteger LOOP = U.multiply(BigInteger.valueOf(6)).add(BigInteger.TWO);
 
-    /** Two points to be paired. */
     public record Pair(G1Point g1, G2Point g2) {}
 
     private Pairing() {}
 
-    /** Whether the product of the pairings of all pairs is one. */
+    /** Returns whether the product of all pairings is one. */
     public static boolean isProductOne(List<Pair> pairs) {
         Fp12 product = Fp12.ONE;
         for (Pair pair : pairs) {
@@ -31,8 +30,8 @@ public final class Pairing {
     }
 
     /**
-     * Both points affine. The line through points of the twist with slope m, brought back to the curve and evaluated at P, is
-     * yP - m xP w + (m x - y) w^3; each line is scaled by a factor of Fp2, which the final exponentiation removes.
+     * Runs the Miller loop on two affine points. A line of the twist with slope m, untwisted and evaluated at P, is yP
+     * - m xP w + (m x - y) w^3. Each line is scaled by a factor in Fp2, which the final exponentiation removes.
      */
     static Fp12 millerLoop(G1Point p, G2Point q) {
         Fp12 f = Fp12.ONE;
@@ -52,7 +51,7 @@ public final class Pairing {
         return timesSecant(f, t, minusQ2, p);
     }
 
-    /** Slope 3 X^2 / (2 Y Z), scaled by 2 Y Z^3. */
+    /** The tangent has slope 3 X^2 / (2 Y Z), and is scaled by 2 Y Z^3. */
     private static Fp12 timesTangent(Fp12 f, G2Point t, G1Point p) {
         Fp2 x2 = t.x().squared();
         Fp2 threeX2 = x2.twice().plus(x2);
@@ -62,7 +61,7 @@ public final class Pairing {
         return f.timesLine(scale.times(p.y()), threeX2.times(z2).times(p.x()).negate(), constant);
     }
 
-    /** Slope r / (Z h) with h = xQ Z^2 - X and r = yQ Z^3 - Y, scaled by Z h. */
+    /** The secant has slope r / (Z h), with h = xQ Z^2 - X and r = yQ Z^3 - Y, and is scaled by Z h. */
     private static Fp12 timesSecant(Fp12 f, G2Point t, G2Point q, G1Point p) {
         Fp2 z2 = t.z().squared();
         Fp2 h = q.x().times(z2).minus(t.x());
@@ -72,13 +71,13 @@ public final class Pairing {
         return f.timesLine(scale.times(p.y()), r.times(p.x()).negate(), constant);
     }
 
-    /** To the power of (p^12 - 1) / r. */
+    /** Raises to the power (p^12 - 1) / r. */
     static Fp12 finalExponentiation(Fp12 value) {
         Fp12 easy = value.conjugate().times(value.inverse());
         return hardPart(easy.toP().toP().times(easy));
     }
 
-    /** To the power of (p^4 - p^2 + 1) / r, by an addition chain over powers of u and p. */
+    /** Raises to the power (p^4 - p^2 + 1) / r, with an addition chain over powers of u and p. */
     static Fp12 hardPart(Fp12 f) {
         Fp12 fu = f.power(U);
         Fp12 fu2 = fu.power(U);

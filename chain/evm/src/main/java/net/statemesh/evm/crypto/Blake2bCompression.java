@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.evm.crypto;
 
-/** The compression function F of BLAKE2b with a free number of rounds. Source: RFC 7693, section 3.2. */
+/** The BLAKE2b compression function F, with a variable number of rounds. Source: RFC 7693, section 3.2. */
 public final class Blake2bCompression {
     public static final int STATE_WORDS = 8;
     public static final int BLOCK_WORDS = 16;
@@ -32,13 +32,7 @@ public final class Blake2bCompression {
 
     private Blake2bCompression() {}
 
-    /**
-     * Works a block into the state.
-     *
-     * @param rounds unsigned
-     * @param state eight words, changed
-     * @param block sixteen words
-     */
+    /** Compresses a block of sixteen words into a state of eight words, in place. The round count is unsigned. */
     public static void compress(int rounds, long[] state, long[] block, long offset0, long offset1, boolean isLast) {
         long[] schedule = new long[SIGMA.length * BLOCK_WORDS];
         for (int i = 0; i < schedule.length; i++) {
@@ -58,7 +52,7 @@ public final class Blake2bCompression {
         }
     }
 
-    /** The rounds, with the working vector in local variables: a caller may ask for four thousand million. */
+    /** Keeps the working vector in local variables, because a caller can request four billion rounds. */
     private static void run(long rounds, long[] v, long[] schedule) {
         long v0 = v[0];
         long v1 = v[1];

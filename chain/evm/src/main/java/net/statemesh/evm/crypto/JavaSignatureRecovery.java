@@ -10,7 +10,7 @@ import org.bouncycastle.crypto.ec.CustomNamedCurves;
 import org.bouncycastle.math.ec.ECAlgorithms;
 import org.bouncycastle.math.ec.ECPoint;
 
-/** Recovery with Bouncy Castle's curve arithmetic. */
+/** Recovers signers with Bouncy Castle. */
 public final class JavaSignatureRecovery implements SignatureRecovery {
     private static final X9ECParameters CURVE = CustomNamedCurves.getByName("secp256k1");
     private static final byte EVEN = 2;
@@ -39,7 +39,7 @@ public final class JavaSignatureRecovery implements SignatureRecovery {
         return key.isInfinity() ? Optional.empty() : Optional.of(addressOf(key.getEncoded(false)));
     }
 
-    /** The last 20 bytes of the hash of an uncompressed point without its first byte. */
+    /** Returns the last 20 bytes of the hash of the point, without its prefix byte. */
     static Address addressOf(byte[] uncompressed) {
         return Address.of(Keccak256.hash(uncompressed, 1, uncompressed.length - 1));
     }

@@ -11,7 +11,7 @@ import net.statemesh.evm.type.Word;
  * "The Keccak reference", version 3.0 (2011).
  */
 public final class Keccak256 {
-    /** Hash of no bytes. */
+    /** The hash of the empty input. */
     public static final Word EMPTY = hash(new byte[0]);
 
     private static final int RATE_BYTES = 136;
@@ -35,7 +35,7 @@ public final class Keccak256 {
                 Long.reverseBytes(state[3]));
     }
 
-    /** Leaves the hash in the first four lanes of a state of zeros, the first eight bytes in the first, which is little-endian. */
+    /** Absorbs the input into a zeroed state. The hash is then in the first four lanes, which are little-endian. */
     static void absorb(byte[] input, int offset, int length, long[] state, long[] scratch) {
         int position = offset;
         int left = length;

@@ -2,10 +2,11 @@
 package net.statemesh.evm.crypto;
 
 /**
- * Keccak-f[1600]: 24 rounds over 25 lanes, lane (x, y) at index x + 5 y.
+ * Keccak-f[1600]: 24 rounds over 25 lanes, with lane (x, y) at index x + 5 y.
  *
- * <p>A round reads one array and writes another. The compiler cannot tell that they are two, so it finishes a plane before it loads the next: ten
- * values are alive at a time, and they fit the registers of x86-64. With the state in 25 local variables it spills, and takes a tenth longer.
+ * <p>A round reads one array and writes another. The JIT compiler must assume that they alias, so it finishes each
+ * plane before loading the next, and the ten live values fit in x86-64 registers. With 25 local variables it spills and
+ * takes 10% longer.
  */
 final class KeccakPermutation {
     static final int LANES = 25;
@@ -23,12 +24,12 @@ final class KeccakPermutation {
 
     private KeccakPermutation() {}
 
-    /** @param scratch another array of {@value #LANES} lanes, whose content means nothing before or after */
+    /** Permutes the state in place. The scratch array needs {@value #LANES} lanes and is overwritten. */
     static void permute(long[] state, long[] scratch) {
         long[] from = state;
         long[] to = scratch;
         for (long constant : ROUND_CONSTANTS) {
-            // inside the loop, this check spares the compiler those of each index
+            // checking inside the loop lets the JIT compiler remove the bounds checks
             if (from.length < LANES || to.length < LANES) {
                 throw new IllegalArgumentException("a state has " + LANES + " lanes");
             }

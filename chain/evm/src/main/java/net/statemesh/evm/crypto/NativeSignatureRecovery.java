@@ -14,13 +14,13 @@ import java.util.Optional;
 import net.statemesh.evm.type.Address;
 import net.statemesh.evm.type.Word;
 
-/** Recovery with libsecp256k1; the sizes are those of secp256k1.h and secp256k1_recovery.h. */
+/** Recovers signers with libsecp256k1. Buffer sizes follow secp256k1.h and secp256k1_recovery.h. */
 public final class NativeSignatureRecovery implements SignatureRecovery {
     private static final String PARSE = "secp256k1_ecdsa_recoverable_signature_parse_compact";
     private static final String RECOVER = "secp256k1_ecdsa_recover";
     private static final String SERIALIZE = "secp256k1_ec_pubkey_serialize";
 
-    /** SECP256K1_CONTEXT_VERIFY, which later versions take as well. */
+    /** SECP256K1_CONTEXT_VERIFY, which later versions also accept. */
     private static final int CONTEXT_FLAGS = 0x101;
 
     private static final int UNCOMPRESSED = 2;
@@ -34,9 +34,9 @@ public final class NativeSignatureRecovery implements SignatureRecovery {
     private final MethodHandle serialize;
 
     /**
-     * Opens the library.
+     * Binds the library's functions.
      *
-     * @throws UnsatisfiedLinkError where {@link #isUsable} is false
+     * @throws UnsatisfiedLinkError if {@link #isUsable} is false
      */
     public NativeSignatureRecovery() {
         context = Secp256k1Library.context(CONTEXT_FLAGS);
@@ -47,7 +47,7 @@ public final class NativeSignatureRecovery implements SignatureRecovery {
                 SERIALIZE, FunctionDescriptor.of(JAVA_INT, ADDRESS, ADDRESS, ADDRESS, ADDRESS, JAVA_INT));
     }
 
-    /** False where the library is missing or was built without recovery. */
+    /** Returns whether the library is installed and includes recovery. */
     public static boolean isUsable() {
         return Secp256k1Library.has(PARSE, RECOVER, SERIALIZE);
     }

@@ -11,12 +11,12 @@ import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
 import net.statemesh.evm.type.Word;
 
-/** Signatures by libsecp256k1: the same as those in Java (RFC 6979), ten times as fast. */
+/** Signs with libsecp256k1, which gives the same signatures as Java (RFC 6979) ten times faster. */
 final class NativeSigning {
     private static final String SIGN = "secp256k1_ecdsa_sign_recoverable";
     private static final String SERIALIZE = "secp256k1_ecdsa_recoverable_signature_serialize_compact";
 
-    /** SECP256K1_CONTEXT_SIGN, which later versions take as well. */
+    /** SECP256K1_CONTEXT_SIGN, which later versions also accept. */
     private static final int CONTEXT_FLAGS = 0x201;
 
     private static final int SIGNATURE_BYTES = 65;
@@ -38,7 +38,7 @@ final class NativeSigning {
             MemorySegment signature = arena.allocate(SIGNATURE_BYTES);
             int signed =
                     (int) sign.invokeExact(context, signature, message, key, MemorySegment.NULL, MemorySegment.NULL);
-            key.fill((byte) 0); // freed memory keeps what was in it
+            key.fill((byte) 0); // freeing the memory does not erase the key
             if (signed != 1) {
                 throw new IllegalStateException(SIGN + " returned " + signed);
             }

@@ -7,8 +7,8 @@ import java.nio.ByteOrder;
 import java.util.Arrays;
 
 /**
- * Keccak-256 with a table of the latest hashes of 64 bytes: contracts hash the key of a mapping each time they look at it. The whole input is
- * compared, so that nobody can plant a wrong hash; whoever makes entries collide loses no more than the table's use. One thread at a time.
+ * Computes Keccak-256 and caches the hashes of 64-byte inputs, because contracts hash a mapping's key on every access.
+ * A lookup compares the whole input, so forced collisions cause only misses, never a wrong hash. Not thread-safe.
  */
 public final class RecentHashes {
     private static final int ENTRIES = 1 << 12;
@@ -17,13 +17,13 @@ public final class RecentHashes {
     private static final int INPUT_BYTES = INPUT_LONGS * Long.BYTES;
     private static final int HASH_LONGS = 4;
     private static final int ENTRY_LONGS = INPUT_LONGS + HASH_LONGS;
-    /** A hash found is worth so many that were not. */
+    /** The credit that a hit earns. A miss costs one. */
     private static final int MISSES_PER_HIT = 4;
 
     private static final int MOST_CREDIT = 1 << 10;
     private static final int FIRST_CREDIT = 1 << 8;
-    private static final int SECOND_CREDIT = 1 << 6;
-    /** Hashes during which a table that did not help is left alone. */
+    private static final int CREDIT_AFTER_PAUSE = 1 << 6;
+    /** The number of hashes that bypass the cache when its credit runs out. */
     private static final int PAUSE = 1 << 10;
 
     private static final long SPREAD = 0x9e3779b97f4a7c15L;
@@ -31,19 +31,19 @@ public final class RecentHashes {
 
     private final long[] state = new long[KeccakPermutation.LANES];
     private final long[] scratch = new long[KeccakPermutation.LANES];
-    /** Input, then hash; made when it is needed first. */
+    /** Each input followed by its hash, allocated on first use. */
     private long[] entries = {};
 
     private int credit = FIRST_CREDIT;
     private int pause;
 
-    /** Writes the hash as a word to {@code out}, the least significant long first. */
+    /** Writes the hash to {@code out}, least significant limb first. */
     public void hash(byte[] input, int offset, int length, long[] out, int at) {
         if (length == INPUT_BYTES && pause == 0) {
             hashKey(input, offset, out, at);
         } else {
             pause -= pause == 0 ? 0 : 1;
-            hashAnew(input, offset, length, out, at);
+            hashUncached(input, offset, length, out, at);
         }
     }
 
@@ -61,16 +61,16 @@ public final class RecentHashes {
             different |= limb(input, offset, i) ^ entries[entry + i];
         }
         int hash = entry + INPUT_LONGS;
-        // an entry that nobody has written has a hash of zeros
+        // an unused entry has a zero hash
         if (different != 0 || entries[hash] == 0) {
-            hashAnew(input, offset, INPUT_BYTES, out, at);
+            hashUncached(input, offset, INPUT_BYTES, out, at);
             for (int i = 0; i < INPUT_LONGS; i++) {
                 entries[entry + i] = limb(input, offset, i);
             }
             System.arraycopy(out, at, entries, hash, HASH_LONGS);
             credit--;
             if (credit == 0) {
-                credit = SECOND_CREDIT;
+                credit = CREDIT_AFTER_PAUSE;
                 pause = PAUSE;
             }
         } else {
@@ -83,7 +83,7 @@ public final class RecentHashes {
         return (long) LONGS.get(input, offset + number * Long.BYTES);
     }
 
-    private void hashAnew(byte[] input, int offset, int length, long[] out, int at) {
+    private void hashUncached(byte[] input, int offset, int length, long[] out, int at) {
         Arrays.fill(state, 0);
         Keccak256.absorb(input, offset, length, state, scratch);
         for (int i = 0; i < HASH_LONGS; i++) {

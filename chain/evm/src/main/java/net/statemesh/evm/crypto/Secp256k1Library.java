@@ -14,10 +14,13 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Functions of Debian's libsecp256k1, where it is installed; the signatures are those of its headers. */
+/** Binds functions of the system's libsecp256k1, if it is installed. */
 final class Secp256k1Library {
     private static final String NAME = "libsecp256k1";
-    /** Debian 13 and later, Debian 12 and Ubuntu 24.04, Ubuntu 22.04: what is used here is the same in all. */
+    /**
+     * The names on Debian 13 and later, Debian 12 and Ubuntu 24.04, and Ubuntu 22.04. The functions used here are
+     * identical in all.
+     */
     private static final List<String> FILES = List.of(NAME + ".so.2", NAME + ".so.1", NAME + ".so.0");
 
     private static final String CREATE_CONTEXT = "secp256k1_context_create";
@@ -26,18 +29,18 @@ final class Secp256k1Library {
 
     private Secp256k1Library() {}
 
-    /** False where the library is missing or was built without one of these. */
+    /** Returns whether the library is installed and exports all these functions. */
     static boolean has(String... functions) {
         SymbolLookup library = LIBRARY;
         return library != null
                 && Stream.of(functions).allMatch(name -> library.find(name).isPresent());
     }
 
-    @SuppressWarnings("restricted") // callers give the signatures of the headers
+    @SuppressWarnings("restricted") // callers pass the signatures from the C headers
     static MethodHandle function(String name, FunctionDescriptor signature) {
         SymbolLookup library = LIBRARY;
         if (library == null) {
-            throw new UnsatisfiedLinkError(NAME + " is not on this machine");
+            throw new UnsatisfiedLinkError(NAME + " is not installed");
         }
         return Linker.nativeLinker()
                 .downcallHandle(
@@ -64,7 +67,7 @@ final class Secp256k1Library {
             try {
                 return SymbolLookup.libraryLookup(file, Arena.global());
             } catch (IllegalArgumentException | IllegalCallerException | UnsatisfiedLinkError e) {
-                // the next one, if any
+                // try the next name
             }
         }
         return null;

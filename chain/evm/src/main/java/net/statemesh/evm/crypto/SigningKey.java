@@ -24,11 +24,7 @@ public final class SigningKey {
     private static final SignatureRecovery RECOVERY = new JavaSignatureRecovery();
     private static final @Nullable NativeSigning NATIVE = NativeSigning.isUsable() ? new NativeSigning() : null;
 
-    /**
-     * What {@link SignatureRecovery} takes.
-     *
-     * @param yParity 0 or 1
-     */
+    /** A recoverable signature, whose yParity is 0 or 1. */
     public record Signature(int yParity, Word r, Word s) {}
 
     private final BigInteger secret;
@@ -41,22 +37,22 @@ public final class SigningKey {
     }
 
     /**
-     * The key with this secret number.
+     * Creates a key. Error messages never contain the secret.
      *
-     * @throws IllegalArgumentException for zero and for numbers that are not below the curve's order; the message does not tell the number
+     * @throws IllegalArgumentException if the secret is zero or not below the curve's order
      */
     public static SigningKey of(Word secret) {
         BigInteger number = secret.toBigInteger();
         if (number.signum() == 0 || number.compareTo(CURVE.getN()) >= 0) {
-            throw new IllegalArgumentException("a private key is between 1 and the order of secp256k1");
+            throw new IllegalArgumentException("a private key must be between 1 and the order of secp256k1");
         }
         return new SigningKey(number);
     }
 
     /**
-     * The key in a text of 64 hexadecimal digits, with or without 0x before them.
+     * Parses 64 hexadecimal digits, with an optional 0x.
      *
-     * @throws IllegalArgumentException for anything else; the message does not tell the text
+     * @throws IllegalArgumentException for other text, which the message omits
      */
     public static SigningKey ofText(String text) {
         String stripped = text.strip();
@@ -67,7 +63,6 @@ public final class SigningKey {
         return of(Word.ofHex(digits));
     }
 
-    /** The account that the key signs for. */
     public Address address() {
         return address;
     }
@@ -88,15 +83,15 @@ public final class SigningKey {
                 return new Signature(yParity, r, s);
             }
         }
-        throw new IllegalStateException("a signature does not lead back to its key");
+        throw new IllegalStateException("the signature does not recover to the signing key");
     }
 
-    /** The secret number, to be kept in a file that only its owner can read. */
+    /** Returns the secret. Store it in a file that only its owner can read. */
     public Word secret() {
         return Word.of(secret);
     }
 
-    /** Only the address. */
+    /** Omits the secret. */
     @Override
     public String toString() {
         return "key of " + address;

@@ -4,8 +4,8 @@ package net.statemesh.evm.interpreter;
 import java.util.Arrays;
 
 /**
- * Addition, multiplication and powers modulo 2^256 on the stack: {@code t} is the top item's least significant long, {@code t - 4} the
- * second's, where the result goes.
+ * Implements addition, multiplication and exponentiation modulo 2^256 on the stack. The top item starts at index
+ * {@code t}, and the result replaces the second item at {@code t - 4}.
  */
 final class Arithmetic {
     private Arithmetic() {}
@@ -31,7 +31,7 @@ final class Arithmetic {
         s[t - 1] += s[t + 3] + carry;
     }
 
-    /** Top minus second. */
+    /** Subtracts the second item from the top. */
     static void subtract(long[] s, int t) {
         long a0 = s[t];
         long b0 = s[t - 4];
@@ -57,7 +57,7 @@ final class Arithmetic {
         multiply(s, t, s, t - 4, s, t - 4);
     }
 
-    /** r = a * b; r may be a or b. */
+    /** Computes r = a * b. The result may alias an operand. */
     static void multiply(long[] a, int i, long[] b, int j, long[] r, int k) {
         long a0 = a[i];
         long a1 = a[i + 1];
@@ -100,7 +100,7 @@ final class Arithmetic {
         r[k + 3] = r3;
     }
 
-    /** Top to the power of second: square and multiply from the exponent's highest bit. */
+    /** Raises the top item to the power of the second, by left-to-right square-and-multiply. */
     static void exponentiate(long[] s, int t, long[] scratch) {
         Arrays.fill(scratch, 0, 4, 0);
         scratch[0] = 1;
@@ -122,7 +122,6 @@ final class Arithmetic {
         return 0;
     }
 
-    /** Two's complement. */
     static void negate(long[] s, int at) {
         long carry = 1;
         for (int i = at; i < at + 4; i++) {
@@ -143,7 +142,7 @@ final class Arithmetic {
         return Math.unsignedMultiplyHigh(a, b);
     }
 
-    /** 1 when a is below b, unsigned. */
+    /** Returns 1 if a is below b (unsigned), otherwise 0. */
     static long below(long a, long b) {
         return Long.compareUnsigned(a, b) < 0 ? 1 : 0;
     }

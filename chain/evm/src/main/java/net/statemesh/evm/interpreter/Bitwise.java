@@ -3,7 +3,7 @@ package net.statemesh.evm.interpreter;
 
 import net.statemesh.evm.type.Word;
 
-/** Comparison, logic and shifts on the stack: top with second, result in the second's place. */
+/** Implements comparisons, logic and shifts on the stack. A binary operation's result replaces the second item. */
 final class Bitwise {
     private Bitwise() {}
 
@@ -21,7 +21,7 @@ final class Bitwise {
         s[at + 3] = 0;
     }
 
-    /** Whether the word at a is below the word at b, unsigned. */
+    /** Compares the words at indexes a and b as unsigned numbers. */
     static boolean isBelow(long[] s, int a, int b) {
         if (s[a + 3] != s[b + 3]) {
             return Long.compareUnsigned(s[a + 3], s[b + 3]) < 0;
@@ -83,7 +83,7 @@ final class Bitwise {
         s[t + 3] = ~s[t + 3];
     }
 
-    /** BYTE: number top of second, 0 the most significant. */
+    /** Implements BYTE. The top item is the index, and 0 is the most significant byte. */
     static void selectByte(long[] s, int t) {
         long value = 0;
         if (isBelowLimit(s, t, 32)) {
@@ -94,7 +94,7 @@ final class Bitwise {
         s[t - 4] = value;
     }
 
-    /** SIGNEXTEND: second is a number of top + 1 bytes. */
+    /** Sign-extends the second item, which has top + 1 bytes. */
     static void signExtend(long[] s, int t) {
         if (!isBelowLimit(s, t, 31)) {
             return;
@@ -118,7 +118,7 @@ final class Bitwise {
         int bits = (int) s[t] & 63;
         for (int i = 3; i >= 0; i--) {
             long high = i >= limbs ? s[t - 4 + i - limbs] << bits : 0;
-            // two shifts, because one by 64 would be one by 0
+            // two shifts, because Java treats a shift by 64 as 0
             long low = i > limbs ? s[t - 5 + i - limbs] >>> 1 >>> (63 - bits) : 0;
             s[t - 4 + i] = high | low;
         }

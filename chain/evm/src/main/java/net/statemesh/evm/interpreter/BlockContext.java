@@ -7,14 +7,13 @@ import net.statemesh.evm.type.Fork;
 import net.statemesh.evm.type.Word;
 
 /**
- * What a transaction may know of the block it is in.
+ * The block values that a transaction can read.
  *
- * @param timestampSeconds since 1970
- * @param gasLimit of the whole block
- * @param baseFee in wei a gas (EIP-1559)
+ * @param timestampSeconds Unix time
+ * @param baseFee in wei per gas (EIP-1559)
  * @param prevRandao the block's randomness (EIP-4399)
- * @param blobBaseFee in wei a blob gas (EIP-7516)
- * @param blockHash hashes of the latest 256 blocks by number; asked for no others
+ * @param blobBaseFee in wei per blob gas (EIP-7516)
+ * @param blockHash looks up a hash by number, only for the latest 256 blocks
  */
 public record BlockContext(
         long number,

@@ -4,7 +4,10 @@ package net.statemesh.evm.interpreter;
 import net.statemesh.evm.translation.Handover;
 import org.jspecify.annotations.Nullable;
 
-/** Runs a frame's blocks: translated ones as they are, all others and whatever is rare by the interpreter. */
+/**
+ * Runs a frame, switching between translated basic blocks and the interpreter, and reports interpreted gas to the code
+ * cache.
+ */
 final class BlockRunner {
     private final Interpreter interpreter = new Interpreter();
     private final CodeCache codes;
@@ -13,7 +16,7 @@ final class BlockRunner {
         this.codes = codes;
     }
 
-    /** Runs a frame from after the instruction at its pc until it ends or calls. */
+    /** Resumes a frame after its pc, until it terminates or starts a call. */
     Exit run(Frame f, @Nullable InstructionSteps steps) {
         long charge = f.charges[f.pc + 1];
         while (true) {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.evm.interpreter;
 
-/** The ways into a contract, named as opcodes. */
+/** The kinds of call, named after their opcodes. */
 public enum CallKind {
     CALL,
     CALLCODE,

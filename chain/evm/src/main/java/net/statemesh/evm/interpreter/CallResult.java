@@ -8,12 +8,12 @@ import net.statemesh.evm.type.Address;
 import net.statemesh.evm.type.Bytes;
 
 /**
- * What the outermost call has come to.
+ * The result of a transaction's outermost call.
  *
- * @param halt empty after success
- * @param output what was returned; the reason given by REVERT; nothing after other failures
- * @param refund gas to give back within its limits
- * @param created the new contract, after the success of a creation
+ * @param halt empty on success
+ * @param output the return data or REVERT data; empty after other failures
+ * @param refund the gas refund before its cap
+ * @param created the new contract, after a successful creation
  */
 public record CallResult(
         Optional<HaltReason> halt, Bytes output, long gasLeft, long refund, List<Log> logs, Optional<Address> created) {

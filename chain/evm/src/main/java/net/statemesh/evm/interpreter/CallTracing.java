@@ -6,7 +6,7 @@ import net.statemesh.evm.type.Bytes;
 import net.statemesh.evm.type.Word;
 import org.jspecify.annotations.Nullable;
 
-/** Tells a tracer, if there is one, of calls. */
+/** Reports calls to the optional tracer. */
 final class CallTracing {
     private final @Nullable Tracer tracer;
     private final @Nullable InstructionSteps steps;
@@ -16,13 +16,13 @@ final class CallTracing {
         steps = tracer != null && tracer.wantsSteps() ? new InstructionSteps(machine, tracer) : null;
     }
 
-    /** Null where nobody wants to hear of single instructions. */
+    /** Returns null unless instructions are traced. */
     @Nullable
     InstructionSteps steps() {
         return steps;
     }
 
-    /** A frame is about to run; what it runs is in {@code input} for creations as well. */
+    /** Reports the start of a frame. For a creation, the input is the init code. */
     void enter(Frame frame, Address from, Address to, Bytes input, long callerGas) {
         if (tracer != null) {
             Tracer.Call call = new Tracer.Call(frame.kind, from, to, frame.value, input, frame.gasGiven, frame.depth);
@@ -36,13 +36,13 @@ final class CallTracing {
         }
     }
 
-    void selfDestruct(Frame frame, Address heir, Word balance) {
+    void selfDestruct(Frame frame, Address beneficiary, Word balance) {
         if (tracer != null) {
             tracer.enter(
                     new Tracer.Call(
                             CallKind.SELFDESTRUCT,
                             frame.self.address(),
-                            heir,
+                            beneficiary,
                             balance,
                             Bytes.EMPTY,
                             0,

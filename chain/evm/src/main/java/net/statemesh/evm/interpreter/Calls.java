@@ -10,11 +10,14 @@ import net.statemesh.evm.type.Address;
 import net.statemesh.evm.type.Bytes;
 import net.statemesh.evm.type.Word;
 
-/** CALL, CALLCODE, DELEGATECALL, STATICCALL: what they cost, and the frame that runs next. */
+/** Implements CALL, CALLCODE, DELEGATECALL and STATICCALL: charges their gas and prepares the callee's frame. */
 final class Calls {
     private Calls() {}
 
-    /** CALLED when the frame above is ready to run, DONE when the call is over already, HALTED when the caller cannot go on. */
+    /**
+     * Returns CALLED if the callee's frame is ready, DONE if the call has already finished, or HALTED if the caller
+     * fails.
+     */
     static Exit begin(Frame f, int opcode) {
         return switch (opcode) {
             case Opcode.CREATE -> Creations.begin(f, CallKind.CREATE);
@@ -26,7 +29,7 @@ final class Calls {
         };
     }
 
-    /** The outermost call. */
+    /** Starts the outermost call. */
     static Exit beginTop(Frame top, Message message, Address to) {
         AccountState target = top.machine.journal().account(to);
         AccountState delegate = top.machine.delegate(target);
@@ -43,9 +46,9 @@ final class Calls {
     private static Exit call(Frame f, CallKind kind) {
         long[] s = f.stack;
         int t = f.sp - 4;
-        boolean namesValue = kind == CallKind.CALL || kind == CallKind.CALLCODE;
-        int rangesAt = namesValue ? t - 12 : t - 8;
-        Word value = namesValue ? Word.load(s, t - 8) : Word.ZERO;
+        boolean hasValueOperand = kind == CallKind.CALL || kind == CallKind.CALLCODE;
+        int rangesAt = hasValueOperand ? t - 12 : t - 8;
+        Word value = hasValueOperand ? Word.load(s, t - 8) : Word.ZERO;
         if (f.isStatic && kind == CallKind.CALL && !value.isZero()) {
             return f.halted(HaltReason.STATIC_VIOLATION);
         }
@@ -96,11 +99,11 @@ final class Calls {
             long gas,
             int inputOffset,
             int inputLength) {
-        boolean isBorrowed = kind == CallKind.CALLCODE || kind == CallKind.DELEGATECALL;
+        boolean usesCallerStorage = kind == CallKind.CALLCODE || kind == CallKind.DELEGATECALL;
         boolean isDelegated = kind == CallKind.DELEGATECALL;
         callee.begin(
                 kind,
-                isBorrowed ? f.self : target,
+                usesCallerStorage ? f.self : target,
                 isDelegated ? f.caller : f.self.address(),
                 isDelegated ? f.value : value,
                 gas,
@@ -120,7 +123,7 @@ final class Calls {
         return exit;
     }
 
-    /** Moves the value and readies the code; what has no code to run is over at once. */
+    /** Transfers the value and loads the code. Precompiles and accounts without code finish immediately. */
     private static Exit enter(Frame callee, AccountState target, long callerGas) {
         Journal journal = callee.machine.journal();
         trace(callee, target, callerGas);
@@ -166,7 +169,7 @@ final class Calls {
         f.push(exit == Exit.DONE ? Word.ONE : Word.ZERO);
     }
 
-    /** A call that does not even begin costs nothing of the gas it was given. */
+    /** Fails a call before it starts, and returns its gas to the caller. */
     static Exit refused(Frame f, long gas) {
         f.gas += gas;
         f.returnData = Frame.NO_BYTES;
@@ -177,8 +180,8 @@ final class Calls {
     private static void trace(Frame callee, AccountState target, long callerGas) {
         CallTracing tracing = callee.machine.tracing();
         if (tracing.isOn()) {
-            boolean isBorrowed = callee.kind == CallKind.CALLCODE || callee.kind == CallKind.DELEGATECALL;
-            Address from = isBorrowed ? callee.self.address() : callee.caller;
+            boolean usesCallerStorage = callee.kind == CallKind.CALLCODE || callee.kind == CallKind.DELEGATECALL;
+            Address from = usesCallerStorage ? callee.self.address() : callee.caller;
             tracing.enter(callee, from, target.address(), callee.inputBytes(), callerGas);
         }
     }

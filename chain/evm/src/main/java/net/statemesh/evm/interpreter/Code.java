@@ -7,38 +7,38 @@ import net.statemesh.evm.type.Fork;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Bytecode, analysed once. It is cut into blocks that run from their first instruction to their last or not at all, so that gas and stack are
- * checked once for a block. A block begins at a JUMPDEST and after every instruction that may leave the block or looks at the gas left:
- * JUMPI, GAS, SSTORE, calls and creations. What a block needs is charged by the instruction before it, or by its JUMPDEST.
+ * Analyzed bytecode, split into basic blocks so that gas and stack are checked once per block. A block begins at a
+ * JUMPDEST, and after each instruction that can branch or observe the remaining gas: JUMPI, GAS, SSTORE, calls and
+ * creations. A block's <em>charge</em> packs its static gas, the stack items that it needs and its maximum stack growth
+ * into one long.
  */
 final class Code {
-    /** Zeros after the last byte, so that an operand that is cut off reads as zeros and the end reads as STOP. */
+    /** Zero padding, so that a truncated operand reads as zeros and the end reads as STOP. */
     static final int PADDING_BYTES = 40;
 
     private static final int GAS_SHIFT = 32;
     private static final int NEED_SHIFT = 16;
     private static final int STACK_MASK = 0xffff;
 
-    /** The code and its padding. */
     final byte[] bytes;
 
     final int size;
-    /** The analysis and the translation hold for this fork only. */
+    /** The analysis and translation are valid only for this fork. */
     final Fork fork;
-    /** One bit a byte of the code: set where a jump may land. */
+    /** One bit per code byte, set at valid jump destinations. */
     final long[] jumpDestinations;
-    /** At pc + 1: what the block that begins at or after the instruction at pc needs; see {@link #lacksStack}. */
+    /** At index pc + 1, the charge of the block that begins at or after the instruction at pc. */
     final long[] charges;
-    /** How often the interpreter has begun the blocks of {@link #charges}. */
+    /** How often the interpreter has entered each block, indexed like {@link #charges}. */
     final int[] runs;
-    /** Gas spent in the interpreter, and how much of it there must be for the next translation. */
+    /** Gas spent in the interpreter, which triggers a translation at {@link #translateAtGas}. */
     long interpretedGas;
 
     long translateAtGas = Long.MAX_VALUE;
-    /** What the cache believes that this takes. */
+    /** The footprint that the cache last counted. */
     long countedBytes;
 
-    /** Set by whoever translates. */
+    /** Published by the translator thread. */
     volatile @Nullable TranslatedCode translated;
 
     Code(byte[] code, Fork fork) {
@@ -51,13 +51,13 @@ final class Code {
         analyse();
     }
 
-    /** The bytes a code takes in memory, about. */
+    /** Estimates the memory use. */
     long footprintBytes() {
         TranslatedCode known = translated;
         return (Long.BYTES + Integer.BYTES + 2L) * size + 300 + (known == null ? 0 : known.footprintBytes);
     }
 
-    /** Translates the blocks that have run so often, unless they are translated already. Safe beside the thread that runs this code. */
+    /** Translates the hot blocks, unless no more are hot than last time. It can run concurrently with execution. */
     void translate(int[] runs, int hotRuns) {
         TranslatedCode known = translated;
         Program program = new Program(bytes, size, jumpDestinations, charges, runs, hotRuns, fork);
@@ -70,7 +70,6 @@ final class Code {
         return Long.compareUnsigned(target, size) < 0 && (jumpDestinations[(int) (target >>> 6)] >>> target & 1) != 0;
     }
 
-    /** The same for the stack item at {@code at}. */
     boolean isJumpDestination(long[] s, int at) {
         return (s[at + 1] | s[at + 2] | s[at + 3]) == 0 && isJumpDestination(s[at]);
     }
@@ -79,7 +78,7 @@ final class Code {
         return charge >>> GAS_SHIFT;
     }
 
-    /** @param stackLongs longs on the stack: four an item */
+    /** Returns whether the block would underflow or overflow a stack of this many longs. */
     static boolean lacksStack(long charge, int stackLongs) {
         int need = (int) (charge >>> NEED_SHIFT) & STACK_MASK;
         int growth = (int) charge & STACK_MASK;
@@ -92,29 +91,29 @@ final class Code {
 
     private void analyse() {
         Block block = new Block(0);
-        boolean isDead = false;
+        boolean isUnreachable = false;
         int pc = 0;
         while (pc < size) {
             int opcode = Opcode.in(fork, bytes[pc] & 0xff);
             if (opcode == Opcode.JUMPDEST) {
                 jumpDestinations[pc >>> 6] |= 1L << pc;
-                if (!isDead) {
+                if (!isUnreachable) {
                     charges[block.chargedAt] = block.charge();
                 }
                 block = new Block(pc + 1);
-                isDead = false;
+                isUnreachable = false;
             }
-            if (!isDead) {
+            if (!isUnreachable) {
                 block.add(opcode);
                 if (endsBlock(opcode)) {
                     charges[block.chargedAt] = block.charge();
                     block = new Block(pc + 1);
-                    isDead = endsFrame(opcode);
+                    isUnreachable = endsFrame(opcode);
                 }
             }
             pc += 1 + Opcode.operandBytes(opcode);
         }
-        if (!isDead && block.chargedAt < charges.length) {
+        if (!isUnreachable && block.chargedAt < charges.length) {
             charges[block.chargedAt] = block.charge();
         }
     }
@@ -141,7 +140,7 @@ final class Code {
         };
     }
 
-    /** Sums up a block: all its static gas, the items it needs below it, and how far above its start the stack reaches. */
+    /** Accumulates the charge of one basic block. */
     private static final class Block {
         final int chargedAt;
         private long gas;

@@ -11,8 +11,8 @@ import net.statemesh.evm.type.Word;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Analysed code by code hash; the least recently used goes first. Code that runs often is translated to the JVM's own, if there is somebody to
- * do it. One thread at a time, but for the translations.
+ * An LRU cache of analyzed code by code hash. If it has a translator, it submits hot code for translation to JVM
+ * bytecode. Not thread-safe, but translations may run on another thread.
  */
 public final class CodeCache {
     private static final float LOAD_FACTOR = 0.75f;
@@ -22,27 +22,27 @@ public final class CodeCache {
     private final @Nullable Consumer<Runnable> translator;
     private final TranslationRule rule;
     private final LinkedHashMap<Word, Code> codes = new LinkedHashMap<>(FIRST_CAPACITY, LOAD_FACTOR, true);
-    /** Here, since it is of use to many blocks. */
+    /** Kept here so that it is reused across blocks. */
     private final RecentHashes hashes = new RecentHashes();
 
     private long usedBytes;
 
-    /** A cache that leaves everything to the interpreter. */
+    /** Creates a cache that never translates. */
     public CodeCache(long capacityBytes) {
         this(capacityBytes, null, TranslationRule.WHEN_HOT);
     }
 
     /**
-     * A cache whose hot code is translated.
+     * Creates a cache that translates hot code.
      *
-     * @param capacityBytes how much memory to use, about
-     * @param translator takes one translation at a time, which takes milliseconds: to be run by another thread, or dropped when there are too many
+     * @param capacityBytes the approximate memory limit
+     * @param translator runs each translation, which takes milliseconds, on another thread; it may drop tasks when
+     *     overloaded
      */
     public CodeCache(long capacityBytes, Consumer<Runnable> translator) {
         this(capacityBytes, translator, TranslationRule.WHEN_HOT);
     }
 
-    /** A cache with a rule of its own for what is translated. */
     public CodeCache(long capacityBytes, @Nullable Consumer<Runnable> translator, TranslationRule rule) {
         this.capacityBytes = capacityBytes;
         this.translator = translator;
@@ -66,10 +66,10 @@ public final class CodeCache {
         return known;
     }
 
-    /** To be called after code was interpreted. */
+    /** Call this after interpreting code. */
     void translateIfHot(Code code) {
         if (translator != null && code.interpretedGas >= code.translateAtGas) {
-            // what becomes hot later, and what was dropped, gets another chance for as much gas again
+            // retry when the gas has doubled, for newly hot blocks and dropped tasks
             code.translateAtGas = 2 * Math.clamp(code.interpretedGas, code.size, Long.MAX_VALUE / 2);
             int[] runs = code.runs.clone();
             translator.accept(() -> code.translate(runs, rule.blockRuns()));

@@ -9,7 +9,7 @@ import net.statemesh.evm.type.Address;
 import net.statemesh.evm.type.Bytes;
 import net.statemesh.evm.type.Word;
 
-/** CREATE and CREATE2, and transactions without a recipient. */
+/** Implements CREATE, CREATE2 and transactions without a recipient. */
 public final class Creations {
     private static final int RESERVED_FIRST_BYTE = 0xef;
     private static final long MAX_NONCE = -1L;
@@ -75,7 +75,7 @@ public final class Creations {
         return exit;
     }
 
-    /** Begins the contract's account, unless there is a contract already (EIP-684, EIP-7610). */
+    /** Creates the account, unless its address is already in use (EIP-684, EIP-7610). */
     private static Exit enter(Frame callee, Bytes initCode) {
         Journal journal = callee.machine.journal();
         AccountState created = callee.self;
@@ -91,7 +91,7 @@ public final class Creations {
         return Exit.CALLED;
     }
 
-    /** Pays for what the init code has returned and makes it the contract's code (EIP-170, EIP-3541). */
+    /** Validates, charges for and stores the code that the init code returned (EIP-170, EIP-3541). */
     static Exit deposit(Frame f) {
         byte[] code = f.output;
         if (code.length > GasSchedule.MAX_CODE_BYTES) {
@@ -114,13 +114,13 @@ public final class Creations {
         return f.halted(reason);
     }
 
-    /** CREATE: the hash of the creator and its nonce. */
+    /** Returns the address that CREATE assigns. */
     public static Address addressOf(Address creator, long nonce) {
         byte[] content = new RlpWriter().text(creator.toBytes()).number(nonce).toList();
         return Address.of(Keccak256.hash(content));
     }
 
-    /** CREATE2: the hash of the creator, the salt and the init code's hash (EIP-1014). */
+    /** Returns the address that CREATE2 assigns (EIP-1014). */
     private static Address addressOf(Address creator, Word salt, Bytes initCode) {
         byte[] content = new byte[1 + Address.BYTES + 2 * Word.BYTES];
         content[0] = (byte) 0xff;

@@ -5,21 +5,24 @@ import java.util.Arrays;
 import net.statemesh.evm.type.Word;
 
 /**
- * Division and remainders on the stack: top by second, result in the second's place; by zero gives zero. Long division over digits of 64 bits
- * with room of its own; a digit of the quotient is guessed by multiplication with the reciprocal of the divisor's two leading digits. Sources:
- * Knuth, The Art of Computer Programming, volume 2, 4.3.1, algorithm D; Möller and Granlund, "Improved division by invariant integers" (2011).
+ * Implements division and remainders on the stack. The top item is divided by the second, which the result replaces.
+ * Division by zero yields zero.
+ *
+ * <p>Long division uses 64-bit digits and reusable buffers, so the class is not thread-safe. It estimates each quotient
+ * digit with the reciprocal of the divisor's two leading digits. Sources: Knuth, The Art of Computer Programming,
+ * volume 2, 4.3.1, algorithm D; Möller and Granlund, "Improved division by invariant integers" (2011).
  */
 final class Division {
     private static final int HALF_BITS = 32;
     private static final long HALF = 0xffff_ffffL;
 
-    /** Dividend of up to 512 bits and two digits more; what is left of it is the remainder. */
+    /** Up to 512 bits plus two digits. Afterwards it holds the remainder. */
     private final long[] dividend = new long[2 * Word.LIMBS + 2];
 
     private final long[] divisor = new long[Word.LIMBS];
     private final long[] quotient = new long[2 * Word.LIMBS + 2];
     private final long[] wide = new long[2 * Word.LIMBS];
-    /** The reciprocal of the divisor whose leading digits these are: loops divide by the same number again and again. */
+    /** The leading digits whose reciprocal is cached, because loops often reuse a divisor. */
     private long knownTop = Long.MIN_VALUE;
 
     private long knownNext;
@@ -58,7 +61,7 @@ final class Division {
         }
     }
 
-    /** The sign is the dividend's. */
+    /** The result has the dividend's sign. */
     void remainderSigned(long[] s, int t) {
         boolean isNegative = s[t + 3] < 0;
         makeAbsolute(s, t);
@@ -69,7 +72,7 @@ final class Division {
         }
     }
 
-    /** (top + second) mod third, without losing the carry; the result goes to the third's place. */
+    /** Replaces the third item with (top + second) mod third, without overflow. */
     void addModulo(long[] s, int t) {
         long carry = 0;
         for (int i = 0; i < 4; i++) {
@@ -82,7 +85,7 @@ final class Division {
         remainder(wide, 0, 5, s, t - 8, s, t - 8);
     }
 
-    /** (top * second) mod third, over the whole product; the result goes to the third's place. */
+    /** Replaces the third item with (top * second) mod third, without overflow. */
     void multiplyModulo(long[] s, int t) {
         Arrays.fill(wide, 0);
         for (int i = 0; i < 4; i++) {
@@ -126,7 +129,7 @@ final class Division {
         }
     }
 
-    /** Digits without leading zeros. */
+    /** Counts the significant digits. */
     private static int count(long[] a, int at, int limbs) {
         int count = limbs;
         while (count > 0 && a[at + count - 1] == 0) {
@@ -135,9 +138,9 @@ final class Division {
         return count;
     }
 
-    /** Divides; the dividend becomes the remainder, shifted left by the number of bits that is returned. */
+    /** Divides, and returns the number of bits by which the remainder is shifted left. */
     private int run(long[] a, int i, int digits, long[] by, int j, int divisorDigits) {
-        // a divisor of one digit gets a second one, and so does its dividend
+        // extend a one-digit divisor to two digits, and scale the dividend equally
         int added = divisorDigits == 1 ? 1 : 0;
         int bits = Long.numberOfLeadingZeros(by[j + divisorDigits - 1]);
         int n = divisorDigits + added;
@@ -146,7 +149,7 @@ final class Division {
             Arrays.fill(dividend, digits + added + 1, n + 1, 0);
             return added * Long.SIZE + bits;
         }
-        // the divisor's own highest digit has room for the shift
+        // normalizing never overflows the divisor's highest digit
         shiftLeft(by, j, divisorDigits, divisor, added, bits);
         long top = divisor[n - 1];
         long next = divisor[n - 2];
@@ -161,7 +164,7 @@ final class Division {
         return added * Long.SIZE + bits;
     }
 
-    /** Zeros, then the shifted digits, then what goes beyond them if there is room. */
+    /** Writes the zeros, the shifted digits and, if it fits, the overflow digit. */
     private static void shiftLeft(long[] a, int at, int count, long[] out, int zeros, int bits) {
         out[0] = 0;
         long low = 0;
@@ -174,7 +177,7 @@ final class Division {
         }
     }
 
-    /** One step of algorithm D: guesses a digit from the leading digits, subtracts, corrects. */
+    /** Performs one step of algorithm D: estimate, subtract and correct. */
     private long quotientDigit(int i, int n, long top, long next) {
         long u2 = dividend[i + n];
         long u1 = dividend[i + n - 1];
@@ -187,7 +190,7 @@ final class Division {
         return guess;
     }
 
-    /** Three digits by two. Source: Möller and Granlund, algorithm 4. */
+    /** Divides three digits by two. Source: Möller and Granlund, algorithm 4. */
     private long guess(long u2, long u1, long u0, long top, long next) {
         long low = reciprocal * u2;
         long q = Math.unsignedMultiplyHigh(reciprocal, u2) + u2;
@@ -232,7 +235,7 @@ final class Division {
         return v;
     }
 
-    /** Two digits by one whose highest bit is set and which is above the first of them; by halves of digits. */
+    /** Divides two digits by one, in half digits. The divisor must be normalized and above the high digit. */
     private static long divideWide(long high, long low, long by) {
         long upper = divideHalf(high, low >>> HALF_BITS, by);
         long rest = (high << HALF_BITS | low >>> HALF_BITS) - upper * by;
@@ -255,7 +258,7 @@ final class Division {
         return q;
     }
 
-    /** Whether the result is negative. */
+    /** Returns whether the result is negative. */
     private boolean subtract(int i, int n, long factor) {
         long carry = 0;
         for (int j = 0; j < n; j++) {
@@ -270,7 +273,7 @@ final class Division {
         return Long.compareUnsigned(digit, carry) < 0;
     }
 
-    /** Whether the result is no longer negative. */
+    /** Returns whether the result is no longer negative. */
     private boolean addBack(int i, int n) {
         long carry = 0;
         for (int j = 0; j < n; j++) {

@@ -8,7 +8,7 @@ import net.statemesh.evm.state.Log;
 import net.statemesh.evm.type.Bytes;
 import net.statemesh.evm.type.Word;
 
-/** What code asks about its call, its transaction and its block, and what it logs. */
+/** Implements logs and the instructions that read the call, transaction and block context. */
 final class Environment {
     private static final int BLOCK_HASHES = 256;
 

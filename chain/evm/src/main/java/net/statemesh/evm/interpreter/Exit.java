@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.evm.interpreter;
 
-/** Why the interpreter has left a frame. */
+/** The reason why the interpreter left a frame. */
 enum Exit {
     /** STOP, RETURN or SELFDESTRUCT. */
     DONE,
     REVERTED,
     HALTED,
-    /** The frame above is ready to run; this one goes on when it is done. */
+    /** The callee's frame is ready. This frame resumes when it finishes. */
     CALLED,
-    /** The next block is translated. */
+    /** The next basic block is translated. */
     TRANSLATED
 }

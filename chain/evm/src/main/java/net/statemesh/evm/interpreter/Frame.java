@@ -9,7 +9,7 @@ import net.statemesh.evm.type.Fork;
 import net.statemesh.evm.type.Word;
 import org.jspecify.annotations.Nullable;
 
-/** One call's registers. A machine keeps one frame for each depth and uses it again and again. */
+/** The execution state of one call. A machine reuses one frame for each call depth. */
 final class Frame {
     static final int MAX_STACK_ITEMS = 1024;
     static final int STACK_LONGS = MAX_STACK_ITEMS * Word.LIMBS;
@@ -19,14 +19,17 @@ final class Frame {
 
     final Machine machine;
     final int depth;
-    /** Four longs an item, the least significant first. */
+    /** Four limbs per item, least significant first. */
     final long[] stack = new long[STACK_LONGS];
 
     final Memory memory = new Memory();
 
     CallKind kind = CallKind.CALL;
     Code code = NO_CODE;
-    /** {@link Code#charges}, with {@link TranslatedCode#ENTRY} where translated blocks begin; zeros where every instruction is charged on its own. */
+    /**
+     * {@link Code#charges}, with {@link TranslatedCode#ENTRY} at translated blocks. All are zero when instructions are
+     * traced.
+     */
     long[] charges = NO_CODE.charges;
 
     @Nullable
@@ -39,24 +42,23 @@ final class Frame {
     int inputStart;
     int inputEnd;
     boolean isStatic;
-    /** State and number of logs before the call. */
+    /** The journal snapshot from before the call. */
     int snapshot;
 
     int logCount;
 
     long gasGiven;
 
-    /** The instruction that ran last; its block is charged next. */
+    /** The offset of the last executed instruction, initially -1. */
     int pc;
-    /** Longs on the stack. */
+    /** The stack size, in longs. */
     int sp;
 
     long gas;
-    /** The gas left when the interpreter last began to spend it. */
+    /** The gas left when the interpreter last resumed. */
     long meteredFrom;
 
     long refund;
-    /** What the latest inner call returned. */
     byte[] returnData = NO_BYTES;
 
     byte[] output = NO_BYTES;
@@ -64,18 +66,18 @@ final class Frame {
     @Nullable
     HaltReason halt;
 
-    /** Where the result of a running inner call goes. */
+    /** The memory offset for the running inner call's output. */
     int resultOffset;
 
     int resultLength;
 
-    Frame(Machine machine, int depth, AccountState anyone) {
+    Frame(Machine machine, int depth, AccountState placeholder) {
         this.machine = machine;
         this.depth = depth;
-        self = anyone;
+        self = placeholder;
     }
 
-    /** Sets all but the account, which is {@code self} from now on. */
+    /** Resets the frame for a new call. The input and code are set separately. */
     void begin(CallKind kind, AccountState self, Address caller, Word value, long gas, boolean isStatic) {
         this.kind = kind;
         this.self = self;
@@ -111,7 +113,7 @@ final class Frame {
         charges = isTraced ? new long[code.charges.length] : translated == null ? code.charges : translated.charges;
     }
 
-    /** Puts the registers back before a call. */
+    /** Saves the interpreter's registers in the frame. */
     void suspend(int pc, int sp, long gas) {
         code.interpretedGas += meteredFrom - gas;
         this.pc = pc;
@@ -135,13 +137,13 @@ final class Frame {
         return Exit.REVERTED;
     }
 
-    /** What an instruction that cannot be carried out returns instead of the gas left. */
+    /** Records why an instruction failed, and returns the negative gas value that signals failure. */
     long refuse(HaltReason reason) {
         halt = reason;
         return -1;
     }
 
-    /** Ends the frame for the reason given to {@link #refuse}, or for want of gas. */
+    /** Halts with the reason given to {@link #refuse}, or else with out of gas. */
     Exit halted() {
         if (halt == null) {
             halt = HaltReason.OUT_OF_GAS;
@@ -150,7 +152,7 @@ final class Frame {
         return Exit.HALTED;
     }
 
-    /** What the next block asks for is not there: it is translated, or the frame ends. */
+    /** Handles a failed block check: the block is either translated, or lacks gas or stack. */
     Exit stopped(long gasLeft, long charge, int lastPc, int stackLongs) {
         if (charge == TranslatedCode.ENTRY) {
             suspend(lastPc, stackLongs, gasLeft);

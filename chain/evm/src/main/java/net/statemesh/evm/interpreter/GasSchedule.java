@@ -16,7 +16,7 @@ public final class GasSchedule {
     public static final long INIT_CODE_WORD = 2;
 
     public static final long CODE_DEPOSIT_BYTE = 200;
-    /** EIP-3529: at most this part of the gas used is refunded. */
+    /** EIP-3529: the refund is at most the gas used divided by this. */
     public static final long REFUND_QUOTIENT = 5;
     /** EIP-7623: the least that a byte of data costs, however little the transaction executes. */
     public static final long FLOOR_ZERO_BYTE = 10;
@@ -27,7 +27,7 @@ public final class GasSchedule {
 
     public static final long AUTHORIZATION_REFUND = 12_500;
 
-    /** EIP-2929: WARM is part of an instruction's static cost, the rest is charged at the first access. */
+    /** EIP-2929: the warm cost is part of the static gas. A first access also pays the difference to the cold cost. */
     static final long WARM_ACCESS = 100;
 
     static final long COLD_ACCOUNT = 2_600;
@@ -35,9 +35,9 @@ public final class GasSchedule {
     static final long CALL_VALUE = 9_000;
     static final long CALL_STIPEND = 2_300;
     static final long NEW_ACCOUNT = 25_000;
-    /** EIP-150: a call passes on all but this part. */
+    /** EIP-150: a caller retains 1/64 of its gas. */
     static final long CALL_KEEPS_QUOTIENT = 64;
-    /** EIP-2200: SSTORE needs more than this. */
+    /** EIP-2200: SSTORE needs more remaining gas than this. */
     static final long STORAGE_WRITE_SENTRY = 2_300;
 
     static final long MEMORY_WORD = 3;
@@ -56,7 +56,7 @@ public final class GasSchedule {
 
     private GasSchedule() {}
 
-    /** Words that hold so many bytes. */
+    /** Rounds bytes up to 32-byte words. */
     public static long words(long bytes) {
         return (bytes + 31) >>> 5;
     }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.evm.interpreter;
 
-/** Why a call ended without result: everything it did is undone. All but the last four also consume its gas. */
+/** The reason why a call failed and was reverted. All but the last four also consume its gas. */
 public enum HaltReason {
     OUT_OF_GAS("out of gas"),
     STACK_UNDERFLOW("stack underflow"),
@@ -13,7 +13,7 @@ public enum HaltReason {
     INIT_CODE_TOO_LARGE("init code longer than 49152 bytes"),
     CODE_TOO_LARGE("contract code longer than 24576 bytes"),
     CODE_STARTS_WITH_EF("contract code starts with 0xef"),
-    ADDRESS_COLLISION("a contract is there already"),
+    ADDRESS_COLLISION("contract address collision"),
     PRECOMPILE_FAILED("precompile failed"),
     REVERTED("execution reverted"),
     CALL_TOO_DEEP("call depth above 1024"),

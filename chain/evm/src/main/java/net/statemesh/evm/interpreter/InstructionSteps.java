@@ -5,7 +5,7 @@ import net.statemesh.evm.type.Address;
 import net.statemesh.evm.type.Bytes;
 import net.statemesh.evm.type.Word;
 
-/** Shows a tracer every instruction, which is then charged on its own and not with its block. */
+/** Reports each instruction to a tracer, and charges it individually instead of per basic block. */
 final class InstructionSteps implements Tracer.Step {
     private final Machine machine;
     private final Tracer tracer;
@@ -21,7 +21,7 @@ final class InstructionSteps implements Tracer.Step {
         frame = machine.frame(0);
     }
 
-    /** The gas left after the static cost; negative when the instruction cannot run. */
+    /** Returns the gas left after the static cost, or a negative value if the instruction cannot run. */
     long before(Frame frame, int opcode, int pc, int sp, long gas) {
         this.frame = frame;
         this.opcode = opcode;

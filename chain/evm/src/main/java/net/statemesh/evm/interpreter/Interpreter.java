@@ -5,17 +5,27 @@ import net.statemesh.evm.type.Fork;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The loop over instructions. It stays below 8000 bytes of bytecode, beyond which the JVM does not compile a method: what takes more than
- * a few lines is in the class of its family.
+ * The dispatch loop, which executes the instructions of one frame.
+ *
+ * <p>The loop checks and charges static gas and stack bounds once per basic block (see {@link Code}). This is exact,
+ * because any failure consumes all gas and reverts the frame. Instructions charge only their dynamic gas, and negative
+ * gas signals failure. With a step tracer, block charges are zero and {@link InstructionSteps} charges each
+ * instruction.
+ *
+ * <p>The loop never recurses. For a call, it saves pc, sp and gas in the frame and returns to {@link Machine}. A
+ * translated block is marked by a charge that always fails the check, so detecting one costs nothing extra.
+ *
+ * <p>An instance has scratch buffers and is not thread-safe. The loop must stay below 8000 bytes of bytecode, or the
+ * JVM does not compile it, so longer instructions live in other classes.
  */
 final class Interpreter {
     private final Division division = new Division();
     private final long[] scratch = new long[4];
 
     /**
-     * Runs a frame from after the instruction at its pc until it ends, calls or comes to a translated block.
+     * Resumes a frame after its pc, until it terminates, starts a call or reaches a translated block.
      *
-     * @param firstCharge what the first block needs, 0 where it is paid already
+     * @param firstCharge the first block's charge, or 0 if it is already paid
      */
     Exit run(Frame f, long firstCharge, @Nullable InstructionSteps steps) {
         byte[] code = f.code.bytes;
@@ -42,8 +52,7 @@ final class Interpreter {
                         return f.halted();
                     }
                 }
-                // sp is moved first where an instruction takes more than it leaves, and then is the place of the old
-                // top
+                // binary operations decrement sp first, so that it indexes the old top item
                 switch (opcode) {
                     case Opcode.STOP -> {
                         return f.done(gas);

@@ -17,11 +17,11 @@ import net.statemesh.evm.type.Word;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the calls of a block's transactions one after the other. Calls inside calls are frames on a stack of its own, so that their depth does
- * not depend on the thread's stack. One thread at a time.
+ * Runs the calls of one block's transactions. Nested calls are frames on the machine's own stack, so call depth never
+ * consumes the thread's stack. A failed frame's state changes, logs and refund are reverted. Not thread-safe.
  */
 public final class Machine {
-    /** Deepest call; the transaction's own has depth 0. */
+    /** The outermost call has depth 0. */
     static final int MAX_DEPTH = 1024;
 
     private final Journal journal;
@@ -31,14 +31,13 @@ public final class Machine {
     private final BlockRunner runner;
     private final Division division = new Division();
     private final long[] scratch = new long[Word.LIMBS];
-    /** Of this block alone, so that its cost does not depend on what came before it. */
     private final List<Frame> frames = new ArrayList<>();
 
     private final List<Log> logs = new ArrayList<>();
     private final CallTracing tracing;
     private TransactionContext transaction = new TransactionContext(Address.ZERO, Word.ZERO, List.of());
 
-    /** @param tracer hears of everything; null for speed */
+    /** Creates a machine. Pass a null tracer for full speed. */
     public Machine(
             Journal journal, BlockContext block, Precompiles precompiles, CodeCache codes, @Nullable Tracer tracer) {
         this.journal = journal;
@@ -49,7 +48,7 @@ public final class Machine {
         runner = new BlockRunner(codes);
     }
 
-    /** Runs a call whose intrinsic gas is paid, and whose sender's nonce is raised already. */
+    /** Runs a transaction's call. The intrinsic gas must already be paid and the sender's nonce incremented. */
     public CallResult run(Message message, TransactionContext context) {
         transaction = context;
         logs.clear();
@@ -100,7 +99,7 @@ public final class Machine {
         }
     }
 
-    /** Gives the caller the result of the call it is waiting for. */
+    /** Passes the callee's result and unused gas to the caller. */
     private static void resume(Frame caller, Frame callee, Exit exit) {
         caller.gas += callee.gas;
         boolean isCreation = callee.kind.isCreation();
@@ -130,7 +129,7 @@ public final class Machine {
         return frames.get(depth);
     }
 
-    /** Refunds that the frames down to this one have gathered so far. */
+    /** Sums the refunds of the frames up to this depth. */
     long refund(int depth) {
         long sum = 0;
         for (int i = 0; i <= depth; i++) {
@@ -174,7 +173,7 @@ public final class Machine {
         return codes.hashes();
     }
 
-    /** Room for one word, for whoever needs it within an instruction. */
+    /** Returns a one-word buffer for use within one instruction. */
     long[] scratch() {
         return scratch;
     }

@@ -8,15 +8,15 @@ import java.util.Arrays;
 import net.statemesh.evm.type.Bytes;
 
 /**
- * A frame's memory. Whoever reads or writes has called {@link #reach} before, which charges for growth; a method that returns gas returns a
- * negative number when it does not suffice.
+ * A frame's memory. Every access must follow {@link #reach} or {@link #reachRange}, which expand the memory and return
+ * the gas left, or a negative value if it is insufficient.
  */
 final class Memory {
-    /** What no gas limit in use pays for: at this size the memory alone costs 2 * 10^12. */
+    /** Memory of this size costs 2 * 10^12 gas, more than any gas limit in use. */
     private static final long MAX_BYTES = 1L << 30;
 
     private static final int FIRST_CAPACITY_BYTES = 1024;
-    /** A frame that had more gives it back before it is used again. */
+    /** A larger buffer is released before the frame is reused. */
     private static final int KEPT_CAPACITY_BYTES = 1 << 22;
 
     private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
@@ -33,7 +33,7 @@ final class Memory {
         size = 0;
     }
 
-    /** Multiple of 32. */
+    /** Always a multiple of 32. */
     int size() {
         return size;
     }
@@ -42,12 +42,12 @@ final class Memory {
         return bytes;
     }
 
-    /** Makes memory reach {@code length} bytes beyond the offset on the stack at {@code at}. */
+    /** Expands memory to cover {@code length} bytes from the offset in the stack item at {@code at}. */
     long reach(long[] s, int at, int length, long gas) {
         return reach(s[at], s[at + 1] | s[at + 2] | s[at + 3], length, gas);
     }
 
-    /** @param high not zero where the offset is 2^64 or more */
+    /** Expands memory. A nonzero {@code high} means an offset of at least 2^64. */
     long reach(long offset, long high, int length, long gas) {
         if (high == 0 && offset >= 0 && offset <= size - length) {
             return gas;
@@ -55,7 +55,7 @@ final class Memory {
         return high != 0 || offset < 0 ? -1 : grow(offset, length, gas);
     }
 
-    /** Makes memory hold the range whose offset and length are on the stack; a range without length needs nothing. */
+    /** Expands memory to cover a range given on the stack. An empty range is free. */
     long reachRange(long[] s, int offsetAt, int lengthAt, long gas) {
         long length = s[lengthAt];
         long high = s[lengthAt + 1] | s[lengthAt + 2] | s[lengthAt + 3];
@@ -92,7 +92,7 @@ final class Memory {
         return GasSchedule.MEMORY_WORD * words + words * words / GasSchedule.MEMORY_QUADRATIC_QUOTIENT;
     }
 
-    /** MLOAD: replaces the offset by the word. */
+    /** Implements MLOAD: replaces the offset with the word. */
     void load(long[] s, int at) {
         int offset = (int) s[at];
         s[at] = (long) LONGS.get(bytes, offset + 24);
@@ -101,7 +101,7 @@ final class Memory {
         s[at + 3] = (long) LONGS.get(bytes, offset);
     }
 
-    /** Eight bytes of what is there; {@code at} is added to the offset. */
+    /** Reads eight bytes at {@code offset + at}. */
     long limb(long offset, int at) {
         return (long) LONGS.get(bytes, (int) offset + at);
     }
@@ -110,7 +110,6 @@ final class Memory {
         store(offset, s[at + 3], s[at + 2], s[at + 1], s[at]);
     }
 
-    /** A word, its most significant long first. */
     void store(long offset, long w3, long w2, long w1, long w0) {
         int to = (int) offset;
         LONGS.set(bytes, to, w3);
@@ -123,7 +122,7 @@ final class Memory {
         bytes[(int) offset] = (byte) value;
     }
 
-    /** Copies what there is of the source and fills the rest with zeros. */
+    /** Copies from the source, padding with zeros beyond its end. */
     void copyIn(long offset, byte[] source, int sourceStart, int sourceEnd, long[] s, int sourceOffsetAt, int length) {
         if (length == 0) {
             return;
@@ -144,9 +143,9 @@ final class Memory {
         }
     }
 
-    /** Result of a call: as much as there is, as much as there is room for. */
-    void copyResult(int to, int room, byte[] result) {
-        System.arraycopy(result, 0, bytes, to, Math.min(room, result.length));
+    /** Copies a call's output, truncated to the capacity. */
+    void copyResult(int to, int capacity, byte[] result) {
+        System.arraycopy(result, 0, bytes, to, Math.min(capacity, result.length));
     }
 
     byte[] copy(long offset, int length) {

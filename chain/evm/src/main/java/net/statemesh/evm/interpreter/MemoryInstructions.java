@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.evm.interpreter;
 
-/** Copies into memory and what is read out of it; {@code t} is the place of the top item, and what is returned is the gas left. */
+/**
+ * Implements the instructions on memory ranges. The top item is at index {@code t}, and methods return the gas left.
+ */
 final class MemoryInstructions {
     private MemoryInstructions() {}
 
-    /** The hash takes the place of the second item. */
+    /** Replaces the second item with the hash. */
     static long keccak(Frame f, long[] s, int t, long gas) {
         Memory memory = f.memory;
         long left = memory.reachRange(s, t, t - 4, gas);

@@ -9,8 +9,8 @@ import net.statemesh.evm.type.Word;
 /**
  * The outermost call of a transaction.
  *
- * @param to the contract called; empty to create one
- * @param input call data, or the init code of the contract to create
- * @param senderNonce the transaction's nonce, of which the address of a created contract is made
+ * @param to empty to create a contract
+ * @param input the call data or init code
+ * @param senderNonce the transaction's nonce, which determines a created contract's address
  */
 public record Message(Address sender, Optional<Address> to, Word value, Bytes input, long gas, long senderNonce) {}

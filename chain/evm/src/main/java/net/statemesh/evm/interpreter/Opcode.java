@@ -5,8 +5,8 @@ import java.util.Arrays;
 import net.statemesh.evm.type.Fork;
 
 /**
- * The instructions: their bytes, names, static gas, and how many items they take from and leave on the stack. Dynamic gas (memory, cold
- * access, copies) is charged where the instruction is carried out.
+ * The instruction table: opcodes, names, static gas and stack effects. Each instruction's implementation charges its
+ * dynamic gas.
  */
 public final class Opcode {
     public static final int STOP = 0x00;
@@ -127,7 +127,7 @@ public final class Opcode {
 
     private Opcode() {}
 
-    /** The name of an opcode, 0 to 255; INVALID where there is none. */
+    /** Returns the name of an opcode (0 to 255), or INVALID if it is undefined. */
     public static String name(int opcode) {
         return NAMES[opcode];
     }
@@ -146,17 +146,17 @@ public final class Opcode {
         return STATIC_GAS[opcode];
     }
 
-    /** Items taken from the stack. */
+    /** Returns the number of items popped. */
     public static int takes(int opcode) {
         return TAKES[opcode];
     }
 
-    /** Items left on the stack in their place. */
+    /** Returns the number of items pushed. */
     public static int leaves(int opcode) {
         return LEAVES[opcode];
     }
 
-    /** Bytes of the operand that follows in the code. */
+    /** Returns the length of the immediate operand. */
     public static int operandBytes(int opcode) {
         return opcode > PUSH0 && opcode <= PUSH32 ? opcode - PUSH0 : 0;
     }

@@ -6,11 +6,11 @@ import net.statemesh.evm.state.Journal;
 import net.statemesh.evm.type.Address;
 import net.statemesh.evm.type.Word;
 
-/** Looking at other accounts, and leaving everything to one; {@code t} is the place of the top item. */
+/** Implements SELFDESTRUCT and the instructions that read other accounts. The top item is at index {@code t}. */
 final class OtherAccounts {
     private OtherAccounts() {}
 
-    /** What a cold account costs beyond the static gas. */
+    /** Warms the account and returns the surcharge if it was cold. */
     static long coldCost(Journal journal, AccountState account) {
         return journal.warm(account) ? GasSchedule.COLD_ACCOUNT - GasSchedule.WARM_ACCESS : 0;
     }
@@ -50,29 +50,29 @@ final class OtherAccounts {
         return left;
     }
 
-    /** As EIP-6780 has it: the account goes only if this transaction has created it; its balance goes in any case. */
+    /** Transfers the balance, and deletes the account only if this transaction created it (EIP-6780). */
     static long selfDestruct(Frame f, long[] s, int t, long gas) {
         if (f.isStatic) {
             return f.refuse(HaltReason.STATIC_VIOLATION);
         }
         Journal journal = f.machine.journal();
-        AccountState heir = journal.account(Address.load(s, t));
+        AccountState beneficiary = journal.account(Address.load(s, t));
         Word balance = f.self.balance();
-        long left = gas - (journal.warm(heir) ? GasSchedule.COLD_ACCOUNT : 0);
-        if (!balance.isZero() && heir.isEmpty()) {
+        long left = gas - (journal.warm(beneficiary) ? GasSchedule.COLD_ACCOUNT : 0);
+        if (!balance.isZero() && beneficiary.isEmpty()) {
             left -= GasSchedule.NEW_ACCOUNT;
         }
         if (left < 0) {
             return left;
         }
         f.gas = left;
-        f.machine.tracing().selfDestruct(f, heir.address(), balance);
-        if (heir == f.self) {
-            if (journal.isNew(heir)) {
-                journal.setBalance(heir, Word.ZERO);
+        f.machine.tracing().selfDestruct(f, beneficiary.address(), balance);
+        if (beneficiary == f.self) {
+            if (journal.isNew(beneficiary)) {
+                journal.setBalance(beneficiary, Word.ZERO);
             }
         } else {
-            journal.transfer(f.self, heir, balance);
+            journal.transfer(f.self, beneficiary, balance);
         }
         if (journal.isNew(f.self)) {
             journal.destroy(f.self);

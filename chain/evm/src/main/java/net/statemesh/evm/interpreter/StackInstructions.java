@@ -2,8 +2,8 @@
 package net.statemesh.evm.interpreter;
 
 /**
- * Instructions that translated code leaves to the interpreter's own methods: their operands are on the stack, the top one at {@code t}, and so is
- * the result. What is returned is the gas left, negative where the frame must halt.
+ * Runs instructions that translated code does not inline. Operands and results are on the frame's stack, with the top
+ * item at index {@code t}. Methods return the gas left, which is negative if the frame must halt.
  */
 final class StackInstructions {
     private StackInstructions() {}
@@ -51,7 +51,7 @@ final class StackInstructions {
         };
     }
 
-    /** Arithmetic that has no short form in four longs. */
+    /** Runs arithmetic instructions. */
     static long calculate(Frame f, int opcode, long[] s, int t, long gas) {
         Division division = f.machine.division();
         switch (opcode) {

@@ -4,7 +4,7 @@ package net.statemesh.evm.interpreter;
 import net.statemesh.evm.state.Journal;
 import net.statemesh.evm.state.StorageWrite;
 
-/** SLOAD, SSTORE and their transient kin (EIP-1153); {@code t} is the place of the top item. */
+/** Implements SLOAD, SSTORE, TLOAD and TSTORE (EIP-1153). The top item is at index {@code t}. */
 final class Storage {
     private Storage() {}
 
@@ -45,7 +45,7 @@ final class Storage {
         f.machine.journal().readTransient(f.self, s, t, t);
     }
 
-    /** Whether the frame may write. */
+    /** Returns false in a static call. */
     static boolean storeTransient(Frame f, long[] s, int t) {
         if (f.isStatic) {
             f.refuse(HaltReason.STATIC_VIOLATION);

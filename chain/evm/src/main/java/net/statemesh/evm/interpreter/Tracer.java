@@ -6,49 +6,49 @@ import net.statemesh.evm.type.Bytes;
 import net.statemesh.evm.type.Word;
 import org.jspecify.annotations.Nullable;
 
-/** Listens to a running transaction. */
+/** Observes a running transaction. */
 public interface Tracer {
-    /** A call as it begins; precompiles and self-destructs are calls as well. */
+    /** The start of a call. Precompiles and self-destructs also count as calls. */
     record Call(CallKind kind, Address from, Address to, Word value, Bytes input, long gas, int depth) {}
 
-    /** The machine before one instruction. Valid during {@link #step} only. */
+    /** The machine state before one instruction. It is valid only during {@link #step}. */
     interface Step {
         int pc();
 
         /** The opcode, 0 to 255. */
         int opcode();
 
-        /** Before the instruction is paid for. */
+        /** Returns the gas left before this instruction. */
         long gas();
 
-        /** 0 for the transaction's own call. */
+        /** Returns 0 for the outermost call. */
         int depth();
 
-        /** The account whose storage the code works on. */
+        /** Returns the account whose storage the code uses. */
         Address address();
 
         int stackSize();
 
-        /** An item by its distance from the top one, which is 0. */
+        /** Returns a stack item; 0 is the top. */
         Word stackItem(int fromTop);
 
         Bytes memory();
 
-        /** What the latest inner call returned. */
+        /** Returns the latest inner call's output. */
         Bytes returnData();
 
-        /** Signed: clearing a slot that was cleared before takes refund back. */
+        /** Returns the refund so far, which decreases when a cleared slot is rewritten. */
         long refund();
     }
 
-    /** Whether {@link #step} wants to hear of every instruction; that is slow. */
+    /** Returns whether to call {@link #step} for every instruction, which is slow. */
     boolean wantsSteps();
 
     void step(Step step);
 
-    /** The gas that is left to the caller while the call runs stands in {@code callerGas}; 0 for the outermost call. */
+    /** Called when a call starts. {@code callerGas} is the gas that the caller retains, or 0 for the outermost call. */
     void enter(Call call, long callerGas);
 
-    /** The call that began last is over; {@code halt} is null after success. */
+    /** Called when the innermost call finishes. {@code halt} is null on success. */
     void exit(Bytes output, long gasUsed, @Nullable HaltReason halt);
 }

@@ -6,9 +6,9 @@ import net.statemesh.evm.type.Address;
 import net.statemesh.evm.type.Word;
 
 /**
- * What code may know of the transaction that runs it.
+ * The transaction values that code can read.
  *
- * @param gasPrice what is paid, in wei a gas
+ * @param gasPrice the effective price, in wei per gas
  * @param blobHashes versioned hashes (EIP-4844)
  */
 public record TransactionContext(Address origin, Word gasPrice, List<Word> blobHashes) {

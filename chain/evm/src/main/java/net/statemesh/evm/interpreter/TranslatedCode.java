@@ -6,12 +6,15 @@ import net.statemesh.evm.translation.Program;
 import net.statemesh.evm.translation.Translator;
 import org.jspecify.annotations.Nullable;
 
-/** What a contract's hot blocks have become; the class that extends this one is written by {@link Translator}. */
+/** A contract's hot basic blocks as JVM bytecode. {@link Translator} generates the subclass. */
 abstract class TranslatedCode {
-    /** Stands among a frame's charges where translated blocks begin; no real block needs that much of the stack for no gas. */
+    /**
+     * The charge that marks a translated block. It needs more stack than exists, so it always fails the interpreter's
+     * check.
+     */
     static final long ENTRY = 0xffff_ffffL;
 
-    /** What the JVM keeps of a class, for each byte of its file, about. */
+    /** The JVM's approximate memory use per byte of class file. */
     private static final int KEPT_PER_BYTE = 3;
 
     long[] charges = {};
@@ -19,12 +22,12 @@ abstract class TranslatedCode {
     long footprintBytes;
 
     /**
-     * Runs from the block that begins there. Returns the block that comes next, {@code ~pc} where the block before it is paid for already, or
-     * one of {@link net.statemesh.evm.translation.Handover}.
+     * Runs from the given block. Returns the next block, {@code ~pc} to resume within a block that is already paid for,
+     * or a {@link net.statemesh.evm.translation.Handover} code.
      */
     abstract int run(Frame f, int block);
 
-    /** Null where nothing can be translated. */
+    /** Returns null if no block can be translated. */
     static @Nullable TranslatedCode of(Program program, long[] charges) {
         Translator.Translation translation = Translator.translate(program);
         if (translation.blocks().isEmpty()) {
@@ -38,7 +41,7 @@ abstract class TranslatedCode {
                     .getDeclaredConstructor()
                     .newInstance();
         } catch (ReflectiveOperationException e) {
-            throw new LinkageError("the class of a translation cannot be made", e);
+            throw new LinkageError("cannot instantiate the translated class", e);
         }
         code.charges = charges.clone();
         for (int block : translation.blocks()) {

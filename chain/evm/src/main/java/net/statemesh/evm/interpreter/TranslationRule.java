@@ -2,13 +2,14 @@
 package net.statemesh.evm.interpreter;
 
 /**
- * When code is worth translating. What it has paid grows with what the translation costs, so that nobody can have much translated for little.
+ * The thresholds for translating code. The required gas grows with code size, so an attacker cannot trigger large
+ * translations cheaply.
  *
- * @param gasPerByte gas that the code must have spent in the interpreter, for each of its bytes
- * @param blockRuns how often a block must have run there to be translated
+ * @param gasPerByte interpreted gas required per byte of code
+ * @param blockRuns interpreted runs required per basic block
  */
 public record TranslationRule(long gasPerByte, int blockRuns) {
     public static final TranslationRule WHEN_HOT = new TranslationRule(2_000, 16);
-    /** Before its first run, and all of it; for tests. */
+    /** Translates all code before its first run, for tests. */
     public static final TranslationRule AT_ONCE = new TranslationRule(0, 0);
 }

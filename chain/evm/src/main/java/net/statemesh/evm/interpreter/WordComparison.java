@@ -3,7 +3,7 @@ package net.statemesh.evm.interpreter;
 
 import net.statemesh.evm.translation.Handover;
 
-/** What translated code asks about words that it holds in longs; 1 is yes. */
+/** Helpers that translated code calls on the limbs of words. Comparisons return 1 or 0. */
 final class WordComparison {
     private WordComparison() {}
 
@@ -25,7 +25,7 @@ final class WordComparison {
         return isBelow(a3 ^ Long.MIN_VALUE, a2, a1, a0, b3 ^ Long.MIN_VALUE, b2, b1, b0);
     }
 
-    /** The block to which a jump leads whose target was not known before. */
+    /** Resolves a dynamic jump to its block, or to {@link Handover#INVALID_JUMP}. */
     static int jump(Frame f, long high, long low) {
         return high == 0 && f.code.isJumpDestination(low) ? (int) low + 1 : Handover.INVALID_JUMP;
     }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Runs bytecode. */
+/** The EVM bytecode interpreter. */
 @NullMarked
 package net.statemesh.evm.interpreter;
 

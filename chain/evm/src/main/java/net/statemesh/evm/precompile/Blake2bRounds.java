@@ -7,7 +7,10 @@ import java.util.Optional;
 import net.statemesh.evm.crypto.Blake2bCompression;
 import net.statemesh.evm.type.Bytes;
 
-/** Address 9, EIP-152. Input: u32 rounds, then in little-endian order the state, the block, two offset counters; last a flag of 0 or 1. */
+/**
+ * BLAKE2b compression at address 9 (EIP-152). Input: u32 rounds; the state, block and two offset counters in
+ * little-endian order; a final-block flag of 0 or 1.
+ */
 final class Blake2bRounds implements Precompile {
     private static final int INPUT_BYTES = 213;
     private static final int FLAG_AT = INPUT_BYTES - 1;

@@ -11,7 +11,7 @@ import net.statemesh.evm.bn254.Pairing;
 import net.statemesh.evm.type.Bytes;
 import net.statemesh.evm.type.Word;
 
-/** Addresses 6, 7 and 8: EIP-196 and EIP-197 as EIP-1108 prices them. */
+/** The bn254 precompiles at addresses 6, 7 and 8 (EIP-196, EIP-197), priced by EIP-1108. */
 final class Bn254Curve implements Precompile {
     private static final long ADD_GAS = 150;
     private static final long MULTIPLY_GAS = 6_000;
@@ -40,7 +40,7 @@ final class Bn254Curve implements Precompile {
         return new Bn254Curve(MULTIPLY_GAS, 0, Bn254Curve::multiply);
     }
 
-    /** Input: pairs of a point and a point of the twist; output: 1 if the product of their pairings is one, else 0. */
+    /** Input: pairs of a G1 and a G2 point. Output: 1 if the product of their pairings is one, otherwise 0. */
     static Precompile pairing() {
         return new Bn254Curve(PAIRING_GAS, PAIR_GAS, Bn254Curve::pair);
     }

@@ -9,7 +9,7 @@ import net.statemesh.evm.type.Bytes;
 import net.statemesh.evm.type.Word;
 import org.bouncycastle.crypto.digests.RIPEMD160Digest;
 
-/** Addresses 2, 3 and 4: a function of the whole input that costs by the word and never fails. */
+/** SHA-256, RIPEMD-160 and identity, at addresses 2 to 4. They are priced per word and never fail. */
 final class Digest implements Precompile {
     private final long baseGas;
     private final long wordGas;
@@ -25,7 +25,7 @@ final class Digest implements Precompile {
         return new Digest(60, 12, Digest::sha256);
     }
 
-    /** The digest's 20 bytes stand at the end of a word. */
+    /** The 20-byte digest is left-padded to a word. */
     static Precompile ripemd160() {
         return new Digest(600, 120, Digest::ripemd160);
     }

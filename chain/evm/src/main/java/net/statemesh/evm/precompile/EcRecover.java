@@ -7,7 +7,10 @@ import net.statemesh.evm.type.Address;
 import net.statemesh.evm.type.Bytes;
 import net.statemesh.evm.type.Word;
 
-/** Address 1. Input: hash, v (27 or 28), r, s; output: the signer's address as a word, or nothing. */
+/**
+ * Signer recovery at address 1. Input: hash, v (27 or 28), r, s. Output: the address as a word, or empty for an invalid
+ * signature.
+ */
 final class EcRecover implements Precompile {
     private static final long GAS = 3_000;
     private static final long FIRST_V = 27;

@@ -5,7 +5,7 @@ import java.util.Arrays;
 import net.statemesh.evm.type.Bytes;
 import net.statemesh.evm.type.Word;
 
-/** Reads input as if zeros without end followed it. */
+/** Reads input as if it were infinitely zero-padded. */
 final class InputWords {
     private InputWords() {}
 

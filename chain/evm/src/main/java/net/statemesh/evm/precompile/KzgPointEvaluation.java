@@ -16,8 +16,9 @@ import supranational.blst.P2_Affine;
 import supranational.blst.PT;
 
 /**
- * Address 10, EIP-4844: whether the polynomial behind a commitment has the value y at z. Input: versioned hash, z, y, commitment, proof. The
- * check is one equation of pairings on BLS12-381, e(C - [y]G1, G2) = e(proof, [tau]G2 - [z]G2), for which one point of the ceremony suffices.
+ * KZG point evaluation at address 10 (EIP-4844), which verifies that a committed polynomial has the value y at z.
+ * Input: versioned hash, z, y, commitment, proof. It checks e(C - [y]G1, G2) = e(proof, [tau]G2 - [z]G2) on BLS12-381,
+ * which needs only one point of the trusted setup.
  */
 final class KzgPointEvaluation implements Precompile {
     private static final long GAS = 50_000;
@@ -28,7 +29,7 @@ final class KzgPointEvaluation implements Precompile {
     private static final Word FIELD_ELEMENTS_PER_BLOB = Word.of(4096);
     /** Order of the curve's groups. */
     private static final Word MODULUS = Word.ofHex("73eda753299d7d483339d80809a1d80553bda402fffe5bfeffffffff00000001");
-    /** [tau]G2 of Ethereum's ceremony: the second of the setup's points in G2. */
+    /** [tau]G2, the second G2 point of Ethereum's trusted setup. */
     private static final Bytes TAU_G2 = Bytes.ofHex("b5bfd7dd8cdeb128843bc287230af38926187075cbfbefa81009a2ce615ac53d"
             + "2914e5870cb452d2afaaab24f3499f72185cbfee53492714734429b7b38608e2"
             + "3926c911cceceac9a36851477ba4c60b087041de621000edc98edada20c1def2");
@@ -69,12 +70,12 @@ final class KzgPointEvaluation implements Precompile {
         return PT.finalverify(value, new PT(pi, right.to_affine()));
     }
 
-    /** Null when the bytes are not those of a point of the group of prime order. */
+    /** Returns null unless the bytes encode a point of the prime-order subgroup. */
     private static @Nullable P1_Affine point(byte[] compressed) {
         try {
             P1_Affine point = new P1_Affine(compressed);
             return point.in_group() ? point : null;
-        } catch (RuntimeException e) { // what the library throws for a bad encoding
+        } catch (RuntimeException e) { // blst throws this for an invalid encoding
             return null;
         }
     }

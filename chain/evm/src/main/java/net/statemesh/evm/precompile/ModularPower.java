@@ -7,7 +7,10 @@ import net.statemesh.evm.type.Bytes;
 import net.statemesh.evm.type.Fork;
 import net.statemesh.evm.type.Word;
 
-/** Address 5, EIP-198 as EIP-2565 prices it, or EIP-7883 from Osaka on. Input: lengths of base, exponent and modulus as words, then the three numbers. */
+/**
+ * Modular exponentiation at address 5 (EIP-198), priced by EIP-2565, or by EIP-7883 in Osaka. Input: the lengths of
+ * base, exponent and modulus as words, then the three numbers.
+ */
 final class ModularPower implements Precompile {
     private static final long MIN_GAS = 200;
     private static final BigInteger GAS_QUOTIENT = BigInteger.valueOf(3);
@@ -43,7 +46,7 @@ final class ModularPower implements Precompile {
         return gas.bitLength() >= Long.SIZE ? Long.MAX_VALUE : Math.max(MIN_GAS, gas.longValue());
     }
 
-    /** The exponent's length in bits, about; of long ones, only the first 32 bytes are looked at. */
+    /** Returns the iteration count for pricing, from the exponent's length and first 32 bytes. */
     private BigInteger iterations(Bytes input, BigInteger baseLength, BigInteger exponentLength) {
         BigInteger offset = baseLength.add(BigInteger.valueOf(NUMBERS_AT));
         int headLength = exponentLength.min(BigInteger.valueOf(Word.BYTES)).intValue();
@@ -65,7 +68,7 @@ final class ModularPower implements Precompile {
             return Optional.of(Bytes.EMPTY);
         }
         if (baseLength.max(exponentLength).max(modulusLength).bitLength() >= Integer.SIZE) {
-            return Optional.empty(); // no gas pays for it
+            return Optional.empty(); // no gas limit covers this size
         }
         long exponentAt = NUMBERS_AT + baseLength.longValue();
         long modulusAt = exponentAt + exponentLength.longValue();

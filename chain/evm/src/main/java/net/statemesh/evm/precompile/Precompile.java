@@ -4,11 +4,11 @@ package net.statemesh.evm.precompile;
 import java.util.Optional;
 import net.statemesh.evm.type.Bytes;
 
-/** A contract that is part of the machine: a function of its input. */
+/** A built-in contract whose output depends only on its input. */
 public interface Precompile {
-    /** What a call costs, whether it succeeds or not; {@link Long#MAX_VALUE} for inputs that nobody can pay. */
+    /** Returns the cost, or {@link Long#MAX_VALUE} for an unaffordable input. */
     long gas(Bytes input);
 
-    /** The output; empty when the call fails, which consumes all gas it was given. */
+    /** Returns the output, or empty if the call fails, which consumes all its gas. */
     Optional<Bytes> run(Bytes input);
 }

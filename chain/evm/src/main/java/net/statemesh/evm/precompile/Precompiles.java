@@ -8,7 +8,7 @@ import net.statemesh.evm.type.Address;
 import net.statemesh.evm.type.Fork;
 import org.jspecify.annotations.Nullable;
 
-/** Which addresses are precompiles. */
+/** An immutable registry of precompiles by address. */
 public final class Precompiles {
     private final Map<Address, Precompile> byAddress;
     private volatile @Nullable Precompiles osaka;
@@ -21,7 +21,7 @@ public final class Precompiles {
         return new Precompiles(Map.of());
     }
 
-    /** These and one more. */
+    /** Returns a copy with a precompile added or replaced. */
     public Precompiles with(Address address, Precompile precompile) {
         Map<Address, Precompile> more = new HashMap<>(byAddress);
         more.put(address, precompile);

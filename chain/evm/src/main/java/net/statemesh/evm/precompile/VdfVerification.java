@@ -17,18 +17,20 @@ import net.statemesh.vdf.Statement;
 import net.statemesh.vdf.Verifier;
 
 /**
- * Verifies a Time Tower proof. Input, big-endian: u16 n, the bits of |D|; |D| in ceil(n / 8) bytes; x as two halves of ceil(n / 16) bytes, a
- * and (b - 1) / 2 in two's complement; u64 squarings; u8 k; a key of k bytes; the proof, to the end. Output: 1 as a word when the proof is
- * that of the statement, 0 in all other cases, whatever the bytes. {@code docs/internals/evm.md} has the table and what the gas was measured by.
+ * Verifies a Time Tower proof. The output word is 1 for a valid proof of the statement, and 0 for any other input.
+ *
+ * <p>Input, big-endian: u16 n, the bit length of |D|; |D| in ceil(n / 8) bytes; x as a and (b - 1) / 2 (two's
+ * complement), each in ceil(n / 16) bytes; u64 squarings; u8 k; a key of k bytes; the proof.
+ * {@code docs/internals/evm.md} explains the prices.
  */
 public final class VdfVerification implements Precompile {
     /** "VDF" in ASCII. */
     public static final Address ADDRESS = new Address(0, 0, 0x564446);
 
     private static final long BASE_GAS = 120_000;
-    /** For each square of a limb of 64 bits in the discriminant. */
+    /** Multiplied by the square of the discriminant's length in 64-bit limbs. */
     private static final long VERIFICATION_GAS = 220;
-    /** For each cube of a limb: whether |D| is prime must be found out, unless it is known. */
+    /** Multiplied by the cube of that length, if |D| needs a primality test. */
     private static final long PRIMALITY_GAS = 150;
 
     private static final Bytes TRUE = Bytes.wrap(Word.ONE.toBytes());
@@ -37,7 +39,10 @@ public final class VdfVerification implements Precompile {
     private final Map<BigInteger, Discriminant> known;
     private final Map<BigInteger, Verifier> verifiers;
 
-    /** Proofs over the chain's own discriminants cost no primality test. With any of them, the object serves one thread at a time. */
+    /**
+     * Creates the precompile. Known discriminants skip the primality test. If there are any, the instance is not
+     * thread-safe.
+     */
     public VdfVerification(List<Discriminant> known) {
         this.known = known.stream().collect(Collectors.toUnmodifiableMap(Discriminant::absolute, each -> each));
         verifiers = known.stream().collect(Collectors.toUnmodifiableMap(Discriminant::absolute, Verifier::new));
@@ -79,7 +84,7 @@ public final class VdfVerification implements Precompile {
             Verifier verifier = verifiers.get(absolute);
             return (verifier == null ? new Verifier(discriminant) : verifier).verify(statement, proof);
         } catch (BufferUnderflowException | IllegalArgumentException e) {
-            return false; // not the bytes of a statement and a proof
+            return false; // malformed input
         }
     }
 
@@ -90,12 +95,12 @@ public final class VdfVerification implements Precompile {
         }
         BigInteger absolute = new BigInteger(1, bytes(in, (bits + 7) / 8));
         if (absolute.bitLength() != bits) {
-            throw new IllegalArgumentException("the discriminant has another length than it says");
+            throw new IllegalArgumentException("the discriminant does not have its declared length");
         }
         return absolute;
     }
 
-    /** c follows from a and b: 4ac = b^2 - D. */
+    /** Reads a and b, and derives c from 4ac = b^2 - D. */
     private static Form form(ByteBuffer in, Discriminant discriminant) {
         int half = (discriminant.bits() + 15) / 16;
         BigInteger a = new BigInteger(1, bytes(in, half));

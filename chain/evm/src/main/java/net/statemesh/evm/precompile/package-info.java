@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Contracts that are part of the machine. */
+/** Precompiled contracts. */
 @NullMarked
 package net.statemesh.evm.precompile;
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.evm.rlp;
 
-/** Bytes that are not the one canonical encoding of anything. */
+/** Thrown for input that is not canonical RLP. */
 public final class RlpException extends Exception {
     public RlpException(String message) {
         super(message);

@@ -4,7 +4,7 @@ package net.statemesh.evm.rlp;
 import java.util.List;
 import net.statemesh.evm.type.Bytes;
 
-/** What RLP encodes: a byte string or a list of items. */
+/** An RLP item: a byte string ({@code Text}) or a list ({@code Sequence}). */
 public sealed interface RlpItem {
     record Text(Bytes value) implements RlpItem {}
 

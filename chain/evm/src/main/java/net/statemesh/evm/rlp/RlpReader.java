@@ -6,9 +6,9 @@ import java.util.Arrays;
 import java.util.List;
 import net.statemesh.evm.type.Bytes;
 
-/** Decodes strictly: whatever is not what {@link RlpWriter} would write is refused. */
+/** Decodes RLP, and rejects every non-canonical encoding. */
 public final class RlpReader {
-    /** Deepest nesting of lists that is read. */
+    /** The maximum list nesting. */
     public static final int MAX_DEPTH = 64;
 
     private final byte[] input;
@@ -18,7 +18,7 @@ public final class RlpReader {
         this.input = input;
     }
 
-    /** The one item that the input encodes. */
+    /** Decodes exactly one item. */
     public static RlpItem decode(byte[] input) throws RlpException {
         RlpReader reader = new RlpReader(input);
         RlpItem item = reader.item(input.length, 0);

@@ -4,7 +4,7 @@ package net.statemesh.evm.rlp;
 import java.util.Arrays;
 import net.statemesh.evm.type.Word;
 
-/** Encodes items one after the other. Source: Ethereum yellow paper, appendix B. */
+/** Encodes a sequence of RLP items. Source: Ethereum yellow paper, appendix B. */
 public final class RlpWriter {
     static final int SHORT_TEXT = 0x80;
     static final int LONG_TEXT = 0xb7;
@@ -21,12 +21,11 @@ public final class RlpWriter {
         this(FIRST_CAPACITY_BYTES);
     }
 
-    /** Has room for so many bytes from the start. */
     public RlpWriter(int capacityBytes) {
         buffer = new byte[capacityBytes];
     }
 
-    /** A byte string. */
+    /** Appends a byte string. */
     public RlpWriter text(byte[] bytes) {
         return text(bytes, 0, bytes.length);
     }
@@ -39,7 +38,7 @@ public final class RlpWriter {
         return this;
     }
 
-    /** A number without leading zero bytes; zero is the empty string. */
+    /** Appends a number without leading zeros. Zero is the empty string. */
     public RlpWriter number(Word value) {
         byte[] bytes = value.toBytes();
         int first = 0;
@@ -49,19 +48,19 @@ public final class RlpWriter {
         return text(bytes, first, bytes.length - first);
     }
 
-    /** A number, unsigned. */
+    /** Appends an unsigned number. */
     public RlpWriter number(long value) {
         return number(Word.of(value));
     }
 
-    /** A list of everything that was written to {@code content}. */
+    /** Appends the items of {@code content} as one list. */
     public RlpWriter list(RlpWriter content) {
         header(SHORT_LIST, LONG_LIST, content.size);
         append(content.buffer, 0, content.size);
         return this;
     }
 
-    /** An item that is encoded already. */
+    /** Appends an already encoded item. */
     public RlpWriter encoded(byte[] item) {
         append(item, 0, item.length);
         return this;
@@ -79,12 +78,11 @@ public final class RlpWriter {
         return this;
     }
 
-    /** What was written. */
     public byte[] toBytes() {
         return Arrays.copyOf(buffer, size);
     }
 
-    /** What was written, as one list. */
+    /** Returns the items encoded as one list. */
     public byte[] toList() {
         int lengthBytes = size <= LONGEST_SHORT ? 0 : Integer.BYTES - Integer.numberOfLeadingZeros(size) / Byte.SIZE;
         RlpWriter whole = new RlpWriter(1 + lengthBytes + size);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Recursive length prefix: Ethereum's serialisation. */
+/** Recursive length prefix (RLP), Ethereum's serialization format. */
 @NullMarked
 package net.statemesh.evm.rlp;
 

@@ -7,7 +7,7 @@ import net.statemesh.evm.type.Bytes;
 import net.statemesh.evm.type.Word;
 import org.jspecify.annotations.Nullable;
 
-/** An account as the transactions of a block have left it so far. Changed through the {@link Journal} only. */
+/** An account's current state within a block. Only the {@link Journal} changes it. */
 public final class AccountState {
     private final Address address;
 
@@ -23,16 +23,19 @@ public final class AccountState {
 
     @Nullable
     StorageTable transientStorage;
-    /** True where nothing of the world state's storage counts any more. */
+    /** Whether the account's slots in the world state are obsolete. */
     boolean isStorageWiped;
 
-    /** Numbers of the transactions in which it was last accessed, created, touched (EIP-161) or destroyed. */
+    /**
+     * This and the next three fields number the last transaction that accessed, created, touched (EIP-161) or destroyed
+     * the account.
+     */
     int warmIn;
 
     int createdIn;
     int touchedIn;
     int destroyedIn;
-    /** Whether it is on the journal's list of what to hand on. */
+    /** Whether the journal's next commit includes this account. */
     boolean isListed;
 
     AccountState(Address address, @Nullable Account account) {
@@ -53,7 +56,6 @@ public final class AccountState {
         return exists;
     }
 
-    /** Neither nonce nor balance nor code. */
     public boolean isEmpty() {
         return nonce == 0 && balance.isZero() && !hasCode();
     }

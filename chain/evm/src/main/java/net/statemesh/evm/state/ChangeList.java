@@ -6,7 +6,7 @@ import net.statemesh.evm.crypto.Keccak256;
 import net.statemesh.evm.type.Word;
 import org.jspecify.annotations.Nullable;
 
-/** The changes of one transaction in order, each with what was there before; going back to an index undoes what came after it. */
+/** The undo log of one transaction, which records each change with its previous value. */
 final class ChangeList {
     enum Kind {
         WARM_ACCOUNT,
@@ -27,7 +27,7 @@ final class ChangeList {
     private Kind[] kinds = new Kind[FIRST_CAPACITY];
     private AccountState[] accounts = new AccountState[FIRST_CAPACITY];
     private int[] slots = new int[FIRST_CAPACITY];
-    /** A whole word for storage; the first long alone for numbers and flags. */
+    /** Previous values: four limbs for a slot, or only the first for a number. */
     private long[] before = new long[FIRST_CAPACITY * Word.LIMBS];
 
     private @Nullable Object[] objects = new Object[FIRST_CAPACITY];

@@ -14,7 +14,7 @@ import net.statemesh.evm.type.Bytes;
 import net.statemesh.evm.type.Word;
 import org.jspecify.annotations.Nullable;
 
-/** A world state in memory with its tries; the tries follow when a root or a proof is asked for. One thread at a time. */
+/** An in-memory world state, whose tries are updated only when a root or proof is requested. Not thread-safe. */
 public final class InMemoryWorldState implements WorldState {
     private static final class Entry {
         Account account = Account.EMPTY;
@@ -29,9 +29,9 @@ public final class InMemoryWorldState implements WorldState {
     private final Set<Address> changedAccounts = new HashSet<>();
 
     /**
-     * An account and slots of it with the nodes that lead to them, as of eth_getProof.
+     * A Merkle proof of an account and its slots, as in eth_getProof.
      *
-     * @param storageProofs one for each slot asked for, in that order
+     * @param storageProofs one per requested slot, in order
      */
     public record Proof(Account account, Word storageRoot, List<Bytes> accountProof, List<List<Bytes>> storageProofs) {}
 
@@ -85,13 +85,13 @@ public final class InMemoryWorldState implements WorldState {
         codes.put(codeHash, code);
     }
 
-    /** All slots of an account that are not zero. */
+    /** Returns the account's nonzero slots. */
     public Map<Word, Word> slots(Address address) {
         Entry entry = entries.get(address);
         return entry == null ? Map.of() : Map.copyOf(entry.storage);
     }
 
-    /** Root of the account trie: the state root of a block's header. */
+    /** Returns the state root. */
     public Word root() {
         for (Address address : changedAccounts) {
             byte[] key = Keccak256.hash(address.toBytes()).toBytes();

@@ -14,8 +14,9 @@ import net.statemesh.evm.type.Bytes;
 import net.statemesh.evm.type.Word;
 
 /**
- * The world state with the changes of a block so far on top: {@link #snapshot} and {@link #revertTo} inside a transaction,
- * {@link #endTransaction} between two, {@link #commit} at the end. One thread at a time.
+ * Buffers a block's changes on top of the world state, which only {@link #commit} modifies. Use {@link #snapshot} and
+ * {@link #revertTo} within a transaction, and {@link #endTransaction} after each one. Marks such as warm access hold a
+ * transaction number, so they expire without being cleared. Not thread-safe.
  */
 public final class Journal {
     private final WorldState world;
@@ -23,8 +24,8 @@ public final class Journal {
     private final ChangeList changes = new ChangeList();
     /** Accounts changed since the last commit. */
     private final List<AccountState> changed = new ArrayList<>();
-    /** Accounts of this transaction which its end may remove. */
-    private final List<AccountState> endangered = new ArrayList<>();
+    /** Touched or destroyed accounts that {@link #endTransaction} may remove. */
+    private final List<AccountState> removalCandidates = new ArrayList<>();
 
     private final List<AccountState> withTransientStorage = new ArrayList<>();
     private final Map<Word, Bytes> newCode = new HashMap<>();
@@ -54,7 +55,7 @@ public final class Journal {
         return code;
     }
 
-    /** Whether EIP-7610 forbids a new contract there for its storage. */
+    /** Returns whether the account has storage, which forbids creating a contract there (EIP-7610). */
     public boolean hasStorage(AccountState account) {
         for (int slot = 0; slot < account.storage.count(); slot++) {
             if (!account.storage.valueIsZero(slot)) {
@@ -64,7 +65,6 @@ public final class Journal {
         return !account.isStorageWiped && world.hasStorage(account.address());
     }
 
-    /** What {@link #revertTo} takes back to this moment. */
     public int snapshot() {
         return changes.size();
     }
@@ -73,7 +73,7 @@ public final class Journal {
         changes.revertTo(snapshot);
     }
 
-    /** Whether the account was cold in this transaction; it is warm from now on (EIP-2929). */
+    /** Warms the account and returns whether it was cold (EIP-2929). */
     public boolean warm(AccountState account) {
         if (account.warmIn == transaction) {
             return false;
@@ -87,10 +87,10 @@ public final class Journal {
         changes.addBalance(account);
         account.balance = balance;
         markExisting(account);
-        list(account);
+        markChanged(account);
     }
 
-    /** Moves wei; the caller has seen that they are there. */
+    /** Transfers wei. The caller must have checked the balance. */
     public void transfer(AccountState from, AccountState to, Word amount) {
         touch(to);
         if (!amount.isZero()) {
@@ -103,17 +103,17 @@ public final class Journal {
         changes.addNumber(Kind.NONCE, account, account.nonce);
         account.nonce = nonce;
         markExisting(account);
-        list(account);
+        markChanged(account);
     }
 
-    /** Begins a contract; its nonce is 1 from the start (EIP-161). */
+    /** Creates a contract account with nonce 1 (EIP-161). */
     public void create(AccountState account) {
         changes.add(Kind.CREATION, account);
         account.createdIn = transaction;
         setNonce(account, 1);
     }
 
-    /** Gives a contract under creation its code. */
+    /** Sets the code of a contract under creation. */
     public void setCode(AccountState account, Bytes code) {
         if (code.isEmpty()) {
             return;
@@ -129,19 +129,19 @@ public final class Journal {
         if (!code.isEmpty()) {
             newCode.put(account.codeHash, code);
         }
-        list(account);
+        markChanged(account);
     }
 
-    /** An empty account that was touched is removed at the end of the transaction (EIP-161). */
+    /** Marks an account for removal if it is still empty when the transaction ends (EIP-161). */
     public void touch(AccountState account) {
         if (account.touchedIn != transaction && account.isEmpty()) {
             account.touchedIn = transaction;
             changes.add(Kind.TOUCH, account);
-            endangered.add(account);
+            removalCandidates.add(account);
         }
     }
 
-    /** Whether the account was created in this transaction (EIP-6780). */
+    /** Returns whether this transaction created the account (EIP-6780). */
     public boolean isNew(AccountState account) {
         return account.createdIn == transaction;
     }
@@ -151,7 +151,7 @@ public final class Journal {
         if (account.destroyedIn != transaction) {
             account.destroyedIn = transaction;
             changes.add(Kind.DESTRUCTION, account);
-            endangered.add(account);
+            removalCandidates.add(account);
         }
     }
 
@@ -162,14 +162,14 @@ public final class Journal {
         }
     }
 
-    private void list(AccountState account) {
+    private void markChanged(AccountState account) {
         if (!account.isListed) {
             account.isListed = true;
             changed.add(account);
         }
     }
 
-    /** The number of the slot whose key stands at {@code at}: valid for this account until the block ends. */
+    /** Loads the slot whose key is at {@code at} and returns its number, which stays valid while the account exists. */
     public int slot(AccountState account, long[] words, int at) {
         int slot = account.storage.find(words, at);
         return slot >= 0 ? slot : load(account, Word.load(words, at));
@@ -180,7 +180,7 @@ public final class Journal {
         return account.storage.add(key, value);
     }
 
-    /** Whether the slot was cold in this transaction; it is warm from now on. To be called before the slot is read or written. */
+    /** Warms the slot and returns whether it was cold. Call this before reading or writing it. */
     public boolean warmSlot(AccountState account, int slot) {
         if (account.storage.isWarm(slot, transaction)) {
             return false;
@@ -194,14 +194,14 @@ public final class Journal {
         account.storage.read(slot, out, at);
     }
 
-    /** Sets a warm slot and tells what EIP-2200 wants to know about the write. */
+    /** Writes a warm slot and returns the EIP-2200 case. */
     public StorageWrite writeSlot(AccountState account, int slot, long[] words, int at) {
         StorageTable table = account.storage;
         StorageWrite write = StorageWrite.of(table, slot, words, at);
         if (write != StorageWrite.UNCHANGED) {
             changes.addSlot(Kind.STORAGE, account, table, slot);
             table.write(slot, words, at);
-            list(account);
+            markChanged(account);
         }
         return write;
     }
@@ -231,16 +231,16 @@ public final class Journal {
         table.write(slot, words, valueAt);
     }
 
-    /** Removes what the transaction destroyed or emptied, and forgets what lasts no longer than it. */
+    /** Removes destroyed and touched empty accounts, and clears transient storage and the undo log. */
     public void endTransaction() {
-        for (AccountState account : endangered) {
+        for (AccountState account : removalCandidates) {
             boolean isDestroyed = account.destroyedIn == transaction;
             boolean isEmptied = account.touchedIn == transaction && account.exists && account.isEmpty();
             if (isDestroyed || isEmptied) {
                 remove(account);
             }
         }
-        endangered.clear();
+        removalCandidates.clear();
         withTransientStorage.forEach(account -> account.transientStorage = null);
         withTransientStorage.clear();
         changes.clear();
@@ -255,10 +255,10 @@ public final class Journal {
         account.code = Bytes.EMPTY;
         account.storage = new StorageTable();
         account.isStorageWiped = true;
-        list(account);
+        markChanged(account);
     }
 
-    /** Writes everything that has changed since the last time into the world state, in the order of addresses. */
+    /** Writes all changes since the last commit to the world state, in address order. */
     public void commit() {
         newCode.forEach(world::putCode);
         newCode.clear();

@@ -7,13 +7,13 @@ import net.statemesh.evm.type.Address;
 import net.statemesh.evm.type.Bytes;
 import net.statemesh.evm.type.Word;
 
-/** What a contract has logged. */
+/** An event that a contract emitted. */
 public record Log(Address address, List<Word> topics, Bytes data) {
     public Log {
         topics = List.copyOf(topics);
     }
 
-    /** As in receipts: [address, [topic, …], data]. */
+    /** Writes the receipt encoding: [address, [topic, …], data]. */
     public void encode(RlpWriter out) {
         RlpWriter topicList = new RlpWriter();
         topics.forEach(topic -> topicList.text(topic.toBytes()));

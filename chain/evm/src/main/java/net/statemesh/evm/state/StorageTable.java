@@ -5,8 +5,8 @@ import java.util.Arrays;
 import net.statemesh.evm.type.Word;
 
 /**
- * The slots of one account that a block has touched: a hash table whose entries keep their number as it grows, over flat arrays of words, so
- * that reading a slot for the second time allocates nothing.
+ * A hash table of one account's slots that a block has accessed. Slot numbers stay stable as it grows. Words are stored
+ * in flat arrays, so repeated reads allocate nothing.
  */
 final class StorageTable {
     private static final int FIRST_CAPACITY = 8;
@@ -24,7 +24,7 @@ final class StorageTable {
         return count;
     }
 
-    /** The number of the slot whose key stands at {@code at}, or -1. */
+    /** Returns the number of the slot whose key is at {@code at}, or -1. */
     int find(long[] words, int at) {
         int mask = index.length - 1;
         int probe = Word.hash(words[at + 3], words[at + 2], words[at + 1], words[at]) & mask;
@@ -37,7 +37,7 @@ final class StorageTable {
         }
     }
 
-    /** Adds a slot that is not there yet. */
+    /** Adds a slot, which must be absent. */
     int add(Word key, Word value) {
         if (count == warmIn.length) {
             grow();
@@ -62,7 +62,7 @@ final class StorageTable {
         return warmIn[slot] == transaction;
     }
 
-    /** The first touch in a transaction also fixes the original value of EIP-2200. */
+    /** Also records the original value for EIP-2200. */
     void warm(int slot, int transaction) {
         warmIn[slot] = transaction;
         System.arraycopy(values, slot * Word.LIMBS, originals, slot * Word.LIMBS, Word.LIMBS);
@@ -104,7 +104,6 @@ final class StorageTable {
         return Word.load(values, slot * Word.LIMBS);
     }
 
-    /** After the writes have been handed on. */
     void forgetWrites() {
         Arrays.fill(isWritten, 0, count, false);
     }

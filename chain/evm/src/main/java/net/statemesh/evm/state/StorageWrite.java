@@ -1,23 +1,23 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.evm.state;
 
-/** The cases of EIP-2200 as EIP-3529 prices them: what a write costs on a warm slot, and by how much it changes the refund. */
+/** The SSTORE cases of EIP-2200, with their cost on a warm slot and their refund under EIP-3529. */
 public enum StorageWrite {
     UNCHANGED(100, 0),
-    /** From zero, for the first time in the transaction. */
+    /** The transaction first changes a zero slot. */
     SET(20_000, 0),
     CHANGED(2_900, 0),
     CLEARED(2_900, 4_800),
-    /** Written before in this transaction, and nothing of it restored. */
+    /** The transaction has already changed the slot. */
     CHANGED_AGAIN(100, 0),
     CLEARED_AGAIN(100, 4_800),
-    /** It had been cleared before. */
+    /** A cleared slot gets a new value. */
     UNCLEARED(100, -4_800),
-    /** Back to the original zero. */
+    /** The original zero is restored. */
     RESTORED_ZERO(100, 19_900),
-    /** Back to the original value. */
+    /** The original nonzero value is restored. */
     RESTORED(100, 2_800),
-    /** Back to the original value, after it had been cleared. */
+    /** A cleared slot gets its original value. */
     RESTORED_AND_UNCLEARED(100, -2_000);
 
     private final int gas;

@@ -6,25 +6,23 @@ import net.statemesh.evm.type.Bytes;
 import net.statemesh.evm.type.Word;
 import org.jspecify.annotations.Nullable;
 
-/** All accounts, as the last block left them. A {@link Journal} reads it and, once the block is done, writes it. */
+/** All accounts as of the last block. A {@link Journal} reads it during a block and writes it on commit. */
 public interface WorldState {
-    /** The account, or null where there is none. */
+    /** Returns null if the account does not exist. */
     @Nullable
     Account account(Address address);
 
-    /** The account; {@link Account#EMPTY} where there is none. */
     default Account accountOrEmpty(Address address) {
         Account account = account(address);
         return account == null ? Account.EMPTY : account;
     }
 
-    /** Whether any slot of the account is not zero. */
+    /** Returns whether any slot is nonzero. */
     boolean hasStorage(Address address);
 
-    /** Zero for slots that were never written. */
+    /** Returns zero for an unset slot. */
     Word storage(Address address, Word slot);
 
-    /** The code of an account that has this code hash. */
     Bytes code(Word codeHash);
 
     void putAccount(Address address, Account account);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Accounts, storage and code: what lasts, and the journal of what a block changes. */
+/** The persistent world state, and the journal of a block's changes. */
 @NullMarked
 package net.statemesh.evm.state;
 

@@ -13,13 +13,13 @@ import org.jspecify.annotations.Nullable;
 
 /** Records the tree of calls of one transaction, as {@code debug_traceTransaction} with {@code callTracer} shows it. */
 public final class CallTracer implements Tracer {
-    /** Calls that are recorded; those beyond it are run, and counted in {@link #omitted}. */
+    /** After this many calls have begun, inner calls still run but are no longer recorded. */
     public static final int MAX_CALLS = 100_000;
 
     /**
-     * One call with the calls it made.
+     * A call and its inner calls.
      *
-     * @param halt empty after success
+     * @param halt empty on success
      */
     public record CallRecord(
             Call call, long gasUsed, Bytes output, Optional<HaltReason> halt, List<CallRecord> inner) {}
@@ -37,12 +37,12 @@ public final class CallTracer implements Tracer {
     private @Nullable CallRecord root;
     private int count;
 
-    /** The transaction's own call; empty before it has ended. */
+    /** Returns the outermost call, once it has finished. */
     public Optional<CallRecord> root() {
         return Optional.ofNullable(root);
     }
 
-    /** Calls that were too many to be recorded. */
+    /** Returns the number of calls beyond {@link #MAX_CALLS}. */
     public int omitted() {
         return Math.max(0, count - MAX_CALLS);
     }
@@ -54,7 +54,7 @@ public final class CallTracer implements Tracer {
 
     @Override
     public void step(Step step) {
-        // single instructions are of no interest
+        // only calls are recorded
     }
 
     @Override

@@ -8,15 +8,14 @@ import net.statemesh.evm.type.Bytes;
 import net.statemesh.evm.type.Word;
 
 /**
- * One instruction that ran, as EIP-3155 and {@code debug_traceTransaction} show it: the machine before it, and what it cost.
+ * The state before one instruction and its cost, as in EIP-3155 and {@code debug_traceTransaction}.
  *
  * @param opcode 0 to 255
- * @param gas before the instruction
- * @param gasCost with the gas given to a call
- * @param depth 1 for the transaction's own call
+ * @param gasCost includes the gas passed to a call
+ * @param depth 1 for the outermost call
  * @param stack top item last
- * @param memory empty unless asked for
- * @param storage of the account at hand: the slots that this call has read or written so far; filled at SLOAD and SSTORE
+ * @param memory empty unless requested
+ * @param storage the slots that this call has accessed so far; set only at SLOAD and SSTORE
  */
 public record StructLog(
         int pc,

@@ -18,14 +18,14 @@ import org.jspecify.annotations.Nullable;
 /** Records every instruction of one transaction. */
 public final class StructLogTracer implements Tracer {
     /**
-     * How much to record.
+     * Limits the trace.
      *
-     * @param maxSteps instructions after which no more are recorded
-     * @param withMemory a copy of the memory for each
+     * @param maxSteps the maximum number of recorded instructions
+     * @param withMemory whether each step includes the memory
      */
     public record Limits(int maxSteps, boolean withMemory) {}
 
-    /** A call that runs: the slots it has touched, and the instruction whose cost is not known yet. */
+    /** A running call, with its accessed slots and the instruction whose cost is still unknown. */
     private static final class Running {
         final Map<Word, Word> storage = new HashMap<>();
         final long gasGiven;
@@ -53,7 +53,7 @@ public final class StructLogTracer implements Tracer {
         return List.copyOf(logs);
     }
 
-    /** Whether there were more instructions than the limit. */
+    /** Returns whether the trace was truncated. */
     public boolean isCutOff() {
         return isCutOff;
     }
@@ -113,7 +113,7 @@ public final class StructLogTracer implements Tracer {
         slotBeingRead = isStorageRead(step) ? step.stackItem(0) : null;
     }
 
-    /** The latest instruction of a call has cost what is missing now. */
+    /** Derives the pending instruction's cost from the gas now left. */
     private void settle(Running call, long gasNow) {
         if (call.pending != NONE) {
             StructLog log = logs.get(call.pending);

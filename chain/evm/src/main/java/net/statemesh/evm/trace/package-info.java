@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Listeners to a running transaction. */
+/** Transaction tracers. */
 @NullMarked
 package net.statemesh.evm.trace;
 

@@ -7,25 +7,25 @@ import net.statemesh.evm.type.Word;
 /** The price of blob gas. Source: EIP-4844. */
 public final class BlobBaseFee {
     private static final BigInteger MIN_WEI = BigInteger.ONE;
-    /** So much excess blob gas makes the price e times as high. */
+    /** This much excess blob gas multiplies the price by e. */
     public static final int UPDATE_FRACTION = 3_338_477;
 
-    /** Beyond it the fee would not fit a word. */
+    /** This limit keeps the fee within a word. */
     private static final long MAX_EXCESS_GAS = 150L * UPDATE_FRACTION;
 
-    /** What a block at Cancun has room for. */
+    /** The limit under Cancun. */
     public static final long MAX_GAS_PER_BLOCK = 6 * Transaction.GAS_PER_BLOB;
 
     private static final long TARGET_GAS_PER_BLOCK = MAX_GAS_PER_BLOCK / 2;
 
     private BlobBaseFee() {}
 
-    /** What a block leaves of excess blob gas to the next one. */
+    /** Returns the next block's excess blob gas. */
     public static long excessAfter(long excessBlobGas, long blobGasUsed) {
         return Math.max(0, excessBlobGas + blobGasUsed - TARGET_GAS_PER_BLOCK);
     }
 
-    /** In wei a blob gas, for what a block's parent has left of excess blob gas. */
+    /** Returns the price in wei per blob gas. */
     public static Word of(long excessBlobGas) {
         if (excessBlobGas < 0 || excessBlobGas > MAX_EXCESS_GAS) {
             throw new IllegalArgumentException(

@@ -3,11 +3,11 @@ package net.statemesh.evm.transaction;
 
 import java.math.BigInteger;
 
-/** Prices that grow with what was used too much. Source: EIP-4844, fake_exponential. */
+/** The exponential function for fees. Source: EIP-4844, fake_exponential. */
 public final class Exponential {
     private Exponential() {}
 
-    /** About {@code factor} times e to the {@code numerator / denominator}, in whole numbers only, so that all machines agree. */
+    /** Approximates {@code factor * e^(numerator / denominator)} with integers only, so that all nodes agree. */
     public static BigInteger of(BigInteger factor, BigInteger numerator, BigInteger denominator) {
         BigInteger output = BigInteger.ZERO;
         BigInteger term = factor.multiply(denominator);

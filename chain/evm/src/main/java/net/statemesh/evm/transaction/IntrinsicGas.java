@@ -4,11 +4,10 @@ package net.statemesh.evm.transaction;
 import net.statemesh.evm.interpreter.GasSchedule;
 import net.statemesh.evm.type.Fork;
 
-/** What a transaction costs before any code runs. */
+/** Computes the gas that a transaction costs before any code runs. */
 public final class IntrinsicGas {
     private IntrinsicGas() {}
 
-    /** In gas. */
     public static long of(Transaction transaction) {
         long gas = GasSchedule.TRANSACTION;
         byte[] data = transaction.data().shared();

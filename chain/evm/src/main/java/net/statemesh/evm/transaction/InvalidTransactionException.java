@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.evm.transaction;
 
-/** A transaction that no block may contain; the message names the field, its value and what would be accepted. */
+/**
+ * Thrown for a transaction that a block must not contain. The message names the field, its value and the accepted
+ * values.
+ */
 public final class InvalidTransactionException extends Exception {
     private final Rejection rejection;
 

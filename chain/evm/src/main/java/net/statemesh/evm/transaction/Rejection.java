@@ -1,14 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.evm.transaction;
 
-/** What makes a transaction one that no block may contain. */
+/** The reasons why a transaction is invalid. */
 public enum Rejection {
-    /** The bytes are not those of a transaction. */
     MALFORMED,
     UNSUPPORTED_TYPE,
     NONCE_OVERFLOW,
     GAS_LIMIT_OVERFLOW,
-    /** Gas limit times price, or the whole cost, has more than 256 bits. */
+    /** The gas limit times the maximum fee exceeds 256 bits. */
     COST_OVERFLOW,
     WRONG_CHAIN,
     INVALID_SIGNATURE,

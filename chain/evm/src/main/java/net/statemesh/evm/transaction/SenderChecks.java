@@ -10,9 +10,9 @@ import net.statemesh.evm.type.Address;
 import net.statemesh.evm.type.Fork;
 import net.statemesh.evm.type.Word;
 
-/** What can be said of a transaction without any state: who sent it, and whether it can be valid at all. */
+/** Performs the stateless validation of a transaction and recovers its sender. */
 public final class SenderChecks {
-    /** Half the order of secp256k1; larger s are refused, so that nobody can make a second signature of one (EIP-2). */
+    /** Half the order of secp256k1. A larger s is rejected to prevent signature malleability (EIP-2). */
     private static final Word MAX_S = Word.ofHex("7fffffffffffffffffffffffffffffff5d576e7357a4501ddfe92f46681b20a0");
 
     private static final int MAX_BLOBS = 6;
@@ -28,7 +28,7 @@ public final class SenderChecks {
         this.recovery = recovery;
     }
 
-    /** The sender of a transaction that can be valid. */
+    /** Validates the transaction and returns its sender. */
     public Address sender(Transaction transaction) throws InvalidTransactionException {
         checkChain(transaction);
         checkFees(transaction);
@@ -39,7 +39,7 @@ public final class SenderChecks {
             throw rejected(Rejection.INVALID_SIGNATURE, "s is in the upper half of the curve's order");
         }
         return recovery.recover(transaction.signingHash(), transaction.yParity(), transaction.r(), transaction.s())
-                .orElseThrow(() -> rejected(Rejection.INVALID_SIGNATURE, "no key made this signature"));
+                .orElseThrow(() -> rejected(Rejection.INVALID_SIGNATURE, "no public key can be recovered from the signature"));
     }
 
     /** Returns the account that signed an authorization, or nothing if the authorization cannot be valid on this chain. */
@@ -73,7 +73,7 @@ public final class SenderChecks {
         }
     }
 
-    /** Gas limit times the highest price, plus value, plus the highest blob fee. */
+    /** Returns the maximum cost: gas and blob gas at their fee caps, plus the value. */
     public static BigInteger mostWei(Transaction transaction) {
         return transaction
                 .maxFeePerGas()
@@ -93,7 +93,7 @@ public final class SenderChecks {
 
     private static void checkFees(Transaction transaction) throws InvalidTransactionException {
         if (transaction.nonce() == -1) {
-            throw rejected(Rejection.NONCE_IS_MAX, "the nonce is 2^64 - 1, after which there is none (EIP-2681)");
+            throw rejected(Rejection.NONCE_IS_MAX, "the nonce is 2^64 - 1 and cannot be incremented (EIP-2681)");
         }
         if (transaction.maxPriorityFeePerGas().compareTo(transaction.maxFeePerGas()) > 0) {
             throw rejected(
@@ -135,14 +135,14 @@ public final class SenderChecks {
             return;
         }
         if (!takesBlobs) {
-            throw rejected(Rejection.BLOBS_NOT_SUPPORTED, "this chain takes no blob transactions");
+            throw rejected(Rejection.BLOBS_NOT_SUPPORTED, "this chain does not accept blob transactions");
         }
         if (transaction.to().isEmpty()) {
-            throw rejected(Rejection.BLOB_CREATES_CONTRACT, "a blob transaction has a recipient");
+            throw rejected(Rejection.BLOB_CREATES_CONTRACT, "a blob transaction must have a recipient");
         }
         int blobs = transaction.blobHashes().size();
         if (blobs == 0) {
-            throw rejected(Rejection.NO_BLOBS, "a blob transaction has a blob");
+            throw rejected(Rejection.NO_BLOBS, "a blob transaction must have at least one blob");
         }
         if (blobs > MAX_BLOBS) {
             throw rejected(

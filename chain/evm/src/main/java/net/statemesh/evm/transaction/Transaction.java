@@ -12,17 +12,15 @@ import net.statemesh.evm.type.Word;
 /**
  * A signed transaction.
  *
- * @param chainId empty for legacy transactions from before EIP-155
+ * @param chainId empty for legacy transactions without EIP-155
  * @param nonce unsigned
- * @param maxPriorityFeePerGas in wei; the gas price for types that have only that
- * @param maxFeePerGas in wei; the gas price for types that have only that
- * @param gasLimit unsigned; no block has room for more than 2^63 - 1
+ * @param maxPriorityFeePerGas in wei; the gas price for types without dynamic fees
+ * @param maxFeePerGas in wei; the gas price for types without dynamic fees
+ * @param gasLimit unsigned; a block allows at most 2^63 - 1
  * @param to empty to create a contract
- * @param maxFeePerBlobGas in wei; zero but for {@link TransactionType#BLOB}
+ * @param maxFeePerBlobGas in wei; zero except for {@link TransactionType#BLOB}
  * @param yParity 0 or 1
- * @param signingHash what was signed
- * @param hash names the transaction
- * @param authorizations empty but for {@link TransactionType#SET_CODE}
+ * @param authorizations empty except for {@link TransactionType#SET_CODE}
  */
 public record Transaction(
         TransactionType type,
@@ -92,7 +90,7 @@ public record Transaction(
                 List.of());
     }
 
-    /** A legacy transaction that nobody has signed, for executions that are told the sender: calls, estimates, replays. */
+    /** Returns an unsigned legacy transaction, for calls, estimates and replays that supply the sender separately. */
     public static Transaction unsigned(
             long chainId, long nonce, Word gasPrice, long gasLimit, Optional<Address> to, Word value, Bytes data) {
         return new Transaction(
@@ -115,7 +113,7 @@ public record Transaction(
                 Word.ZERO);
     }
 
-    /** The gas limit as a number without a sign. */
+    /** Returns the unsigned gas limit. */
     public BigInteger gasLimitNumber() {
         return Word.of(gasLimit).toBigInteger();
     }

@@ -10,12 +10,9 @@ import net.statemesh.evm.type.Bytes;
 import net.statemesh.evm.type.Word;
 
 /**
- * A transaction of EIP-1559 that is not signed yet.
+ * An unsigned EIP-1559 transaction. Amounts are in wei.
  *
- * @param maxPriorityFeePerGas in wei
- * @param maxFeePerGas in wei
  * @param to empty to create a contract
- * @param value in wei
  */
 public record TransactionDraft(
         long chainId,
@@ -28,12 +25,12 @@ public record TransactionDraft(
         Bytes data) {
     private static final byte[] NOTHING = {};
 
-    /** The bytes that {@link TransactionReader} reads and {@code eth_sendRawTransaction} takes. */
+    /** Returns the signed encoding for {@code eth_sendRawTransaction}. */
     public Bytes sign(SigningKey key) {
         return with(key.sign(Keccak256.hash(TransactionType.DYNAMIC_FEE.envelope(fields().toList()))));
     }
 
-    /** The same with a signature from elsewhere. */
+    /** Returns the encoding with an external signature. */
     public Bytes with(SigningKey.Signature signature) {
         return Bytes.wrap(TransactionType.DYNAMIC_FEE.envelope(fields().number(signature.yParity())
                 .number(signature.r())

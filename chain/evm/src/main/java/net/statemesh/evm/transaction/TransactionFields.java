@@ -12,7 +12,7 @@ import net.statemesh.evm.type.Address;
 import net.statemesh.evm.type.Bytes;
 import net.statemesh.evm.type.Word;
 
-/** The fields of an encoded transaction, by position, each checked as it is read. */
+/** Reads and validates the fields of an encoded transaction by position. */
 final class TransactionFields {
     private static final int ENTRY_FIELDS = 2;
     private static final int AUTHORIZATION_FIELDS = 6;
@@ -64,7 +64,7 @@ final class TransactionFields {
         Word id = number(index, "chain id");
         if (!id.fitsLong()) {
             throw new InvalidTransactionException(
-                    Rejection.WRONG_CHAIN, "the chain id is " + id.toBigInteger() + "; no chain has that");
+                    Rejection.WRONG_CHAIN, "the chain id is " + id.toBigInteger() + "; at most 2^63 - 1 is accepted");
         }
         return OptionalLong.of(id.w0());
     }
@@ -88,7 +88,7 @@ final class TransactionFields {
         for (RlpItem entry : sequence(items.get(index), "access list")) {
             List<RlpItem> fields = sequence(entry, "access list entry");
             if (fields.size() != ENTRY_FIELDS) {
-                throw TransactionReader.malformed("an access list entry has " + fields.size() + " fields; it has 2");
+                throw TransactionReader.malformed("an access list entry has " + fields.size() + " fields; it must have 2");
             }
             Address address = address(text(fields.get(0), "access list address"), "access list address");
             entries.add(new AccessListEntry(address, words(fields.get(1), "access list slot")));
@@ -125,7 +125,7 @@ final class TransactionFields {
         return words(items.get(index), "blob hash");
     }
 
-    /** The first fields as they were, for signing. */
+    /** Re-encodes the first fields for the signing hash. */
     RlpWriter write(int count) {
         RlpWriter out = new RlpWriter();
         items.subList(0, count).forEach(out::item);
@@ -138,7 +138,7 @@ final class TransactionFields {
 
     private static Address address(Bytes bytes, String name) throws InvalidTransactionException {
         if (bytes.size() != Address.BYTES) {
-            throw TransactionReader.malformed(name + " has " + bytes.size() + " bytes; it has 20");
+            throw TransactionReader.malformed(name + " has " + bytes.size() + " bytes; it must have 20");
         }
         return Address.read(bytes.shared(), 0);
     }
@@ -148,7 +148,7 @@ final class TransactionFields {
         for (RlpItem each : sequence(item, name)) {
             Bytes bytes = text(each, name);
             if (bytes.size() != Word.BYTES) {
-                throw TransactionReader.malformed(name + " has " + bytes.size() + " bytes; it has 32");
+                throw TransactionReader.malformed(name + " has " + bytes.size() + " bytes; it must have 32");
             }
             words.add(Word.read(bytes.shared(), 0));
         }

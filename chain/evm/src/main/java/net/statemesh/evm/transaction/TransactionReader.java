@@ -27,11 +27,11 @@ public final class TransactionReader {
 
     private TransactionReader() {}
 
-    /** The transaction that these bytes are, whole. */
+    /** Decodes exactly one transaction. */
     public static Transaction read(Bytes encoded) throws InvalidTransactionException {
         byte[] bytes = encoded.shared();
         if (bytes.length == 0) {
-            throw malformed("there are no bytes");
+            throw malformed("the input is empty");
         }
         int first = bytes[0] & 0xff;
         if (first >= LIST_BASE) {

@@ -10,7 +10,7 @@ public enum TransactionType {
     ACCESS_LIST(1),
     /** EIP-1559. */
     DYNAMIC_FEE(2),
-    /** EIP-4844, without the blobs themselves. The StateMesh chain takes none of these. */
+    /** EIP-4844, without blob data. The StateMesh chain rejects this type. */
     BLOB(3),
     /** EIP-7702. */
     SET_CODE(4);
@@ -21,12 +21,12 @@ public enum TransactionType {
         this.firstByte = firstByte;
     }
 
-    /** What the encoding begins with; -1 for legacy ones, which begin with a list. */
+    /** Returns the type byte, or -1 for legacy transactions. */
     public int firstByte() {
         return firstByte;
     }
 
-    /** A transaction, what is signed of it, or its receipt: the list of its fields behind {@link #firstByte}. */
+    /** Prefixes the RLP list of a transaction, signing payload or receipt with the type byte, if any. */
     public byte[] envelope(byte[] list) {
         if (this == LEGACY) {
             return list;

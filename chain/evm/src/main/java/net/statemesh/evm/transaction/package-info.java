@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Transactions: bytes, signatures, and what makes one invalid. */
+/** Transaction encoding, signatures and validation. */
 @NullMarked
 package net.statemesh.evm.transaction;
 

@@ -13,7 +13,7 @@ import java.lang.constant.MethodTypeDesc;
 import net.statemesh.evm.interpreter.Opcode;
 import net.statemesh.evm.type.Word;
 
-/** Writes single instructions: short ones as JVM instructions, the others as calls of the interpreter's own methods. */
+/** Translates single instructions. Short ones are inlined, and the others call the interpreter's methods. */
 final class InstructionWriter {
     private static final ClassDesc LONG = ConstantDescs.CD_long;
     private static final ClassDesc INT = ConstantDescs.CD_int;
@@ -36,7 +36,7 @@ final class InstructionWriter {
         words = new WordArithmetic(out);
     }
 
-    /** Whether the instruction could be written; if not, nothing was. */
+    /** Returns false, and emits nothing, if the instruction is unsupported. */
     boolean write(Program program, int pc, int opcode) {
         if (opcode >= Opcode.PUSH0 && opcode <= Opcode.PUSH32) {
             push(program, pc, Opcode.operandBytes(opcode));
@@ -179,7 +179,7 @@ final class InstructionWriter {
         out.callMemory("store", MethodTypeDesc.of(ConstantDescs.CD_void, LONG, LONG, LONG, LONG, LONG));
     }
 
-    /** Makes memory reach so far, and pays for it. */
+    /** Emits the memory expansion and its gas charge. */
     private void reach(Limb[] offset, int length) {
         out.memory();
         out.load(offset[0]);
@@ -216,7 +216,7 @@ final class InstructionWriter {
         }
     }
 
-    /** Takes the gas left from the JVM's stack; below zero the frame halts. */
+    /** Pops the remaining gas from the JVM stack, and halts if it is negative. */
     private void pay() {
         out.setGas();
         out.gas();
@@ -225,7 +225,7 @@ final class InstructionWriter {
         out.branch(IFLT, halted);
     }
 
-    /** Leaves the block to which a jump leads on the JVM's stack. */
+    /** Pushes a dynamic jump's target block on the JVM stack. */
     void findTarget(Limb[] target) {
         out.frame();
         words.gather(target[1], target[2], target[3]);

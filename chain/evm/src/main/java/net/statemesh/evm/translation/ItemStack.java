@@ -8,11 +8,11 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The frame's stack while a trace is written: what its items are, and which of them the stack's array holds already. Items are read from the
- * array when they are first looked at and written to it when somebody else wants to see them.
+ * Models the frame's stack during the translation of a trace. Items are loaded from the stack array on first use, and
+ * written back only when other code needs them. A place is a position relative to the top at the trace's start.
  */
 final class ItemStack {
-    /** A word. Without limbs it is in the array only, at its own place. */
+    /** A word. If it has no limbs, it exists only in the array. */
     static final class Item {
         private Limb @Nullable [] limbs;
 
@@ -25,44 +25,44 @@ final class ItemStack {
         }
     }
 
-    /** A word that the array lacks; it has limbs. */
+    /** A word that is not yet in the array. */
     record Unwritten(int place, Item item) {}
 
-    private static final int FIRST_ROOM = 64;
+    private static final int FIRST_CAPACITY = 64;
 
     private final MethodWriter out;
-    /** By place, counted from {@link #bottom}. */
-    private @Nullable Item[] items = new Item[FIRST_ROOM];
+    /** Indexed by place minus {@link #bottom}. */
+    private @Nullable Item[] items = new Item[FIRST_CAPACITY];
 
-    private @Nullable Item[] written = new Item[FIRST_ROOM];
-    private int bottom = -FIRST_ROOM / 2;
+    private @Nullable Item[] written = new Item[FIRST_CAPACITY];
+    private int bottom = -FIRST_CAPACITY / 2;
     private int top;
 
     ItemStack(MethodWriter out) {
         this.out = out;
     }
 
-    /** Items above those with which the trace began; negative where it has taken more than it has left. */
+    /** Returns the stack height relative to the trace's start, which can be negative. */
     int top() {
         return top;
     }
 
-    /** To be called before the arrays are named, because it may make longer ones. */
+    /** Returns the index of a place. Call it before reading the array fields, because it can replace them. */
     private int at(int place) {
         if (place < bottom || place - bottom >= items.length) {
             int missing = Math.max(bottom - place, place - bottom - items.length + 1);
-            int room = Math.max(missing, items.length);
+            int extra = Math.max(missing, items.length);
             boolean isBelow = place < bottom;
-            items = grow(items, room, isBelow);
-            written = grow(written, room, isBelow);
-            bottom -= isBelow ? room : 0;
+            items = grow(items, extra, isBelow);
+            written = grow(written, extra, isBelow);
+            bottom -= isBelow ? extra : 0;
         }
         return place - bottom;
     }
 
-    private static @Nullable Item[] grow(@Nullable Item[] old, int room, boolean isBelow) {
-        @Nullable Item[] grown = new Item[old.length + room];
-        System.arraycopy(old, 0, grown, isBelow ? room : 0, old.length);
+    private static @Nullable Item[] grow(@Nullable Item[] old, int extra, boolean isBelow) {
+        @Nullable Item[] grown = new Item[old.length + extra];
+        System.arraycopy(old, 0, grown, isBelow ? extra : 0, old.length);
         return grown;
     }
 
@@ -92,7 +92,7 @@ final class ItemStack {
         return limbs;
     }
 
-    /** An item by its distance from the top one, which is 0. */
+    /** Returns an item; 0 is the top. */
     Limb[] peek(int fromTop) {
         return read(top - 1 - fromTop);
     }
@@ -112,7 +112,7 @@ final class ItemStack {
         top++;
     }
 
-    /** Pushes what the array holds there already. */
+    /** Pushes an item that is already in the array. */
     void pushWritten() {
         int at = at(top);
         Item item = new Item(null);
@@ -136,7 +136,7 @@ final class ItemStack {
         put(top - 1 - number, upper);
     }
 
-    /** What the array lacks of the topmost items. */
+    /** Returns the unwritten items among the top {@code count}. */
     List<Unwritten> unwritten(int count) {
         List<Unwritten> found = new ArrayList<>();
         for (int place = Math.max(bottom, top - count); place < top; place++) {
@@ -161,7 +161,7 @@ final class ItemStack {
         }
     }
 
-    /** Somebody else has used the array above the top item. */
+    /** Records that other code may have overwritten the array above the top item. */
     void forgetWritten() {
         int from = at(top);
         Arrays.fill(written, from, written.length, null);

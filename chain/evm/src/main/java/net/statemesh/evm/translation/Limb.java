@@ -2,9 +2,9 @@
 package net.statemesh.evm.translation;
 
 /**
- * One of a word's four longs, as far as the translator knows it.
+ * One of a word's four longs during translation.
  *
- * @param value the constant, or the number of the local variable that holds it
+ * @param value the constant, or the slot of its local variable
  */
 record Limb(boolean isConstant, long value) {
     static final Limb ZERO = new Limb(true, 0);

@@ -10,8 +10,8 @@ import java.lang.constant.ConstantDescs;
 import java.lang.constant.MethodTypeDesc;
 
 /**
- * Writes the bytecode of one method and counts its bytes, at most. Local variables: the frame, its stack, its memory, the place after the top
- * item, the gas left, what to return, then limbs of words.
+ * Emits the bytecode of one method and tracks an upper bound of its size. The local variables are the frame, its stack,
+ * its memory, the stack pointer, the gas left and the return value, followed by limbs.
  */
 final class MethodWriter {
     static final ClassDesc FRAME = ClassDesc.of("net.statemesh.evm.interpreter.Frame");
@@ -52,7 +52,7 @@ final class MethodWriter {
         sizeBytes += 3;
     }
 
-    /** An instruction of one byte. */
+    /** Emits a one-byte instruction. */
     void plain(Opcode opcode) {
         code.with(OperatorInstruction.of(opcode));
         sizeBytes++;
@@ -77,7 +77,7 @@ final class MethodWriter {
         sizeBytes += 3;
     }
 
-    /** Keeps the long on top of the JVM's stack. */
+    /** Pops a long into a new local variable. */
     Limb keep() {
         int slot = freeSlot;
         freeSlot += 2;
@@ -121,7 +121,7 @@ final class MethodWriter {
         sizeBytes += 2;
     }
 
-    /** The index of an item's limb in the stack's array; items are counted from where the method began. */
+    /** Pushes a limb's index in the stack array. The place is relative to the method's entry. */
     void index(int place, int limb) {
         int offset = place * LIMBS + limb;
         code.iload(SP_SLOT);
@@ -133,7 +133,7 @@ final class MethodWriter {
         }
     }
 
-    /** Moves the place from which items are counted. */
+    /** Moves the origin of places. */
     void moveStart(int items) {
         index(items, 0);
         code.istore(SP_SLOT);
@@ -169,7 +169,7 @@ final class MethodWriter {
         sizeBytes += 14;
     }
 
-    /** Puts the registers back and returns {@link #next}. */
+    /** Saves the registers in the frame and returns {@link #next}. */
     void leave(int items) {
         frame();
         index(items, 0);

@@ -5,10 +5,12 @@ import net.statemesh.evm.interpreter.Opcode;
 import net.statemesh.evm.type.Fork;
 import net.statemesh.evm.type.Word;
 
-/** Code to translate, as the interpreter has analysed it. A block goes by its number: the place of its first instruction after a JUMPDEST. */
+/**
+ * Analyzed code to translate. A basic block is identified by the offset of its first instruction, not counting a
+ * leading JUMPDEST.
+ */
 public final class Program {
     private static final int ITEMS_MASK = 0xffff;
-    /** No stack has more. */
     static final int MAX_ITEMS = 1024;
 
     private final byte[] bytes;
@@ -25,14 +27,14 @@ public final class Program {
     }
 
     /**
-     * Code whose arrays nobody changes from now on.
+     * Wraps the arrays, which must not change afterwards.
      *
-     * @param bytes the code and zeros after it
-     * @param size bytes of the code itself
-     * @param jumpDestinations one bit for each byte
-     * @param charges for each block: gas, then 16 bits of items needed, then 16 bits of items added at most
+     * @param bytes the code with zero padding
+     * @param size the length without padding
+     * @param jumpDestinations one bit per byte
+     * @param charges per block: gas, 16 bits of required items, and 16 bits of maximum growth
      * @param runs how often each block has run
-     * @param hotRuns blocks with fewer runs are left alone
+     * @param hotRuns blocks with fewer runs are not translated
      */
     public Program(
             byte[] bytes, int size, long[] jumpDestinations, long[] charges, int[] runs, int hotRuns, Fork fork) {
@@ -53,7 +55,6 @@ public final class Program {
         return runs[block];
     }
 
-    /** The operand of a push. */
     Word operand(int pc, int length) {
         byte[] word = new byte[Word.BYTES];
         System.arraycopy(bytes, pc + 1, word, Word.BYTES - length, length);
@@ -80,12 +81,12 @@ public final class Program {
         return (int) charges[block] & ITEMS_MASK;
     }
 
-    /** Blocks that no stack can satisfy always fail, which is not worth translating. */
+    /** Excludes blocks whose stack check always fails. */
     boolean isHot(int block) {
         return block < size && runs[block] >= hotRuns && need(block) <= MAX_ITEMS && growth(block) <= MAX_ITEMS;
     }
 
-    /** How many blocks are hot; where every block counts as hot, how many bytes. */
+    /** Counts the hot blocks, or all bytes if the threshold is zero. */
     public int countHot() {
         int hot = 0;
         for (int block = 0; block < size; block++) {

@@ -16,19 +16,20 @@ import java.util.function.IntConsumer;
 import net.statemesh.evm.interpreter.Opcode;
 
 /**
- * Writes one method: a block and those that follow it as long as it is clear which they are. Every block's gas and stack are checked at its start,
- * as the interpreter does; a block that lacks either is handed back to it untouched.
+ * Translates one trace into a method. A trace is a basic block and its statically known successors, and follows the
+ * more frequent side of each branch. Every block first checks gas and stack; if that fails, it returns to the
+ * interpreter unexecuted.
  */
 final class TraceWriter {
     /** The JVM does not compile methods beyond 8000 bytes. */
     private static final int MAX_METHOD_BYTES = 6_000;
-    /** Bytes that an unwritten item may still need. */
+    /** The bytecode reserved for writing back one item. */
     private static final int BYTES_PER_ITEM = 48;
 
     private static final int BYTES_TO_RETURN = 24;
-    /** After so many instructions a trace does not go on with another block. */
+    /** After this many instructions, a trace adds no more blocks. */
     private static final int MAX_TRACE_INSTRUCTIONS = 60;
-    /** Blocks begin with no more unwritten items than this, so that side exits stay short. */
+    /** More unwritten items are flushed before a block, so that side exits stay short. */
     private static final int MAX_UNWRITTEN_ITEMS = 8;
 
     private final Program program;
@@ -42,25 +43,25 @@ final class TraceWriter {
     private final Label start;
     private final Label halted;
     private final int entry;
-    /** Items that are known to be there, and to fit, counted from the start. */
+    /** The stack depth already checked, relative to the trace's start. */
     private int knownNeed;
 
     private int knownGrowth;
-    /** What the side exits will take. */
+    /** The bytecode reserved for side exits. */
     private int exitBytes;
 
     private int written;
     private int pc;
 
-    /** Where a trace is left at a block's start: the items that the stack's array lacks are written, and {@code next} is returned. */
+    /** An exit from the trace, which writes back its items and returns the next block. */
     private record SideExit(Label label, List<ItemStack.Unwritten> unwritten, int top) {}
 
     /**
-     * A writer of one method.
+     * Creates a writer.
      *
-     * @param entry a block, or {@code ~pc} for the rest of one that is paid for
-     * @param wanted hears of blocks to which this method leads
-     * @param begun hears of blocks that are part of it
+     * @param entry a block, or {@code ~pc} for the rest of a block that is already paid for
+     * @param wanted receives the entries that this method can lead to
+     * @param begun receives the blocks that this method contains
      */
     TraceWriter(Program program, int entry, CodeBuilder code, IntConsumer wanted, IntConsumer begun) {
         this.begun = begun;
@@ -74,7 +75,7 @@ final class TraceWriter {
         instructions = new InstructionWriter(out, stack, halted);
     }
 
-    /** Writes the method and returns its size in bytes, at most. */
+    /** Writes the method and returns an upper bound of its size. */
     int write() {
         out.loadRegisters();
         out.bind(start);
@@ -99,7 +100,7 @@ final class TraceWriter {
         return out.sizeBytes();
     }
 
-    /** Whether the trace goes on. */
+    /** Translates one instruction and returns whether the trace continues. */
     private boolean step() {
         if (written > 0 && out.sizeBytes() + exitBytes + bytesToLeave() > MAX_METHOD_BYTES) {
             wanted.accept(~pc);
@@ -107,12 +108,12 @@ final class TraceWriter {
         }
         int opcode = program.opcode(pc);
         return switch (opcode) {
-            case Opcode.JUMPDEST -> goOn(pc + 1);
+            case Opcode.JUMPDEST -> continueWith(pc + 1);
             case Opcode.JUMP -> jump();
             case Opcode.JUMPI -> jumpIf();
             case Opcode.SSTORE, Opcode.GAS -> {
                 instructions.write(program, pc, opcode);
-                yield goOn(pc + 1);
+                yield continueWith(pc + 1);
             }
             case Opcode.CALL,
                     Opcode.CALLCODE,
@@ -127,14 +128,13 @@ final class TraceWriter {
                 if (!instructions.write(program, pc, opcode)) {
                     yield leave(~pc);
                 }
-                // where an operand is cut off the code ends all the same
+                // a truncated operand must not move pc past the end
                 pc = Math.min(pc + 1 + Opcode.operandBytes(opcode), program.size());
                 yield true;
             }
         };
     }
 
-    /** What it takes to write the items that the stack's array lacks, and to return. */
     private int bytesToLeave() {
         return BYTES_TO_RETURN + BYTES_PER_ITEM * stack.unwritten().size();
     }
@@ -145,7 +145,7 @@ final class TraceWriter {
         }
     }
 
-    /** Leaves the method with everything written. */
+    /** Emits a return after writing back all items. */
     private boolean leave(int next) {
         out.number(next);
         out.setNext();
@@ -159,7 +159,7 @@ final class TraceWriter {
         return false;
     }
 
-    /** Constants on the stack that could be jumped to probably will be. */
+    /** Requests constants on the stack that are jump destinations, because they are probably return addresses. */
     private void wantReturnAddresses() {
         for (ItemStack.Unwritten each : stack.unwritten()) {
             Limb[] limbs = each.item().limbs();
@@ -170,8 +170,8 @@ final class TraceWriter {
         }
     }
 
-    /** Goes on with a block, if it is worth it. */
-    private boolean goOn(int block) {
+    /** Loops back to the entry, appends a hot block, or leaves the trace. */
+    private boolean continueWith(int block) {
         if (block == entry) {
             stack.write(Program.MAX_ITEMS);
             out.moveStart(stack.top());
@@ -186,7 +186,7 @@ final class TraceWriter {
         return true;
     }
 
-    /** Checks and charges what a block needs. */
+    /** Emits a block's gas and stack checks. */
     private void begin(int block) {
         int need = program.need(block) - stack.top();
         int growth = program.growth(block) + stack.top();
@@ -225,7 +225,7 @@ final class TraceWriter {
         }
     }
 
-    /** A way out of the trace that leads to a block; exits at the same place share their code. */
+    /** Returns the label of a side exit. Consecutive exits with the same stack share their code. */
     private Label exit(int next) {
         out.number(next);
         out.setNext();
@@ -245,7 +245,7 @@ final class TraceWriter {
         Limb[] target = stack.pop();
         Limb low = target[0];
         if (WordArithmetic.isSmall(target) && low.isConstant()) {
-            return program.isJumpDestination(low.value()) ? goOn((int) low.value() + 1) : leave(Handover.INVALID_JUMP);
+            return program.isJumpDestination(low.value()) ? continueWith((int) low.value() + 1) : leave(Handover.INVALID_JUMP);
         }
         instructions.findTarget(target);
         out.setNext();
@@ -272,6 +272,6 @@ final class TraceWriter {
         }
         Label exit = exit(aside);
         instructions.branchIf(condition, !goesOnTaken, exit);
-        return goOn(goesOnTaken ? taken : next);
+        return continueWith(goesOnTaken ? taken : next);
     }
 }

@@ -19,18 +19,18 @@ import java.util.Set;
 import net.statemesh.evm.type.Bytes;
 
 /**
- * Writes a class whose methods are a program's hot blocks, one for each place where the interpreter or another method may enter, and a loop that
- * goes from one to the next. What is over the budget stays with the interpreter.
+ * Generates a JVM class from a program's hot basic blocks. The class has one method per entry point and a loop that
+ * dispatches between them. Blocks beyond the size budget remain interpreted.
  */
 public final class Translator {
-    /** Bytecode for each byte of the program, and at most. */
+    /** The bytecode budget per byte of EVM code. */
     private static final int BYTES_PER_BYTE = 100;
 
     private static final int MIN_BUDGET_BYTES = 8_000;
     private static final int MAX_BUDGET_BYTES = 256 << 10;
-    /** The loop over methods must stay below the 8000 bytes that the JVM compiles. */
+    /** Keeps the dispatch loop below 8000 bytes, the limit for JIT compilation. */
     private static final int MAX_METHODS = 400;
-    /** The class-file format has room for 65,535. */
+    /** The class file format allows 65,535. */
     private static final int MAX_CONSTANTS = 50_000;
 
     private static final ClassDesc SELF = ClassDesc.of("net.statemesh.evm.interpreter.Translated");
@@ -44,7 +44,7 @@ public final class Translator {
     private final Set<Integer> known = new HashSet<>();
     private final List<Integer> entries = new ArrayList<>();
     private final PriorityQueue<Integer> waiting;
-    /** All hot blocks, the hottest first, and those that are part of some method already. */
+    /** All hot blocks, hottest first. */
     private final PriorityQueue<Integer> hot;
 
     private final BitSet written = new BitSet();
@@ -53,7 +53,7 @@ public final class Translator {
     /**
      * A class to define in the interpreter's package.
      *
-     * @param blocks where it may be entered
+     * @param blocks its entry points
      */
     public record Translation(Bytes classFile, List<Integer> blocks) {}
 
@@ -85,7 +85,7 @@ public final class Translator {
         }
     }
 
-    /** Whether anything is left to write; what no method leads to, such as a loop in code that is rarely called, comes last. */
+    /** Returns whether an entry remains. Hot blocks that no method leads to, such as loops in cold code, come last. */
     private boolean findEntry() {
         while (waiting.isEmpty() && !hot.isEmpty()) {
             int block = hot.remove();
@@ -125,7 +125,7 @@ public final class Translator {
         return entry < 0 ? "rest" + ~entry : "block" + entry;
     }
 
-    /** Parameters: this, the frame, the block to begin with. */
+    /** Emits the dispatch loop, whose parameters are this, the frame and the first block. */
     private void writeLoop(CodeBuilder code) {
         Label next = code.newLabel();
         Label unknown = code.newLabel();

@@ -15,7 +15,7 @@ import java.lang.constant.ConstantDescs;
 import java.lang.constant.MethodTypeDesc;
 import java.util.function.LongBinaryOperator;
 
-/** Writes instructions on words that need nothing but their longs; what is known of the longs is worked out at once. */
+/** Emits inline arithmetic on the limbs of words, and folds constant limbs where it can. */
 final class WordArithmetic {
     private static final int LIMBS = 4;
     private static final int LIMB_BITS = 64;
@@ -61,13 +61,13 @@ final class WordArithmetic {
         return a.isZero() ? b : b.isZero() ? a : combine(a, b, LXOR, (x, y) -> x ^ y);
     }
 
-    /** @param winner with this the result is this, with {@code neutral} it is the other operand */
-    private Limb[] each(Limb[] a, Limb[] b, Opcode opcode, LongBinaryOperator known, long winner, long neutral) {
+    /** Combines limb by limb. An operand equal to {@code absorbing} or {@code neutral} needs no instruction. */
+    private Limb[] each(Limb[] a, Limb[] b, Opcode opcode, LongBinaryOperator known, long absorbing, long neutral) {
         Limb[] result = new Limb[LIMBS];
         for (int i = 0; i < LIMBS; i++) {
-            if (a[i].is(winner) || b[i].is(neutral)) {
+            if (a[i].is(absorbing) || b[i].is(neutral)) {
                 result[i] = a[i];
-            } else if (b[i].is(winner) || a[i].is(neutral)) {
+            } else if (b[i].is(absorbing) || a[i].is(neutral)) {
                 result[i] = b[i];
             } else {
                 result[i] = combine(a[i], b[i], opcode, known);
@@ -94,7 +94,7 @@ final class WordArithmetic {
         return chain(a, b, LSUB, "borrow");
     }
 
-    /** Adds or subtracts limb by limb; what is carried is 0 or 1. */
+    /** Adds or subtracts limb by limb, with carry. */
     private Limb[] chain(Limb[] a, Limb[] b, Opcode opcode, String carried) {
         Limb[] result = new Limb[LIMBS];
         Limb carry = Limb.ZERO;
@@ -127,7 +127,7 @@ final class WordArithmetic {
         return result;
     }
 
-    /** The product of two numbers below 2^64. */
+    /** Multiplies two numbers below 2^64. */
     Limb[] multiplySmall(Limb a, Limb b) {
         out.load(a);
         out.load(b);
@@ -143,7 +143,7 @@ final class WordArithmetic {
         return a[1].isZero() && a[2].isZero() && a[3].isZero();
     }
 
-    /** Leaves a long on the JVM's stack that is 0 exactly when the word is. */
+    /** Pushes the OR of the limbs on the JVM stack. */
     void gather(Limb... limbs) {
         boolean isFirst = true;
         for (Limb limb : limbs) {
@@ -221,7 +221,7 @@ final class WordArithmetic {
         return result;
     }
 
-    /** The upper half of two limbs after a shift to the left by 1 to 63 bits. */
+    /** Returns the upper half of two limbs shifted left by 1 to 63 bits. */
     private Limb join(Limb high, Limb low, int bits) {
         Limb upper = shift(high, bits, LSHL, (x, by) -> x << by);
         Limb lower = shift(low, LIMB_BITS - bits, LUSHR, (x, by) -> x >>> by);

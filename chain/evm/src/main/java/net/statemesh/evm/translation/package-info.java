@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Writes contracts' hot blocks as JVM bytecode. */
+/** Translates the hot basic blocks of contracts to JVM bytecode. */
 @NullMarked
 package net.statemesh.evm.translation;
 

@@ -8,19 +8,19 @@ import net.statemesh.evm.rlp.RlpWriter;
 import net.statemesh.evm.type.Word;
 
 /**
- * The root of a trie that has a list's items by their index, as a block has its transactions and receipts. Nothing but the hashes is made of the
- * trie, so that it costs a fraction of a {@link MerkleTrie} of the same entries.
+ * Computes the root of a trie that maps indexes to items, as for a block's transactions and receipts. It keeps no
+ * nodes, so it is much cheaper than a {@link MerkleTrie}.
  */
 public final class ListRoot {
     private static final byte[] NOTHING = {};
 
-    /** Keys are the indexes in RLP, which puts 0 (the empty text) behind the numbers that are one byte. */
+    /** Keys are RLP-encoded indexes, so index 0 (0x80) sorts after 1 to 127. */
     private static final int ONE_BYTE_KEYS = 0x80;
 
     private final List<byte[]> items;
     private final byte[][] paths;
 
-    /** How many items come before the first one. */
+    /** The number of items that sort before index 0. */
     private final int beforeFirst;
 
     private ListRoot(List<byte[]> items) {
@@ -32,7 +32,7 @@ public final class ListRoot {
         }
     }
 
-    /** None of the items may be empty. */
+    /** Returns the root. No item may be empty. */
     public static Word of(List<byte[]> items) {
         if (items.isEmpty()) {
             return MerkleTrie.EMPTY_ROOT;
@@ -40,9 +40,9 @@ public final class ListRoot {
         return Keccak256.hash(new ListRoot(items).encoded(0, items.size(), 0));
     }
 
-    /** Which item is at a place in the order of the keys. */
-    private int index(int place) {
-        return place < beforeFirst ? place + 1 : place == beforeFirst ? 0 : place;
+    /** Maps a position in key order to an item index. */
+    private int index(int position) {
+        return position < beforeFirst ? position + 1 : position == beforeFirst ? 0 : position;
     }
 
     private static byte[] path(int index) {
@@ -59,7 +59,7 @@ public final class ListRoot {
         return path;
     }
 
-    /** The node of the keys at places {@code from} to {@code to}, which have their first {@code depth} half bytes in common. */
+    /** Encodes the node for a range of sorted keys that share their first {@code depth} nibbles. */
     private byte[] encoded(int from, int to, int depth) {
         byte[] first = paths[from];
         if (to - from == 1) {
@@ -82,9 +82,9 @@ public final class ListRoot {
         }
         RlpWriter branch = new RlpWriter(Node.BRANCHES * (1 + Word.BYTES) + 1);
         int at = from;
-        for (int turn = 0; turn < Node.BRANCHES; turn++) {
+        for (int nibble = 0; nibble < Node.BRANCHES; nibble++) {
             int end = at;
-            while (end < to && paths[end][depth] == turn) {
+            while (end < to && paths[end][depth] == nibble) {
                 end++;
             }
             if (end == at) {

@@ -15,11 +15,16 @@ import net.statemesh.evm.type.Word;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A Merkle Patricia trie in memory: keys and values are byte strings, the empty value means none. Its nodes are never changed, so
- * {@link #copy} costs nothing. Source: Ethereum yellow paper, appendix D.
+ * An in-memory Merkle Patricia trie of byte strings, in which an empty value means absent. Source: Ethereum yellow
+ * paper, appendix D.
+ *
+ * <p>Keys are split into nibbles. A branch consumes one nibble, an extension a shared prefix, and a leaf the rest. An
+ * insertion splits nodes where paths diverge, and a removal merges them again, so the root depends only on the entries.
+ *
+ * <p>Nodes are immutable and cache their hashes. An update replaces only the nodes on its path, so {@link #copy} takes
+ * constant time. Not thread-safe, even for hashing copies that share nodes.
  */
 public final class MerkleTrie {
-    /** Root of the trie without entries. */
     public static final Word EMPTY_ROOT =
             Keccak256.hash(new RlpWriter().text(new byte[0]).toBytes());
 
@@ -31,7 +36,6 @@ public final class MerkleTrie {
         this.root = root;
     }
 
-    /** A trie of the same entries, which changes on its own. */
     public MerkleTrie copy() {
         return new MerkleTrie(root);
     }
@@ -46,7 +50,6 @@ public final class MerkleTrie {
         root = removed(root, Nibbles.of(key));
     }
 
-    /** The value of a key, or null. */
     public @Nullable Bytes get(byte[] key) {
         byte[] path = Nibbles.of(key);
         int at = 0;
@@ -73,12 +76,12 @@ public final class MerkleTrie {
         return null;
     }
 
-    /** The smallest key above this one, whether this one has a value or not. */
+    /** Returns the next larger key. The given key need not exist. */
     public Optional<Bytes> keyAfter(byte[] key) {
         return key(TrieWalk.after(root, Nibbles.of(key)));
     }
 
-    /** The largest key below this one, whether this one has a value or not. */
+    /** Returns the next smaller key. The given key need not exist. */
     public Optional<Bytes> keyBefore(byte[] key) {
         return key(TrieWalk.before(root, Nibbles.of(key)));
     }
@@ -92,7 +95,7 @@ public final class MerkleTrie {
         return node == null ? EMPTY_ROOT : Keccak256.hash(node.encoding());
     }
 
-    /** The nodes from the root towards a key, as of eth_getProof (EIP-1186): they prove its value, or that it has none. */
+    /** Returns the nodes on a key's path, which prove its value or absence, as in eth_getProof (EIP-1186). */
     public List<Bytes> prove(byte[] key) {
         List<Bytes> proof = new ArrayList<>();
         byte[] path = Nibbles.of(key);
@@ -155,7 +158,7 @@ public final class MerkleTrie {
         return new Branch(new Node[Node.BRANCHES], null);
     }
 
-    /** The branch with an entry more, whose path leaves it at {@code common}. */
+    /** Adds an entry to a branch at depth {@code common} of its path. */
     private static Branch forked(Branch branch, byte[] path, int common, byte[] value) {
         return path.length == common
                 ? new Branch(branch.children, value)
@@ -188,7 +191,7 @@ public final class MerkleTrie {
         };
     }
 
-    /** The node with a longer path before it. */
+    /** Prepends a path to a node. */
     private static Node prefixed(byte[] path, Node node) {
         return switch (node) {
             case Leaf leaf -> new Leaf(Nibbles.join(path, leaf.path), leaf.value);
@@ -197,7 +200,7 @@ public final class MerkleTrie {
         };
     }
 
-    /** A branch with one way left is no branch. */
+    /** Replaces a branch that has only one child or only a value. */
     private static @Nullable Node collapsed(Branch branch) {
         int only = -1;
         int count = 0;

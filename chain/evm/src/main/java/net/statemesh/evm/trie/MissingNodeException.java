@@ -3,9 +3,9 @@ package net.statemesh.evm.trie;
 
 import net.statemesh.evm.type.Bytes;
 
-/** The store lacks a node that its parent names: it is damaged. */
+/** Thrown if a referenced node is missing, which means that the store is corrupt. */
 public final class MissingNodeException extends IllegalStateException {
     MissingNodeException(Bytes place) {
-        super("the trie has no node at " + place + ", which its parent names");
+        super("the trie has no node at " + place + ", which its parent references");
     }
 }

@@ -3,7 +3,7 @@ package net.statemesh.evm.trie;
 
 import java.util.Arrays;
 
-/** Paths in a trie: one half byte per array element. Source: Ethereum yellow paper, appendix C. */
+/** Trie paths, with one nibble (half byte) per array element. Source: Ethereum yellow paper, appendix C. */
 final class Nibbles {
     private static final int LEAF_FLAG = 2;
     private static final int ODD_FLAG = 1;
@@ -19,7 +19,7 @@ final class Nibbles {
         return path;
     }
 
-    /** What {@link #of} was given. */
+    /** Inverts {@link #of}. */
     static byte[] toKey(byte[] path) {
         byte[] key = new byte[path.length / 2];
         for (int i = 0; i < key.length; i++) {
@@ -50,7 +50,7 @@ final class Nibbles {
         return path;
     }
 
-    /** Hex-prefix encoding: flags and parity in the first half byte. */
+    /** Applies the hex-prefix encoding, whose first nibble holds the leaf and parity flags. */
     static byte[] encode(byte[] path, boolean isLeaf) {
         int odd = path.length & 1;
         byte[] encoded = new byte[path.length / 2 + 1];
@@ -66,7 +66,6 @@ final class Nibbles {
         return ((encoded[0] >>> 4) & LEAF_FLAG) != 0;
     }
 
-    /** What {@link #encode} was given. */
     static byte[] decode(byte[] encoded) {
         byte[] all = of(encoded);
         return from(all, (all[0] & ODD_FLAG) == 1 ? 1 : 2);

@@ -6,18 +6,17 @@ import net.statemesh.evm.rlp.RlpWriter;
 import net.statemesh.evm.type.Word;
 import org.jspecify.annotations.Nullable;
 
-/** A node that does not change, so that tries share what they have in common; its encoding is kept once it was asked for. */
+/** An immutable trie node, which tries can share. It caches its RLP encoding. */
 abstract sealed class Node {
     static final int BRANCHES = 16;
-    /** How RLP begins a text of 32 bytes. */
-    private static final int HASH_HEAD = 0xa0;
+    /** The RLP prefix of a 32-byte string. */
+    private static final int HASH_PREFIX = 0xa0;
 
     private static final byte[] NO_VALUE = {};
 
     private byte @Nullable [] encoding;
     private byte @Nullable [] reference;
 
-    /** The node's RLP. */
     final byte[] encoding() {
         byte[] known = encoding;
         if (known == null) {
@@ -27,7 +26,7 @@ abstract sealed class Node {
         return known;
     }
 
-    /** What a parent holds: the encoding itself when it is shorter than a hash, else its hash as RLP. */
+    /** Returns what the parent stores: the encoding if it is shorter than a hash, otherwise the RLP-encoded hash. */
     final byte[] reference() {
         byte[] known = reference;
         if (known == null) {
@@ -41,13 +40,12 @@ abstract sealed class Node {
         return encoding().length < Word.BYTES;
     }
 
-    /** The same for any node's RLP. */
     static byte[] reference(byte[] encoding) {
         if (encoding.length < Word.BYTES) {
             return encoding;
         }
         byte[] reference = new byte[1 + Word.BYTES];
-        reference[0] = (byte) HASH_HEAD;
+        reference[0] = (byte) HASH_PREFIX;
         Keccak256.hash(encoding).write(reference, 1);
         return reference;
     }

@@ -4,13 +4,13 @@ package net.statemesh.evm.trie;
 import net.statemesh.evm.type.Bytes;
 import org.jspecify.annotations.Nullable;
 
-/** Nodes of a trie that is kept elsewhere. */
+/** Reads the nodes of a stored trie. */
 @FunctionalInterface
 public interface NodeSource {
     /**
-     * The encoding of a node, or null where there is none.
+     * Returns a node's encoding, or null if it is absent.
      *
-     * @param place its path from the root, one half byte an element
+     * @param place the path from the root, one nibble per byte
      */
     @Nullable
     Bytes node(Bytes place);

@@ -3,7 +3,7 @@ package net.statemesh.evm.trie;
 
 import java.util.Arrays;
 
-/** Where items begin and end in RLP that this machine wrote itself: nothing is checked, and nothing but texts is copied. */
+/** Locates items in trusted RLP without validating it. Only byte strings are copied. */
 final class RlpSpan {
     private static final int SHORT_TEXT = 0x80;
     private static final int LONG_TEXT = 0xb7;
@@ -22,7 +22,7 @@ final class RlpSpan {
         return at + 1 + lengthBytes;
     }
 
-    /** Behind the item at {@code at}. */
+    /** Returns the offset after the item at {@code at}. */
     static int end(byte[] rlp, int at) {
         int head = rlp[at] & 0xff;
         int start = contentStart(rlp, at);

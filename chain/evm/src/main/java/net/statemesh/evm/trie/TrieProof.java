@@ -11,7 +11,7 @@ import net.statemesh.evm.rlp.RlpReader;
 import net.statemesh.evm.type.Bytes;
 import net.statemesh.evm.type.Word;
 
-/** Checks what {@link MerkleTrie#prove} gives, with the root alone. */
+/** Verifies a proof from {@link MerkleTrie#prove} against a root hash. */
 public final class TrieProof {
     private static final int PATH_NODE_ITEMS = 2;
     private static final int BRANCH_ITEMS = Node.BRANCHES + 1;
@@ -19,9 +19,9 @@ public final class TrieProof {
     private TrieProof() {}
 
     /**
-     * The value that the proof gives to a key; empty when it proves that there is none.
+     * Returns the proven value, or empty if the key is proven absent.
      *
-     * @throws InvalidProofException when it proves neither
+     * @throws InvalidProofException if the proof shows neither
      */
     public static Optional<Bytes> verify(Word root, byte[] key, List<Bytes> proof) throws InvalidProofException {
         if (proof.isEmpty()) {
@@ -82,7 +82,7 @@ public final class TrieProof {
         }
         byte[] encoding = proof.get(index).shared();
         if (!Arrays.equals(Keccak256.hash(encoding).toBytes(), hash.shared())) {
-            throw new InvalidProofException("node " + index + " does not have the hash that its parent names");
+            throw new InvalidProofException("node " + index + " does not have the hash that its parent references");
         }
         try {
             return RlpReader.decode(encoding);
@@ -103,6 +103,6 @@ public final class TrieProof {
         if (item instanceof RlpItem.Text(Bytes value)) {
             return value;
         }
-        throw new InvalidProofException("a list stands where a value or a path is expected");
+        throw new InvalidProofException("expected a value or a path, but found a list");
     }
 }

@@ -7,21 +7,29 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import net.statemesh.evm.crypto.Keccak256;
-import net.statemesh.evm.trie.PlacedNode.Branch;
-import net.statemesh.evm.trie.PlacedNode.Extension;
-import net.statemesh.evm.trie.PlacedNode.Leaf;
-import net.statemesh.evm.trie.PlacedNode.Open;
-import net.statemesh.evm.trie.PlacedNode.Reference;
+import net.statemesh.evm.trie.StoredNode.Branch;
+import net.statemesh.evm.trie.StoredNode.Extension;
+import net.statemesh.evm.trie.StoredNode.Leaf;
+import net.statemesh.evm.trie.StoredNode.Open;
+import net.statemesh.evm.trie.StoredNode.Reference;
 import net.statemesh.evm.type.Bytes;
 import net.statemesh.evm.type.Word;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Changes many entries of a trie that is kept elsewhere, in one walk: each node on the way is read, hashed and written once. Keys are 32 bytes
- * (hashes); a node is kept by its place, so that a new one takes the place of the old one and nothing is left over.
+ * Applies a batch of changes to a stored trie, and hashes each affected node once. Keys are 32-byte hashes. Nodes are
+ * stored by their path from the root (their <em>place</em>), so a new node overwrites the old one and leaves no garbage
+ * (ADR 37).
+ *
+ * <p>The first pass descends with the sorted entries and gives each child its range. It marks every node that it loads
+ * as deleted, and splits or merges nodes as needed. The second pass encodes the changed nodes bottom-up and records
+ * them at their new places. Nodes shorter than 32 bytes are embedded in their parents, and untouched subtrees remain
+ * references.
+ *
+ * <p>An update runs on the caller's thread and only reads the source, which must not change meanwhile. The caller
+ * stores the result.
  */
 public final class TrieUpdate {
-    /** A key's path, and its new value; an empty value removes it. */
     @SuppressWarnings("ArrayRecordComponent") // never compared
     private record Entry(byte[] path, byte[] value) {
         boolean isRemoval() {
@@ -30,9 +38,9 @@ public final class TrieUpdate {
     }
 
     /**
-     * What has come of it.
+     * The new root and the nodes to store.
      *
-     * @param nodes encodings by place; empty where a node is gone
+     * @param nodes encodings by place; an empty one means a deletion
      */
     public record Result(Word root, Map<Bytes, Bytes> nodes) {}
 
@@ -46,7 +54,7 @@ public final class TrieUpdate {
         this.source = source;
     }
 
-    /** Sets the entries, by key; an empty value removes one. */
+    /** Applies the entries. An empty value removes its key. */
     public static Result of(NodeSource source, Map<Word, Bytes> entries) {
         return new TrieUpdate(source).run(sorted(entries));
     }
@@ -64,32 +72,31 @@ public final class TrieUpdate {
 
     private Result run(Entry[] entries) {
         Bytes stored = source.node(ROOT);
-        Open root = stored == null || stored.isEmpty() ? null : PlacedNode.decode(stored.shared());
+        Open root = stored == null || stored.isEmpty() ? null : StoredNode.decode(stored.shared());
         Open changed = updated(root, entries, 0, entries.length, 0);
         if (changed == null) {
             nodes.put(ROOT, Bytes.EMPTY);
             return new Result(MerkleTrie.EMPTY_ROOT, nodes);
         }
-        byte[] encoding = sealed(changed, new byte[PATH_LENGTH], 0);
+        byte[] encoding = encodeSubtree(changed, new byte[PATH_LENGTH], 0);
         nodes.put(ROOT, Bytes.wrap(encoding));
         return new Result(Keccak256.hash(encoding), nodes);
     }
 
-    /** The node with the entries from {@code from} to {@code to}, whose paths lead here in their first {@code depth} half bytes. */
+    /** Applies a range of entries that share their first {@code depth} nibbles. Returns null for an empty subtree. */
     private @Nullable Open updated(@Nullable Open node, Entry[] entries, int from, int to, int depth) {
         if (from == to) {
             return node;
         }
         return switch (node) {
-            case null -> grown(entries, from, to, depth);
-            case Leaf leaf -> besideLeaf(leaf, entries, from, to, depth);
-            case Extension extension -> belowExtension(extension, entries, from, to, depth);
-            case Branch branch -> spread(branch, entries, from, to, depth);
+            case null -> buildSubtree(entries, from, to, depth);
+            case Leaf leaf -> updateLeaf(leaf, entries, from, to, depth);
+            case Extension extension -> updateExtension(extension, entries, from, to, depth);
+            case Branch branch -> updateBranch(branch, entries, from, to, depth);
         };
     }
 
-    /** A tree of these entries alone. */
-    private @Nullable Open grown(Entry[] entries, int from, int to, int depth) {
+    private @Nullable Open buildSubtree(Entry[] entries, int from, int to, int depth) {
         int first = from;
         while (first < to && entries[first].isRemoval()) {
             first++;
@@ -105,27 +112,27 @@ public final class TrieUpdate {
             return new Leaf(Nibbles.from(entries[first].path, depth), entries[first].value);
         }
         int common = shared(entries[first].path, depth, entries[last].path, depth);
-        Open fork = spread(new Branch(), entries, first, last + 1, depth + common);
+        Open fork = updateBranch(new Branch(), entries, first, last + 1, depth + common);
         return prefixed(Arrays.copyOfRange(entries[first].path, depth, depth + common), fork);
     }
 
-    private @Nullable Open besideLeaf(Leaf leaf, Entry[] entries, int from, int to, int depth) {
+    private @Nullable Open updateLeaf(Leaf leaf, Entry[] entries, int from, int to, int depth) {
         byte[] path = Nibbles.join(Arrays.copyOf(entries[from].path, depth), leaf.path());
         int place = from;
         while (place < to && Arrays.compare(entries[place].path, path) < 0) {
             place++;
         }
         if (place < to && Arrays.equals(entries[place].path, path)) {
-            return grown(entries, from, to, depth);
+            return buildSubtree(entries, from, to, depth);
         }
         Entry[] all = new Entry[to - from + 1];
         System.arraycopy(entries, from, all, 0, place - from);
         all[place - from] = new Entry(path, leaf.value());
         System.arraycopy(entries, place, all, place - from + 1, to - place);
-        return grown(all, 0, all.length, depth);
+        return buildSubtree(all, 0, all.length, depth);
     }
 
-    private @Nullable Open belowExtension(Extension extension, Entry[] entries, int from, int to, int depth) {
+    private @Nullable Open updateExtension(Extension extension, Entry[] entries, int from, int to, int depth) {
         byte[] path = extension.path();
         int common = path.length;
         for (int i = from; i < to; i++) {
@@ -133,7 +140,7 @@ public final class TrieUpdate {
                 common = Math.min(common, shared(path, 0, entries[i].path, depth));
             }
         }
-        // what leaves the path earlier can only be the removal of something that is not there
+        // entries that diverge earlier can only be removals of absent keys
         int first = from;
         while (first < to && shared(path, 0, entries[first].path, depth) < common) {
             first++;
@@ -146,34 +153,33 @@ public final class TrieUpdate {
             return extension;
         }
         if (common == path.length) {
-            Open child = opened(extension.child(), entries[first].path, depth + common);
+            Open child = load(extension.child(), entries[first].path, depth + common);
             return prefixed(path, updated(child, entries, first, end, depth + common));
         }
         Branch fork = new Branch();
         byte[] rest = Nibbles.from(path, common + 1);
         fork.children()[path[common]] = rest.length == 0 ? extension.child() : new Extension(rest, extension.child());
-        return prefixed(Arrays.copyOf(path, common), spread(fork, entries, first, end, depth + common));
+        return prefixed(Arrays.copyOf(path, common), updateBranch(fork, entries, first, end, depth + common));
     }
 
-    /** Hands each child its entries. */
-    private @Nullable Open spread(Branch branch, Entry[] entries, int from, int to, int depth) {
-        @Nullable PlacedNode[] children = branch.children();
+    private @Nullable Open updateBranch(Branch branch, Entry[] entries, int from, int to, int depth) {
+        @Nullable StoredNode[] children = branch.children();
         int at = from;
         while (at < to) {
-            int turn = entries[at].path[depth];
+            int nibble = entries[at].path[depth];
             int end = at + 1;
-            while (end < to && entries[end].path[depth] == turn) {
+            while (end < to && entries[end].path[depth] == nibble) {
                 end++;
             }
-            PlacedNode child = children[turn];
-            Open before = child == null ? null : opened(child, entries[at].path, depth + 1);
-            children[turn] = updated(before, entries, at, end, depth + 1);
+            StoredNode child = children[nibble];
+            Open before = child == null ? null : load(child, entries[at].path, depth + 1);
+            children[nibble] = updated(before, entries, at, end, depth + 1);
             at = end;
         }
         return collapsed(branch, entries[from].path, depth);
     }
 
-    /** A branch with one child is none. */
+    /** Replaces a branch that has fewer than two children. */
     private @Nullable Open collapsed(Branch branch, byte[] path, int depth) {
         int only = -1;
         for (int i = 0; i < Node.BRANCHES; i++) {
@@ -184,21 +190,21 @@ public final class TrieUpdate {
                 only = i;
             }
         }
-        PlacedNode child = only < 0 ? null : branch.children()[only];
+        StoredNode child = only < 0 ? null : branch.children()[only];
         if (child == null) {
             return null;
         }
-        byte[] turn = {(byte) only};
+        byte[] nibble = {(byte) only};
         byte[] place = Arrays.copyOf(path, depth + 1);
         place[depth] = (byte) only;
-        Open open = opened(child, place, depth + 1);
+        Open open = load(child, place, depth + 1);
         if (open instanceof Branch && child instanceof Reference reference) {
             if (!reference.isEmbedded()) {
-                nodes.remove(Bytes.wrap(place)); // it stays as it is
+                nodes.remove(Bytes.wrap(place)); // the child is unchanged, so cancel its deletion
             }
-            return new Extension(turn, child);
+            return new Extension(nibble, child);
         }
-        return prefixed(turn, open);
+        return prefixed(nibble, open);
     }
 
     private static @Nullable Open prefixed(byte[] path, @Nullable Open node) {
@@ -212,11 +218,11 @@ public final class TrieUpdate {
         };
     }
 
-    /** Takes a node from its place, which is empty from now on unless something new is put there. */
-    private Open opened(PlacedNode child, byte[] path, int depth) {
+    /** Decodes a child. A stored node is marked as deleted, until a new one takes its place. */
+    private Open load(StoredNode child, byte[] path, int depth) {
         return switch (child) {
             case Open open -> open;
-            case Reference reference when reference.isEmbedded() -> PlacedNode.decode(reference.rlp());
+            case Reference reference when reference.isEmbedded() -> StoredNode.decode(reference.rlp());
             case Reference reference -> {
                 Bytes place = Bytes.wrap(Arrays.copyOf(path, depth));
                 Bytes stored = source.node(place);
@@ -224,40 +230,40 @@ public final class TrieUpdate {
                     throw new MissingNodeException(place);
                 }
                 nodes.put(place, Bytes.EMPTY);
-                yield PlacedNode.decode(stored.shared());
+                yield StoredNode.decode(stored.shared());
             }
         };
     }
 
-    /** Encodes a node after its children, which get their places. */
-    private byte[] sealed(Open node, byte[] place, int depth) {
+    /** Encodes a node after recording its changed descendants. */
+    private byte[] encodeSubtree(Open node, byte[] place, int depth) {
         return switch (node) {
-            case Leaf leaf -> PlacedNode.encode(leaf);
+            case Leaf leaf -> StoredNode.encode(leaf);
             case Extension extension -> {
                 byte[] path = extension.path();
                 System.arraycopy(path, 0, place, depth, path.length);
-                PlacedNode child = placed(extension.child(), place, depth + path.length);
-                yield PlacedNode.encode(new Extension(path, child));
+                StoredNode child = storeChild(extension.child(), place, depth + path.length);
+                yield StoredNode.encode(new Extension(path, child));
             }
             case Branch branch -> {
-                @Nullable PlacedNode[] children = branch.children();
+                @Nullable StoredNode[] children = branch.children();
                 for (int i = 0; i < Node.BRANCHES; i++) {
-                    PlacedNode child = children[i];
+                    StoredNode child = children[i];
                     if (child != null) {
                         place[depth] = (byte) i;
-                        children[i] = placed(child, place, depth + 1);
+                        children[i] = storeChild(child, place, depth + 1);
                     }
                 }
-                yield PlacedNode.encode(branch);
+                yield StoredNode.encode(branch);
             }
         };
     }
 
-    private PlacedNode placed(PlacedNode child, byte[] place, int depth) {
+    private StoredNode storeChild(StoredNode child, byte[] place, int depth) {
         return switch (child) {
             case Reference reference -> reference;
             case Open open -> {
-                byte[] encoding = sealed(open, place, depth);
+                byte[] encoding = encodeSubtree(open, place, depth);
                 if (encoding.length >= Word.BYTES) {
                     nodes.put(Bytes.wrap(Arrays.copyOf(place, depth)), Bytes.wrap(encoding));
                 }
@@ -272,8 +278,8 @@ public final class TrieUpdate {
         return mismatch < 0 ? most : mismatch;
     }
 
-    /** The nodes from the root towards a key, as of {@link MerkleTrie#prove}. */
+    /** Returns a proof like {@link MerkleTrie#prove}. */
     public static List<Bytes> prove(NodeSource source, Word key) {
-        return PlacedProof.of(source, Nibbles.of(key.toBytes()));
+        return StoredProof.of(source, Nibbles.of(key.toBytes()));
     }
 }

@@ -7,13 +7,13 @@ import net.statemesh.evm.trie.Node.Extension;
 import net.statemesh.evm.trie.Node.Leaf;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the neighbours of a path in the order of paths, where a prefix comes before what it begins. */
+/** Finds a path's neighbors in lexicographic order. */
 final class TrieWalk {
     private static final byte[] HERE = {};
 
     private TrieWalk() {}
 
-    /** The smallest path below the node that is above {@code path}, or null. */
+    /** Returns the subtree's smallest path after {@code path}, or null. */
     static byte @Nullable [] after(@Nullable Node node, byte[] path) {
         return switch (node) {
             case null -> null;
@@ -38,7 +38,7 @@ final class TrieWalk {
         };
     }
 
-    /** The largest path below the node that is below {@code path}, or null. */
+    /** Returns the subtree's largest path before {@code path}, or null. */
     static byte @Nullable [] before(@Nullable Node node, byte[] path) {
         return switch (node) {
             case null -> null;

@@ -7,7 +7,7 @@ import java.nio.ByteOrder;
 import java.util.HexFormat;
 
 /**
- * An account's 20 bytes.
+ * A 20-byte account address.
  *
  * @param high the first 4 bytes
  * @param middle the next 8
@@ -20,23 +20,22 @@ public record Address(int high, long middle, long low) implements Comparable<Add
     private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
     private static final VarHandle INTS = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.BIG_ENDIAN);
 
-    /** The 20 bytes at {@code offset}. */
     public static Address read(byte[] bytes, int offset) {
         return new Address((int) INTS.get(bytes, offset), (long) LONGS.get(bytes, offset + 4), (long)
                 LONGS.get(bytes, offset + 12));
     }
 
-    /** The last 20 bytes of a word. */
+    /** Takes the last 20 bytes of a word. */
     public static Address of(Word word) {
         return new Address((int) word.w2(), word.w1(), word.w0());
     }
 
-    /** The last 20 bytes of the word whose least significant long is {@code limbs[offset]}. */
+    /** Takes the last 20 bytes of the word at {@code offset}. */
     public static Address load(long[] limbs, int offset) {
         return new Address((int) limbs[offset + 2], limbs[offset + 1], limbs[offset]);
     }
 
-    /** 40 digits, with or without 0x. */
+    /** Parses 40 digits, with an optional 0x. */
     public static Address ofHex(String hex) {
         byte[] bytes = HexFormat.of().parseHex(hex.startsWith("0x") ? hex.substring(2) : hex);
         if (bytes.length != BYTES) {
@@ -51,7 +50,7 @@ public record Address(int high, long middle, long low) implements Comparable<Add
         LONGS.set(out, offset + 12, low);
     }
 
-    /** As a word of an array of words. */
+    /** Stores the address as a word. */
     public void store(long[] limbs, int offset) {
         limbs[offset] = low;
         limbs[offset + 1] = middle;
@@ -81,7 +80,6 @@ public record Address(int high, long middle, long low) implements Comparable<Add
         return Word.hash(0, high, middle, low);
     }
 
-    /** 0x and 40 lower-case digits. */
     @Override
     public String toString() {
         return "0x" + HexFormat.of().formatHex(toBytes());

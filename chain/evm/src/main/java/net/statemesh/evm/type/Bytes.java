@@ -4,7 +4,7 @@ package net.statemesh.evm.type;
 import java.util.Arrays;
 import java.util.HexFormat;
 
-/** A byte string that does not change. */
+/** An immutable byte string. */
 public final class Bytes {
     public static final Bytes EMPTY = new Bytes(new byte[0]);
 
@@ -14,17 +14,16 @@ public final class Bytes {
         this.content = content;
     }
 
-    /** A copy of these bytes. */
     public static Bytes copyOf(byte[] bytes) {
         return bytes.length == 0 ? EMPTY : new Bytes(bytes.clone());
     }
 
-    /** These bytes themselves: the caller gives them away and changes them no more. */
+    /** Wraps the array without copying. The caller must not modify it afterwards. */
     public static Bytes wrap(byte[] bytes) {
         return bytes.length == 0 ? EMPTY : new Bytes(bytes);
     }
 
-    /** An even number of digits, with or without 0x. */
+    /** Parses an even number of digits, with an optional 0x. */
     public static Bytes ofHex(String hex) {
         return wrap(HexFormat.of().parseHex(hex.startsWith("0x") ? hex.substring(2) : hex));
     }
@@ -45,7 +44,7 @@ public final class Bytes {
         return content.clone();
     }
 
-    /** The array itself, for reading only. */
+    /** Returns the backing array, which must not be modified. */
     public byte[] shared() {
         return content;
     }
@@ -60,7 +59,6 @@ public final class Bytes {
         return Arrays.hashCode(content);
     }
 
-    /** 0x and the digits. */
     @Override
     public String toString() {
         return "0x" + HexFormat.of().formatHex(content);

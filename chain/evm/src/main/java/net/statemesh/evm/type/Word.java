@@ -9,15 +9,14 @@ import java.nio.ByteOrder;
 import java.util.HexFormat;
 
 /**
- * 256 bits: an unsigned number, a hash or a storage key.
+ * A 256-bit unsigned number, hash or storage key.
  *
  * @param w3 most significant 64 bits
  * @param w0 least significant 64 bits
  */
 public record Word(long w3, long w2, long w1, long w0) implements Comparable<Word> {
-    /** Length of the big-endian form. */
     public static final int BYTES = 32;
-    /** Longs in a word; arrays of words hold the least significant long first. */
+    /** The longs (limbs) per word. Arrays hold the least significant first. */
     public static final int LIMBS = 4;
 
     public static final Word ZERO = new Word(0, 0, 0, 0);
@@ -26,15 +25,15 @@ public record Word(long w3, long w2, long w1, long w0) implements Comparable<Wor
     private static final VarHandle BIG_ENDIAN =
             MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
 
-    /** An unsigned long. */
+    /** Treats the value as unsigned. */
     public static Word of(long value) {
         return value == 0 ? ZERO : new Word(0, 0, 0, value);
     }
 
     /**
-     * A number of up to 256 bits.
+     * Converts a number.
      *
-     * @throws IllegalArgumentException when the value is negative or longer
+     * @throws IllegalArgumentException if it is negative or exceeds 256 bits
      */
     public static Word of(BigInteger value) {
         if (value.signum() < 0 || value.bitLength() > Long.SIZE * LIMBS) {
@@ -47,7 +46,7 @@ public record Word(long w3, long w2, long w1, long w0) implements Comparable<Wor
                 value.longValue());
     }
 
-    /** The 32 big-endian bytes at {@code offset}. */
+    /** Reads 32 big-endian bytes. */
     public static Word read(byte[] bytes, int offset) {
         return new Word(
                 (long) BIG_ENDIAN.get(bytes, offset),
@@ -56,14 +55,14 @@ public record Word(long w3, long w2, long w1, long w0) implements Comparable<Wor
                 (long) BIG_ENDIAN.get(bytes, offset + 24));
     }
 
-    /** The next 32 big-endian bytes. */
+    /** Reads 32 big-endian bytes. */
     public static Word read(ByteBuffer in) {
         byte[] bytes = new byte[BYTES];
         in.get(bytes);
         return read(bytes, 0);
     }
 
-    /** A big-endian number of up to 32 bytes. */
+    /** Reads up to 32 big-endian bytes. */
     public static Word ofBytes(byte[] bytes) {
         if (bytes.length > BYTES) {
             throw new IllegalArgumentException(bytes.length + " bytes do not fit a word of " + BYTES);
@@ -73,12 +72,11 @@ public record Word(long w3, long w2, long w1, long w0) implements Comparable<Wor
         return read(padded, 0);
     }
 
-    /** A hexadecimal number of up to 64 digits, with or without 0x. */
+    /** Parses up to 64 digits, with an optional 0x. */
     public static Word ofHex(String hex) {
         return of(new BigInteger(hex.startsWith("0x") ? "0" + hex.substring(2) : hex, 16));
     }
 
-    /** The word whose least significant long is {@code limbs[offset]}. */
     public static Word load(long[] limbs, int offset) {
         return new Word(limbs[offset + 3], limbs[offset + 2], limbs[offset + 1], limbs[offset]);
     }
@@ -112,12 +110,12 @@ public record Word(long w3, long w2, long w1, long w0) implements Comparable<Wor
         return (w0 | w1 | w2 | w3) == 0;
     }
 
-    /** Whether the value is at most 2^63 - 1. */
+    /** Returns whether the value is below 2^63. */
     public boolean fitsLong() {
         return (w1 | w2 | w3) == 0 && w0 >= 0;
     }
 
-    /** Modulo 2^256. */
+    /** Adds modulo 2^256. */
     public Word plus(Word other) {
         long r0 = w0 + other.w0;
         long c0 = carry(w0, other.w0, r0);
@@ -130,7 +128,7 @@ public record Word(long w3, long w2, long w1, long w0) implements Comparable<Wor
         return new Word(w3 + other.w3 + c2, r2, r1, r0);
     }
 
-    /** Modulo 2^256. */
+    /** Subtracts modulo 2^256. */
     public Word minus(Word other) {
         return plus(new Word(~other.w3, ~other.w2, ~other.w1, ~other.w0)).plus(ONE);
     }
@@ -153,14 +151,14 @@ public record Word(long w3, long w2, long w1, long w0) implements Comparable<Wor
         return hash(w3, w2, w1, w0);
     }
 
-    /** The hash of a word that is not an object yet; counters and hashes both spread well. */
+    /** Hashes a word without allocating it. Both counters and hashes spread well. */
     public static int hash(long w3, long w2, long w1, long w0) {
         long mixed = w0 + 31 * (w1 + 31 * (w2 + 31 * w3));
         mixed *= 0x9e3779b97f4a7c15L;
         return (int) (mixed >>> 32);
     }
 
-    /** 0x and 64 digits. */
+    /** Returns 0x and 64 digits. */
     @Override
     public String toString() {
         return "0x" + HexFormat.of().formatHex(toBytes());

@@ -5,33 +5,32 @@ import java.util.Arrays;
 import net.statemesh.evm.rlp.RlpWriter;
 import org.jspecify.annotations.Nullable;
 
-/** What hangs below a node of a trie that is kept elsewhere: a reference, as it stands in the parent, or a node taken from there. */
+/** A node of a stored trie: either its parent's reference to it, or the decoded node. */
 @SuppressWarnings("ArrayRecordComponent") // short-lived and never compared
-sealed interface PlacedNode {
+sealed interface StoredNode {
     /** An embedded node, or 0xa0 and a hash. */
-    record Reference(byte[] rlp) implements PlacedNode {
+    record Reference(byte[] rlp) implements StoredNode {
         boolean isEmbedded() {
             return (rlp[0] & 0xff) >= LIST;
         }
     }
 
-    /** A node whose parts can be looked at. */
-    sealed interface Open extends PlacedNode {}
+    /** A decoded node. */
+    sealed interface Open extends StoredNode {}
 
     record Leaf(byte[] path, byte[] value) implements Open {}
 
-    record Extension(byte[] path, PlacedNode child) implements Open {}
+    record Extension(byte[] path, StoredNode child) implements Open {}
 
-    /** Changed while an update runs. Keys have one length, so that branches have no values. */
-    record Branch(@Nullable PlacedNode[] children) implements Open {
+    /** Mutated during an update. All keys have the same length, so branches have no values. */
+    record Branch(@Nullable StoredNode[] children) implements Open {
         Branch() {
-            this(new PlacedNode[Node.BRANCHES]);
+            this(new StoredNode[Node.BRANCHES]);
         }
     }
 
     int LIST = 0xc0;
 
-    /** Reads what {@link #encode} wrote. */
     static Open decode(byte[] rlp) {
         int at = RlpSpan.contentStart(rlp, 0);
         int second = RlpSpan.end(rlp, at);
@@ -42,7 +41,7 @@ sealed interface PlacedNode {
                     ? new Leaf(nibbles, RlpSpan.text(rlp, second))
                     : new Extension(nibbles, new Reference(Arrays.copyOfRange(rlp, second, rlp.length)));
         }
-        @Nullable PlacedNode[] children = new PlacedNode[Node.BRANCHES];
+        @Nullable StoredNode[] children = new StoredNode[Node.BRANCHES];
         for (int i = 0; i < Node.BRANCHES; i++) {
             int end = RlpSpan.end(rlp, at);
             if (end - at > 1) {
@@ -53,7 +52,7 @@ sealed interface PlacedNode {
         return new Branch(children);
     }
 
-    /** The node's RLP; children are references by now. */
+    /** Returns the node's RLP. Its children must already be references. */
     static byte[] encode(Open node) {
         return switch (node) {
             case Leaf leaf ->
@@ -68,7 +67,7 @@ sealed interface PlacedNode {
                         .toList();
             case Branch branch -> {
                 RlpWriter out = new RlpWriter(Node.BRANCHES * (1 + 32) + 1);
-                for (PlacedNode child : branch.children) {
+                for (StoredNode child : branch.children) {
                     if (child == null) {
                         out.text(NO_VALUE);
                     } else {
@@ -82,7 +81,7 @@ sealed interface PlacedNode {
 
     byte[] NO_VALUE = {};
 
-    private static byte[] reference(PlacedNode child) {
+    private static byte[] reference(StoredNode child) {
         if (child instanceof Reference(byte[] rlp)) {
             return rlp;
         }

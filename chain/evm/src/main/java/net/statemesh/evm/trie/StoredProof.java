@@ -7,30 +7,30 @@ import java.util.List;
 import net.statemesh.evm.type.Bytes;
 import org.jspecify.annotations.Nullable;
 
-/** Proofs from a trie that is kept elsewhere. */
-final class PlacedProof {
-    private PlacedProof() {}
+/** Builds proofs from a stored trie. */
+final class StoredProof {
+    private StoredProof() {}
 
     static List<Bytes> of(NodeSource source, byte[] path) {
         List<Bytes> proof = new ArrayList<>();
         int depth = 0;
         Bytes stored = source.node(Bytes.EMPTY);
-        PlacedNode next = stored == null || stored.isEmpty() ? null : PlacedNode.decode(add(proof, stored));
+        StoredNode next = stored == null || stored.isEmpty() ? null : StoredNode.decode(add(proof, stored));
         while (next != null) {
-            PlacedNode.Open node = switch (next) {
-                case PlacedNode.Open open -> open;
-                case PlacedNode.Reference reference when reference.isEmbedded() -> PlacedNode.decode(reference.rlp());
-                case PlacedNode.Reference reference -> {
+            StoredNode.Open node = switch (next) {
+                case StoredNode.Open open -> open;
+                case StoredNode.Reference reference when reference.isEmbedded() -> StoredNode.decode(reference.rlp());
+                case StoredNode.Reference reference -> {
                     Bytes place = Bytes.wrap(Arrays.copyOf(path, depth));
                     Bytes encoding = source.node(place);
                     if (encoding == null) {
                         throw new MissingNodeException(place);
                     }
-                    yield PlacedNode.decode(add(proof, encoding));
+                    yield StoredNode.decode(add(proof, encoding));
                 }
             };
             next = child(node, path, depth);
-            depth += node instanceof PlacedNode.Extension extension ? extension.path().length : 1;
+            depth += node instanceof StoredNode.Extension extension ? extension.path().length : 1;
         }
         return proof;
     }
@@ -40,16 +40,16 @@ final class PlacedProof {
         return encoding.shared();
     }
 
-    private static @Nullable PlacedNode child(PlacedNode.Open node, byte[] path, int depth) {
+    private static @Nullable StoredNode child(StoredNode.Open node, byte[] path, int depth) {
         return switch (node) {
-            case PlacedNode.Leaf leaf -> null;
-            case PlacedNode.Extension extension -> {
+            case StoredNode.Leaf leaf -> null;
+            case StoredNode.Extension extension -> {
                 byte[] own = extension.path();
                 boolean goesOn = depth + own.length <= path.length
                         && Arrays.equals(own, 0, own.length, path, depth, depth + own.length);
                 yield goesOn ? extension.child() : null;
             }
-            case PlacedNode.Branch branch -> branch.children()[path[depth]];
+            case StoredNode.Branch branch -> branch.children()[path[depth]];
         };
     }
 }
