@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
-/* Euclid's algorithm on |p| and |q|, as Euclid.java but without its steps by long division: where one is needed, these functions decline. */
+/* Euclid's algorithm on |p| and |q|, like Euclid.java. These functions fail if a step needs long division. */
 #pragma once
 #include "lehmer.h"
 
-/* Below this, single steps end a gcd sooner than a matrix does. */
+/* Below this, single steps finish a gcd faster than a matrix. */
 #define SHORT_REMAINDER (1 << 16)
 
-/* x = -v |q| and y = w |q| modulo p. While steps are made, both remainders have the size of x and both cofactors that of v. */
+/*
+ * x = -v |q| and y = w |q| modulo p. During the steps, x.size applies to both remainders and v.size to both cofactors.
+ */
 typedef struct {
     number x, y, v, w;
 } rows;
@@ -39,7 +41,7 @@ static inline void transform_remainders(rows *e, matrix m)
         x[i] = next_x;
         y[i] = next_y;
     }
-    /* entries are shorter than a limb, so that one limb goes at most */
+    /* entries are shorter than a limb, so the size shrinks by at most one */
     e->x.size = size - ((x[size - 1] | y[size - 1]) == 0);
 }
 
@@ -70,7 +72,7 @@ static inline double_limb leading_bits(const limb *x, long size, int zeros)
     return (((double_limb)x[size - 1] << 64 | second) << zeros | third >> 1 >> (63 - zeros)) >> 1;
 }
 
-/* Many steps by one matrix; false when there is none. */
+/* Applies one Lehmer matrix. Returns false if there is none. */
 static inline __attribute__((always_inline)) bool leap(rows *e, long floor_high)
 {
     long size = e->x.size;
@@ -83,7 +85,10 @@ static inline __attribute__((always_inline)) bool leap(rows *e, long floor_high)
     return true;
 }
 
-/* The gcd of p > 0 and q, and a cofactor with cofactor q = gcd modulo p; 0 where it declines, as it does for every gcd of 2^62 or more. */
+/*
+ * Returns gcd(p, q) for p > 0, and sets cofactor q = gcd modulo p. Returns 0 on failure, including every gcd of 2^62 or
+ * more.
+ */
 static limb extended_gcd(number *cofactor, const number *p, const number *q)
 {
     rows e;
@@ -110,7 +115,7 @@ static limb extended_gcd(number *cofactor, const number *p, const number *q)
     return x;
 }
 
-/* Runs on p > 0 and q >= 0 down to about `floor_bits`, and gives v its sign: x = v q modulo p. Neither x nor v is 0 unless it declines. */
+/* Reduces p > 0 and q >= 0 to about `floor_bits` bits, with x = v q modulo p. On success, x and v are nonzero. */
 static bool partial_gcd(rows *e, const number *p, const number *q, long floor_bits)
 {
     start_rows(e, p, q);

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 /*
- * The common case of Nudupl.java and Nucomp.java, in their notation, for NativeForms.java. What is rare (a small a, a quotient of more than
- * 30 bits, a long common factor) is declined with the form untouched, and Java does it. Operands have coefficients of at most
- * COEFFICIENT_LIMBS; no bound of memory rests on their being forms of the discriminant.
+ * The common case of Nudupl.java and Nucomp.java, called by NativeForms.java. In rare cases (a small a, a quotient
+ * above 30 bits, a long common factor), the functions leave the form unchanged and Java takes over. Coefficients have
+ * at most COEFFICIENT_LIMBS limbs. Memory safety does not depend on the operands being valid forms.
  */
 #include "euclid.h"
 #include "reduction.h"
@@ -37,7 +37,7 @@ static bool nudupl(form *f, long floor_bits)
     return reduce(f, &square);
 }
 
-/* What NUCOMP knows before its partial gcd. */
+/* The state of NUCOMP before its partial gcd. */
 typedef struct {
     number a1, a2, c2, s, n, w;
 } composition;
@@ -92,7 +92,7 @@ static bool start_composition(composition *k, const form *f1, const form *f2)
     return gcd == 1 || remove_common_factor(k, gcd);
 }
 
-/* f = f other, reduced, unless it declines. The c of `other` is not read. */
+/* Sets f to the reduced product of f and `other`, whose c is not read. Returns false if Java must do it. */
 bool forms_multiply(form *f, const form *other, int floor_bits)
 {
     composition k;
@@ -123,7 +123,7 @@ bool forms_multiply(form *f, const form *other, int floor_bits)
     return reduce(f, &product);
 }
 
-/* Squares f up to `times` times, and says how often: it stops before the first squaring that it declines. */
+/* Squares f up to `times` times and returns the count. It stops before a squaring that Java must do. */
 long forms_square(form *f, long times, int floor_bits)
 {
     long done = 0;
@@ -132,21 +132,21 @@ long forms_square(form *f, long times, int floor_bits)
     return done;
 }
 
-/* Whether the processor has the instructions that everything else here is compiled for. */
+/* Returns whether the CPU has the instructions that this library is compiled for. */
 __attribute__((target("no-bmi2,no-lzcnt"))) bool forms_supported(void)
 {
     unsigned a, b, c, d;
     return __get_cpuid_count(7, 0, &a, &b, &c, &d) && (b & bit_BMI2) && __get_cpuid(0x80000001, &a, &b, &c, &d) && (c & bit_LZCNT);
 }
 
-/* Intel's got a fast divider with Ice Lake, together with GFNI. */
+/* Intel CPUs gained a fast divider with Ice Lake, together with GFNI. */
 static bool is_intel_before_ice_lake(void)
 {
     unsigned a, b, c, d;
     return __get_cpuid(0, &a, &b, &c, &d) && b == signature_INTEL_ebx && __get_cpuid_count(7, 0, &a, &b, &c, &d) && !(c & bit_GFNI);
 }
 
-/* Once, before any form is squared or multiplied. */
+/* Call this once, before any squaring or multiplication. */
 void forms_start(const neighbours *table)
 {
     __builtin_memcpy(farey_table, table, sizeof(farey_table));

@@ -1,12 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
-/* Many steps of Euclid's algorithm from the leading 127 bits of two numbers. LehmerMatrix.java explains the method and its bounds. */
+/*
+ * Computes many Euclidean steps from the leading 127 bits of two numbers. LehmerMatrix.java explains the method and its
+ * bounds.
+ */
 #pragma once
 #include "number.h"
 
 #define INDEX_BITS 11
 #define FIRST_ROUND_FLOOR (1L << 32)
 #define SECOND_ROUND_FLOOR (1L << 33)
-/* Nearer to the floor than this, the next entry mostly leads below it, and is not worth its division. */
+/* This close to the floor, another entry usually overshoots it and wastes a division. */
 #define HEADROOM_BITS 6
 
 /* An entry of FareyTable.java. */
@@ -28,7 +31,7 @@ static inline long max(long x, long y)
 
 static bool divides_words_slowly;
 
-/* Of words below 2^63, where the quotient is below 2^52; it may be one too large. */
+/* Divides words below 2^63 with a quotient below 2^52. The result may be one too large. */
 static inline limb rough_quotient(limb x, limb y)
 {
     return divides_words_slowly ? (limb)(long)((double)(long)x / (double)(long)y) : x / y;
@@ -39,7 +42,7 @@ static inline bool is_identity(matrix m)
     return (m.b | m.c) == 0;
 }
 
-/* Steps on two words below 2^63 that leave both at least `floor`; a thorough round gets as near to it as single steps can. */
+/* Reduces two words below 2^63, keeping both at least `floor`. A thorough round finishes with single steps. */
 static inline __attribute__((always_inline)) matrix lehmer_round(limb x, limb y, limb floor, bool thorough)
 {
     limb ab = 1, cd = 1L << 32;
@@ -72,7 +75,7 @@ static inline __attribute__((always_inline)) matrix lehmer_round(limb x, limb y,
     return (matrix){(uint32_t)ab, ab >> 32, (uint32_t)cd, cd >> 32};
 }
 
-/* The larger of x and y has 127 bits. No remainder is made whose high word is below `floor_high`. */
+/* The larger of x and y has 127 bits. No remainder's high word falls below `floor_high`. */
 static inline __attribute__((always_inline)) matrix lehmer_matrix(double_limb x, double_limb y, long floor_high)
 {
     bool last = floor_high > FIRST_ROUND_FLOOR;

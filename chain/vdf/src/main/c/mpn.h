@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-/* What is used of libgmp.so.10, declared here so that a build needs no package of headers. Source: GNU MP manual, "Low-level Functions". */
+/*
+ * Declares the libgmp.so.10 functions in use, so that the build needs no GMP headers. Source: GNU MP manual, "Low-level
+ * Functions".
+ */
 #pragma once
 #include <stdint.h>
 

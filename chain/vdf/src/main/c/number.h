@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
-/* Signed numbers of bounded size, as Register.java. Only sums and differences may share their result with an operand. */
+/* Signed integers of bounded size, like Register.java. Only sums and differences may alias an operand. */
 #pragma once
 #include "mpn.h"
 #include <stdbool.h>
 
-/* The longest coefficient that is taken: half of the longest discriminant, and some room for c. NativeForms.java has both constants too. */
+/*
+ * The longest accepted coefficient: half the longest discriminant, plus a margin for c. Both constants must match
+ * NativeForms.java.
+ */
 #define COEFFICIENT_LIMBS 34
 /* No formula multiplies more than four coefficients and a few words, even where the divisions between them shorten nothing. */
 #define CAPACITY_LIMBS (4 * COEFFICIENT_LIMBS + 16)
@@ -116,7 +119,7 @@ static inline void add_products(number *r, const number *p, const number *q, con
     add(r, r, &second);
 }
 
-/* q = n / d for d != 0; some number no longer than n where d does not divide n. */
+/* q = n / d for d != 0. If d does not divide n, q is arbitrary but no longer than n. */
 static inline void divide_exactly(number *q, const number *n, const number *d)
 {
     if (n->size < d->size) {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/* Gauss's reduction, as Reduction.java, of forms that are a few short steps from their reduced one. */
+/* Gauss reduction, like Reduction.java, for forms that are almost reduced. */
 #pragma once
 #include "number.h"
 
@@ -15,7 +15,7 @@ static inline bool is_short_and_positive(const number *x)
     return x->size > 0 && x->size <= COEFFICIENT_LIMBS && !x->negative;
 }
 
-/* The magnitude shifted right by `shift` bits, which leaves 1 to 64. */
+/* Returns the magnitude shifted right, which must have 1 to 64 bits. */
 static inline limb bits_from(const number *x, long shift)
 {
     long i = shift / 64;
@@ -23,7 +23,7 @@ static inline limb bits_from(const number *x, long shift)
     return (high << 64 | x->limbs[i]) >> shift % 64;
 }
 
-/* b' = b - 2qa and c' = c - q (b - qa) for q of about b / 2a, where |b| > a; false where q is long. */
+/* b' = b - 2qa and c' = c - q (b - qa), for |b| > a and q near b / 2a. Returns false if q is too long. */
 static inline bool shorten_middle(const number *a, number *b, number *c)
 {
     long bits = bit_length(b), shift = bits > 62 ? bits - 62 : 0;
@@ -40,7 +40,7 @@ static inline bool shorten_middle(const number *a, number *b, number *c)
     return true;
 }
 
-/* r = the reduced form of f's class, using f up; false, with r untouched, where it declines. */
+/* Sets r to the reduced form of f, and overwrites f. On failure, returns false and leaves r unchanged. */
 static bool reduce(form *r, form *f)
 {
     number *a = &f->a, *b = &f->b, *c = &f->c;

@@ -1,13 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.vdf;
 
-/** Where the arithmetic runs. Every back end gives the same bytes. */
+/** The implementation of the arithmetic. All backends produce identical bytes. */
 public enum Backend {
-    /** The squarings and compositions of a prover in our own C over libgmp.so.10; rare cases, powers and verification as {@link #HYBRID}. */
+    /**
+     * The prover's squarings and compositions run in C with libgmp.so.10. Rare cases, powers and verification use
+     * {@link #HYBRID}.
+     */
     NATIVE("native (C and libgmp)"),
     /** Euclid's algorithm in Java; multiplication and division in libgmp.so.10 through the foreign function interface. */
     HYBRID("hybrid (Java and libgmp)"),
-    /** Everything in Java. */
     JAVA("pure Java");
 
     private final String title;
@@ -16,22 +18,21 @@ public enum Backend {
         this.title = title;
     }
 
-    /** For people. */
     public String title() {
         return title;
     }
 
-    /** What a machine must have to run it, for people. */
+    /** Describes the requirements for users. */
     public String needs() {
         return switch (this) {
             case NATIVE ->
-                "libgmp.so.10, a build made with clang, x86-64 with BMI2 and a temporary folder that allows programs";
+                "libgmp.so.10, a build made with clang, x86-64 with BMI2 and a temporary folder that is not mounted noexec";
             case HYBRID -> "libgmp.so.10";
             case JAVA -> "nothing";
         };
     }
 
-    /** Whether this machine has what it {@link #needs}, and grants native access where that is used. */
+    /** Returns whether this machine meets the requirements, including native access. */
     public boolean isAvailable() {
         return switch (this) {
             case NATIVE -> GmpLibrary.isUsable() && FormsLibrary.isUsable();
@@ -40,17 +41,15 @@ public enum Backend {
         };
     }
 
-    /** The fastest that this machine can run. */
     public static Backend fastest() {
         return NATIVE.isAvailable() ? NATIVE : fastestForVerifying();
     }
 
-    /** Verification has no use for our C, so that a process that only verifies need not load it. */
+    /** Avoids loading the C library, which verification does not use. */
     static Backend fastestForVerifying() {
         return HYBRID.isAvailable() ? HYBRID : JAVA;
     }
 
-    /** @throws UnsupportedOperationException when this machine cannot run this back end */
     LimbArithmetic arithmetic(int capacityLimbs) {
         if (!isAvailable()) {
             throw new UnsupportedOperationException(

@@ -9,20 +9,20 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * The prime that a proof must answer: 264 bits, one of {@value #CANDIDATES} candidates that follow from everything that the proof is about. The prover looks
- * for a prime among them and writes its number into the proof; the verifier tests that one alone, so that a wrong proof costs no more than a
- * true one. {@code docs/internals/vdf.md} has the reasons.
+ * The challenge prime B of a proof: one of {@value #CANDIDATES} 264-bit candidates derived from the statement and
+ * output. The prover records a prime candidate's index in the proof. The verifier tests only that one, so an invalid
+ * proof costs no more than a valid one. See {@code docs/internals/vdf.md}.
  *
- * @param number of the candidate
+ * @param number the candidate's index
  */
 record Challenge(int number, BigInteger prime) {
     static final int BITS = 264;
-    /** One candidate in 91.5 is prime, so that a statement has no challenge with a probability of e^-44 = 2^-64. */
+    /** One candidate in 91.5 is prime, so the probability of none is e^-44, about 2^-64. */
     static final int CANDIDATES = 4096;
 
     private static final byte[] TAG = "StateMesh VDF challenge 1\n".getBytes(StandardCharsets.US_ASCII);
 
-    /** The first prime; empty when there is none, which nobody will see. */
+    /** Returns the first prime candidate, if any. */
     static Optional<Challenge> first(Statement statement, byte[] input, byte[] output) {
         MessageDigest sha256 = CounterHash.sha256();
         byte[] transcript = transcript(sha256, statement, input, output);
@@ -35,7 +35,7 @@ record Challenge(int number, BigInteger prime) {
         return Optional.empty();
     }
 
-    /** The prime of this number; empty when there is no such candidate or it is no prime. */
+    /** Returns the given candidate, or empty if it is out of range or composite. */
     static Optional<Challenge> of(Statement statement, byte[] input, byte[] output, int number) {
         if (number >= CANDIDATES) {
             return Optional.empty();

@@ -5,9 +5,9 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /**
- * A half-done evaluation as bytes: u8 version | statement digest | u64 position | u8 digit bits | u64 spacing | u8 squares | current form | kept powers |
- * SHA-256 of all that. The hash finds damage; it does not make a checkpoint from a stranger trustworthy, but all that such a checkpoint can do
- * is to spoil the proof.
+ * Encodes an unfinished evaluation: u8 version | statement digest | u64 position | u8 digit bits | u64 spacing | u8
+ * squares | current form | stored powers | SHA-256 of the preceding bytes. The hash detects corruption but not forgery.
+ * A forged checkpoint can only make the proof invalid.
  */
 final class Checkpoint {
     private static final byte VERSION = 1;
@@ -45,7 +45,7 @@ final class Checkpoint {
         return out.array();
     }
 
-    /** @throws CheckpointException when the bytes are damaged or belong to another statement */
+    /** Throws {@link CheckpointException} if the bytes are corrupt or belong to another statement. */
     static Checkpoint read(Statement statement, FormCodec codec, byte[] bytes) {
         if (bytes.length < FIXED_BYTES + DIGEST_BYTES || bytes[0] != VERSION) {
             throw new CheckpointException("these bytes are not a checkpoint of version " + VERSION);
@@ -71,7 +71,7 @@ final class Checkpoint {
                 && plan.spacing() >= 1
                 && plan.spacing() <= statement.squarings();
         if (!inRange || in.remaining() != (1 + plan.powers(position)) * codec.length()) {
-            throw new CheckpointException("the checkpoint's numbers do not fit together");
+            throw new CheckpointException("the checkpoint's fields are inconsistent");
         }
         return new Checkpoint(codec, plan, position, in);
     }
@@ -84,7 +84,7 @@ final class Checkpoint {
         return position;
     }
 
-    /** @throws CheckpointException when the current form is none of this discriminant */
+    /** Throws {@link CheckpointException} if the current form is invalid. */
     void restore(MutableForm current, PowerStore powers) {
         byte[] form = new byte[codec.length()];
         forms.get(form);

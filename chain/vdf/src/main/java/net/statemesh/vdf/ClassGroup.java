@@ -5,12 +5,15 @@ import java.math.BigInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The group of classes of forms of one discriminant, each class given by its reduced form. Owns the registers that the operations
- * compute in, so that they allocate nothing; one object serves one thread at a time.
+ * The class group of one discriminant, with each class represented by its reduced form. It reuses its registers, so
+ * squaring and composing mutable forms allocates nothing. Not thread-safe.
  */
 public final class ClassGroup {
     private static final int WINDOW = 5;
-    /** So much below a quarter of the discriminant's bits, the partial gcd leaves forms that are reduced most often. Found by measuring. */
+    /**
+     * The partial gcd stops this far below a quarter of the discriminant's bits. In measurements, this yields reduced
+     * forms most often.
+     */
     private static final int FLOOR_MARGIN_BITS = 3;
 
     private static final int ODD_POWERS = 1 << (WINDOW - 2);
@@ -28,9 +31,9 @@ public final class ClassGroup {
     private final Register remainder;
 
     /**
-     * The group whose operations run on the given back end.
+     * Creates the group.
      *
-     * @throws UnsupportedOperationException when this machine cannot run the back end
+     * @throws UnsupportedOperationException if the backend is unavailable
      */
     public ClassGroup(Discriminant discriminant, Backend backend) {
         this.discriminant = discriminant;
@@ -59,21 +62,21 @@ public final class ClassGroup {
         return backend;
     }
 
-    /** f h, reduced. */
+    /** Returns the reduced product. */
     public Form multiply(Form f, Form h) {
         MutableForm r = load(f);
         multiply(r, r, load(h));
         return r.toForm();
     }
 
-    /** f squared {@code times} times: f^(2^times). */
+    /** Returns f^(2^times). */
     public Form square(Form f, long times) {
         MutableForm r = load(f);
         square(r, times);
         return r.toForm();
     }
 
-    /** f^exponent; the exponent may be negative. */
+    /** The exponent may be negative. */
     public Form power(Form f, BigInteger exponent) {
         MutableForm r = newForm();
         MutableForm base = load(exponent.signum() < 0 ? f.inverse() : f);
@@ -124,8 +127,8 @@ public final class ClassGroup {
         f.setIdentity(discriminant.value());
     }
 
-    /** c = (b² - D) / 4a, where a and b are those of a form of this discriminant. */
-    void completeEnd(MutableForm f) {
+    /** Sets c = (b² - D) / 4a. The a and b must belong to a valid form. */
+    void deriveC(MutableForm f) {
         arithmetic.square(numerator, f.b);
         numerator.setSum(numerator, absolute);
         denominator.set(f.a);
@@ -134,8 +137,8 @@ public final class ClassGroup {
         arithmetic.divideExactly(f.c, numerator, denominator);
     }
 
-    /** As {@link #completeEnd}, but false when 4a does not divide b² - D, so that (a, b) belongs to no form of this discriminant. */
-    boolean completeEndExactly(MutableForm f) {
+    /** Sets c, and returns false if 4a does not divide b² - D. */
+    boolean tryDeriveC(MutableForm f) {
         arithmetic.square(numerator, f.b);
         numerator.setSum(numerator, absolute);
         denominator.set(f.a);
@@ -146,7 +149,8 @@ public final class ClassGroup {
     }
 
     /**
-     * r = f^m h^n for m, n &gt;= 0 by interleaved signed windows. Never in {@link NativeForms}: a verifier brings the forms of strangers here.
+     * Sets r = f^m h^n for non-negative m and n, with interleaved signed windows. It never uses {@link NativeForms},
+     * because verifiers pass untrusted forms.
      *
      * <p>Source: Möller, "Algorithms for multi-exponentiation" (2001).
      */
@@ -180,7 +184,7 @@ public final class ClassGroup {
         return true;
     }
 
-    /** f, f³, f⁵, …, as many as digits of a number of this length can ask for. */
+    /** Returns f, f³, f⁵, …, as far as an exponent of this length needs them. */
     private MutableForm[] oddPowers(MutableForm f, int digits) {
         MutableForm[] powers =
                 new MutableForm[digits == 0 ? 0 : Math.min(ODD_POWERS, 1 << (Math.min(digits, WINDOW) - 1))];

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.vdf;
 
-/** A form shares a factor with its discriminant, which a prime discriminant rules out. */
+/** Thrown if a form shares a factor with its discriminant, which is then composite. */
 final class CompositeDiscriminantException extends ArithmeticException {
     CompositeDiscriminantException() {
         super("the discriminant is not prime");

@@ -3,11 +3,11 @@ package net.statemesh.vdf;
 
 import java.math.BigInteger;
 
-/** A negative prime discriminant D with |D| = 7 mod 8, which names a class group. Nobody knows the order of the group. */
+/** A negative prime discriminant D with |D| = 7 mod 8, which defines a class group of unknown order. */
 public final class Discriminant {
-    /** Shortest |D| that is taken; it is of use in tests only. */
+    /** The minimum length of |D|, useful only in tests. */
     public static final int MIN_BITS = 5;
-    /** Longest |D| that is taken: bounds what a verifier can be made to do. */
+    /** The maximum length of |D|, which bounds a verifier's work. */
     public static final int MAX_BITS = 4096;
 
     private final BigInteger absolute;
@@ -17,9 +17,10 @@ public final class Discriminant {
     }
 
     /**
-     * The discriminant -n.
+     * Returns the discriminant -n.
      *
-     * @throws IllegalArgumentException when n is not a prime of {@value #MIN_BITS} to {@value #MAX_BITS} bits with n = 7 mod 8
+     * @throws IllegalArgumentException unless n is a prime of {@value #MIN_BITS} to {@value #MAX_BITS} bits with n
+     *     = 7 mod 8
      */
     public static Discriminant of(BigInteger n) {
         if (n.signum() <= 0 || n.bitLength() < MIN_BITS || n.bitLength() > MAX_BITS) {
@@ -33,9 +34,10 @@ public final class Discriminant {
     }
 
     /**
-     * The discriminant that a seed stands for, of {@code bits} bits. Takes about a second at 2048 bits.
+     * Derives a discriminant from a seed. This takes about a second at 2048 bits.
      *
-     * @throws IllegalArgumentException when bits is below {@value DiscriminantSearch#MIN_BITS} or above {@value #MAX_BITS}
+     * @throws IllegalArgumentException if bits is below {@value DiscriminantSearch#MIN_BITS} or above
+     *     {@value #MAX_BITS}
      */
     public static Discriminant fromSeed(byte[] seed, int bits) {
         if (bits < DiscriminantSearch.MIN_BITS || bits > MAX_BITS) {
@@ -45,28 +47,25 @@ public final class Discriminant {
         return new Discriminant(DiscriminantSearch.find(seed, bits));
     }
 
-    /** |D|. */
     public BigInteger absolute() {
         return absolute;
     }
 
-    /** D. */
     public BigInteger value() {
         return absolute.negate();
     }
 
-    /** Length of |D|. */
     public int bits() {
         return absolute.bitLength();
     }
 
-    /** (1, 1, (1 - D) / 4). */
+    /** Returns (1, 1, (1 - D) / 4). */
     public Form identity() {
         return new Form(
                 BigInteger.ONE, BigInteger.ONE, absolute.add(BigInteger.ONE).shiftRight(2));
     }
 
-    /** (2, 1, (1 - D) / 8), the usual input; reduced, since D = 1 mod 8. */
+    /** Returns the usual input, the reduced form (2, 1, (1 - D) / 8), which exists because D = 1 mod 8. */
     public Form generator() {
         return new Form(
                 BigInteger.TWO, BigInteger.ONE, absolute.add(BigInteger.ONE).shiftRight(3));

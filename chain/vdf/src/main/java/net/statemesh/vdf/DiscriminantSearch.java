@@ -5,8 +5,9 @@ import java.math.BigInteger;
 import java.nio.ByteBuffer;
 
 /**
- * From a seed to a prime: a start from SHA-256 in counter mode, moved to a residue modulo 8·3·5·7·11·13 that a prime of the wanted kind
- * can have, then the first probable prime in steps of that modulus. The same primes as the first Time Towers' code finds.
+ * Derives a prime from a seed. It expands the seed with SHA-256 in counter mode, moves to an admissible residue modulo
+ * 8·3·5·7·11·13, and adds that modulus until it finds a probable prime. The results match the original Time Tower
+ * implementation.
  */
 final class DiscriminantSearch {
     static final int MIN_BITS = 32;
@@ -49,7 +50,7 @@ final class DiscriminantSearch {
         return n.add(BigInteger.valueOf(RESIDUES[residueDraw % RESIDUES.length]));
     }
 
-    /** Marks the candidates start + i·MODULUS that a small prime divides (and is not itself the candidate). */
+    /** Marks the candidates start + i·MODULUS that have a small prime factor. */
     private static boolean[] sieve(BigInteger start) {
         boolean[] composite = new boolean[BLOCK];
         if (start.bitLength() <= Integer.SIZE) {

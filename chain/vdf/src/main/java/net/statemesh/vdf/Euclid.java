@@ -2,10 +2,12 @@
 package net.statemesh.vdf;
 
 /**
- * Euclid's algorithm on two long numbers p and q, run to the end (extended gcd) or halfway (partial gcd).
+ * Computes the extended or partial gcd of two large numbers p and q, with Lehmer matrices where possible and long
+ * division otherwise.
  *
- * <p>Two rows are kept: remainders x and y and the magnitudes v, w of their cofactors of q, so that x = -v q and y = w q modulo p, with both signs
- * changed where {@code odd}. The larger remainder may be in either row. The cofactors of p are not kept: nobody asks for them.
+ * <p>It keeps the remainders x and y and the magnitudes v and w of their cofactors. The invariant is x = -v q and y = w
+ * q modulo p, with both signs flipped if {@code odd}. Either remainder may be the larger. The cofactors of p are not
+ * needed.
  */
 final class Euclid {
     private final LimbArithmetic arithmetic;
@@ -17,14 +19,13 @@ final class Euclid {
     Register y;
     Register v;
     Register w;
-    /** Whether the signs are those after an odd number of steps. */
     boolean odd;
     /** Whether any step was made. */
     boolean moved;
 
-    /** Limbs of the larger remainder; both registers hold zeros up to here while steps are made, and their own sizes do not count. */
+    /** The common length of both zero-padded remainders. During the steps, it overrides their own sizes. */
     private int remainderLimbs;
-    /** The same for the cofactors. */
+    /** The common length of both cofactors. */
     private int cofactorLimbs;
 
     Euclid(LimbArithmetic arithmetic, int capacityLimbs) {
@@ -38,19 +39,17 @@ final class Euclid {
         w = new Register(capacityLimbs);
     }
 
-    /**
-     * Runs to the end: x is the gcd of |p| and |q|, v the magnitude of a cofactor of |q|, which is negative when {@code odd} is false.
-     */
+    /** Sets x to gcd(|p|, |q|), and v to the magnitude of the cofactor of |q|, which is negative unless {@code odd}. */
     void extended(Register p, Register q) {
         start(p, q);
         boolean more = true;
         while (more && remainderLimbs > 1) {
-            more = leap(0) || divisionStep();
+            more = lehmerStep(0) || divisionStep();
         }
         if (remainderLimbs == 1) {
             finishOnWords();
         }
-        settle();
+        trimLengths();
     }
 
     /** Runs until the next remainder would have at most about {@code floorBits} bits. */
@@ -59,17 +58,17 @@ final class Euclid {
         boolean more = true;
         while (more) {
             long floorHigh = floorHigh(floorBits);
-            boolean leapt = remainderLimbs > 1 && leap(floorHigh);
+            boolean leapt = remainderLimbs > 1 && lehmerStep(floorHigh);
             if (floorHigh > LehmerMatrix.FIRST_ROUND_FLOOR && remainderLimbs > 1) {
-                more = false; // what a leap leaves above such a floor, no other step can use
+                more = false; // no further step can stay above this floor
             } else if (!leapt) {
                 more = shorterBits() > floorBits && divisionStep();
             }
         }
-        settle();
+        trimLengths();
     }
 
-    /** 2^floorBits at the scale of the leading 63 bits of the larger remainder. */
+    /** Returns 2^floorBits, scaled like the leading 63 bits of the larger remainder. */
     private long floorHigh(int floorBits) {
         int exponent = floorBits + 63 - Math.max(bits(x), bits(y));
         return exponent < 0 ? 0 : exponent >= 62 ? Long.MAX_VALUE : 1L << exponent;
@@ -92,11 +91,11 @@ final class Euclid {
         w.set(1);
         odd = false;
         moved = false;
-        unsettle();
+        padLengths();
     }
 
-    /** Goes over to common lengths: {@link #settle} goes back. */
-    private void unsettle() {
+    /** Pads to common lengths, which {@link #trimLengths} reverses. */
+    private void padLengths() {
         remainderLimbs = Math.max(x.size, y.size);
         x.clearUpTo(remainderLimbs);
         y.clearUpTo(remainderLimbs);
@@ -105,15 +104,15 @@ final class Euclid {
         w.clearUpTo(cofactorLimbs);
     }
 
-    private void settle() {
+    private void trimLengths() {
         x.size = Limbs.trim(x.limbs, remainderLimbs);
         y.size = Limbs.trim(y.limbs, remainderLimbs);
         v.size = Limbs.trim(v.limbs, cofactorLimbs);
         w.size = Limbs.trim(w.limbs, cofactorLimbs);
     }
 
-    /** Many steps by one matrix; false when there is none for these remainders, which must have two limbs. */
-    private boolean leap(long floorHigh) {
+    /** Applies one Lehmer matrix, or returns false if there is none. The common length must be at least two limbs. */
+    private boolean lehmerStep(long floorHigh) {
         int n = remainderLimbs;
         long[] xs = x.limbs;
         long[] ys = y.limbs;
@@ -140,9 +139,9 @@ final class Euclid {
         return true;
     }
 
-    /** One step with a quotient of any size, where it does not fit a word; false at the end. */
+    /** Performs one step by long division. Returns false if the smaller remainder is zero. */
     private boolean divisionStep() {
-        settle();
+        trimLengths();
         if (x.compareMagnitude(y) < 0) {
             swapRemainders();
             swapCofactors();
@@ -161,11 +160,11 @@ final class Euclid {
         swapCofactors();
         odd = !odd;
         moved = true;
-        unsettle();
+        padLengths();
         return true;
     }
 
-    /** The end, when both remainders fit a word: only the row of the gcd is wanted. */
+    /** Finishes once both remainders fit a word, computing only the gcd's row. */
     private void finishOnWords() {
         long p = x.limbs[0];
         long q = y.limbs[0];

@@ -4,8 +4,15 @@ package net.statemesh.vdf;
 import java.math.BigInteger;
 
 /**
- * The long computation x^(2^T), done in steps of the caller's choosing: between two steps the caller shows progress, stops, or keeps a
- * {@link #checkpoint}. One object serves one thread at a time.
+ * The first phase of the prover, which computes y = x^(2^T) by T sequential squarings.
+ *
+ * <p>At the positions that its {@link ProofPlan} selects, it stores the current power of x, within a fixed memory
+ * budget. After the last squaring, {@link #prove} derives the challenge prime B from the statement and y.
+ * {@link ProofGeneration} then computes π = x^floor(2^T / B) from the stored powers, without repeating the squarings.
+ *
+ * <p>It starts no threads and is not thread-safe. The caller drives it with {@link #advance}, and can report progress,
+ * stop or save a {@link #checkpoint} between calls. The proof generation shares its registers, so the two must not run
+ * concurrently.
  */
 public final class Evaluation {
     private final Statement statement;
@@ -26,9 +33,9 @@ public final class Evaluation {
     }
 
     /**
-     * At the beginning.
+     * Starts a new evaluation.
      *
-     * @throws UnsupportedOperationException when this machine cannot run the back end
+     * @throws UnsupportedOperationException if the backend is unavailable
      */
     public static Evaluation start(Statement statement, Backend backend) {
         ProofPlan plan =
@@ -39,9 +46,9 @@ public final class Evaluation {
     }
 
     /**
-     * Goes on where {@link #checkpoint} was called; another back end than then is fine.
+     * Resumes from a checkpoint, with any backend.
      *
-     * @throws CheckpointException when the bytes are damaged or belong to another statement
+     * @throws CheckpointException if the bytes are corrupt or belong to another statement
      */
     public static Evaluation resume(Statement statement, Backend backend, byte[] checkpoint) {
         ClassGroup group = new ClassGroup(statement.discriminant(), backend);
@@ -52,11 +59,7 @@ public final class Evaluation {
         return evaluation;
     }
 
-    /**
-     * Squares at most {@code maxSquarings} times and stops at the end.
-     *
-     * @return how many squarings were done
-     */
+    /** Performs at most {@code maxSquarings} of the remaining squarings, and returns how many. */
     public long advance(long maxSquarings) {
         long end = Math.min(statement.squarings(), position + Math.max(0, maxSquarings));
         long start = position;
@@ -79,7 +82,7 @@ public final class Evaluation {
         return group.backend();
     }
 
-    /** Squarings done. */
+    /** Returns the number of completed squarings. */
     public long position() {
         return position;
     }
@@ -88,20 +91,20 @@ public final class Evaluation {
         return position == statement.squarings();
     }
 
-    /** Everything needed to go on later; its layout is in {@code docs/internals/vdf.md}. */
+    /** Serializes the state for {@link #resume}. */
     public byte[] checkpoint() {
         return Checkpoint.write(statement, codec, plan, position, current, powers);
     }
 
-    /** x^(2^position), reduced. */
+    /** Returns x^(2^position). */
     public Form value() {
         return current.toForm();
     }
 
     /**
-     * The second part of the work, after which the proof is there.
+     * Starts the proof generation.
      *
-     * @throws IllegalStateException before the last squaring is done
+     * @throws IllegalStateException if squarings remain
      */
     public ProofGeneration prove() {
         if (!isDone()) {
@@ -115,7 +118,6 @@ public final class Evaluation {
         return new ProofGeneration(statement, codec, output, challenge.number(), quotientPower(challenge.prime()));
     }
 
-    /** x^floor(2^T / challenge), not yet begun. */
     QuotientPower quotientPower(BigInteger challenge) {
         return new QuotientPower(group, plan, powers, statement.squarings(), challenge);
     }

@@ -2,9 +2,9 @@
 package net.statemesh.vdf;
 
 /**
- * For a ratio r / y in (0, 1), known by its {@value #INDEX_BITS} leading bits, two neighbours p1 / q1 &lt; r / y &lt; p2 / q2 in a Farey
- * sequence: p2 q1 - p1 q2 = 1, so that (r, y) becomes (q1 r - p1 y, p2 y - q2 r) by a unimodular matrix and both stay positive. They are as close as
- * the bits allow, which makes up for three to four steps of Euclid's algorithm.
+ * Maps the {@value #INDEX_BITS} leading bits of a ratio r / y in (0, 1) to the closest Farey neighbors p1 / q1 &lt; r /
+ * y &lt; p2 / q2 that those bits allow. Because p2 q1 - p1 q2 = 1, the step from (r, y) to (q1 r - p1 y, p2 y - q2 r)
+ * is unimodular, and both stay positive. It replaces three to four Euclidean steps.
  *
  * <p>Source: Graham, Knuth, Patashnik, "Concrete Mathematics", 4.5 (the Stern-Brocot tree).
  */
@@ -16,15 +16,18 @@ final class FareyTable {
 
     private static final long FIELD_MASK = (1L << FIELD_BITS) - 1;
 
-    /** An interval is this part of itself longer than the index says, for the sake of quotients that are a little too small. */
+    /** Each interval is extended by 1 / SLACK, because estimated ratios can be slightly too small. */
     private static final int SLACK = 16;
 
-    /** p1, q1, p2, q2 from the lowest bits upward; the first and the last entry are 0, because their ratios are too close to 0 and 1. */
+    /**
+     * Packs p1, q1, p2 and q2, lowest bits first. The first and last entries are 0, because their ratios are too close
+     * to 0 and 1.
+     */
     private static final long[] ENTRIES = entries();
 
     private FareyTable() {}
 
-    /** The entry for a ratio of which {@code fraction} holds the leading bits; bits above those do not count. */
+    /** Looks up a ratio's fractional bits, ignoring its integer part. */
     static long entry(long fraction) {
         return ENTRIES[(int) fraction & ((1 << INDEX_BITS) - 1)];
     }
@@ -53,7 +56,7 @@ final class FareyTable {
         return entries;
     }
 
-    /** The last two that still enclose [low / scale, high / scale] on the way down the Stern-Brocot tree from 0/1 and 1/1. */
+    /** Descends the Stern-Brocot tree from 0/1 and 1/1 to the last pair that encloses [low / scale, high / scale]. */
     private static long neighbours(long low, long high, long scale) {
         long p1 = 0;
         long q1 = 1;

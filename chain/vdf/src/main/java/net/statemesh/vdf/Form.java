@@ -5,12 +5,11 @@ import java.math.BigInteger;
 
 /** The binary quadratic form a x² + b x y + c y². */
 public record Form(BigInteger a, BigInteger b, BigInteger c) {
-    /** b² - 4ac. */
     public BigInteger discriminant() {
         return b.multiply(b).subtract(a.multiply(c).shiftLeft(2));
     }
 
-    /** Whether this is the one reduced form of its class: -a &lt; b &lt;= a &lt;= c, and b &gt;= 0 when a = c. */
+    /** Returns whether -a &lt; b &lt;= a &lt;= c, with b &gt;= 0 if a = c. Each class has one such form. */
     public boolean isReduced() {
         int ends = a.compareTo(c);
         return a.signum() > 0
@@ -19,7 +18,7 @@ public record Form(BigInteger a, BigInteger b, BigInteger c) {
                 && !(b.signum() < 0 && (ends == 0 || b.negate().equals(a)));
     }
 
-    /** The form of the inverse class, reduced if this one is. */
+    /** Returns the inverse, which is reduced if this form is. */
     public Form inverse() {
         return a.equals(b) || a.equals(c) ? this : new Form(a, b.negate(), c);
     }

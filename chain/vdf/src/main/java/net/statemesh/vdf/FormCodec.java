@@ -6,8 +6,8 @@ import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 
 /**
- * Reduced forms as bytes: a, then (b - 1) / 2 (b is odd), each in ceil(bits / 16) bytes, big-endian, the second in two's complement.
- * c follows from the discriminant. Each reduced form has exactly one encoding and decoding takes nothing else.
+ * Encodes a reduced form as a, then (b - 1) / 2 in two's complement, each in ceil(bits / 16) big-endian bytes. b is
+ * always odd, and c follows from the discriminant. Each reduced form has exactly one encoding.
  */
 final class FormCodec {
     private static final VarHandle WORDS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
@@ -24,7 +24,6 @@ final class FormCodec {
         return (discriminantBits + 15) / 16;
     }
 
-    /** Length of an encoded form. */
     static int length(int discriminantBits) {
         return 2 * halfBytes(discriminantBits);
     }
@@ -47,10 +46,10 @@ final class FormCodec {
         }
     }
 
-    /** Reads a form; false, with f in any state, when the bytes are not the encoding of a reduced form of this discriminant. */
+    /** Returns false, leaving f undefined, unless the bytes encode a reduced form of this discriminant. */
     boolean read(byte[] in, int offset, MutableForm f) {
         readCoefficients(in, offset, f);
-        if (f.a.isZero() || f.b.compareMagnitude(f.a) > 0 || !group.completeEndExactly(f)) {
+        if (f.a.isZero() || f.b.compareMagnitude(f.a) > 0 || !group.tryDeriveC(f)) {
             return false;
         }
         int ends = f.a.compareMagnitude(f.c);
@@ -58,7 +57,7 @@ final class FormCodec {
         return ends <= 0 && !(onEdge && f.b.negative);
     }
 
-    /** Reads a and b, checking nothing; c keeps what it had. */
+    /** Reads a and b without validation, and leaves c unchanged. */
     void readCoefficients(byte[] in, int offset, MutableForm f) {
         boolean negative = in[offset + halfBytes] < 0;
         for (int i = 0; i < halfBytes; i += Long.BYTES) {
@@ -78,7 +77,7 @@ final class FormCodec {
         return (halfBytes + Long.BYTES - 1) / Long.BYTES;
     }
 
-    /** Writes the word whose lowest byte is number {@code index} from the right of a half, or what of it belongs to the half. */
+    /** Writes a word {@code index} bytes from the end of a coefficient, truncated to fit. */
     private void put(byte[] out, int offset, int index, long word) {
         int end = offset + halfBytes - index;
         if (halfBytes - index >= Long.BYTES) {

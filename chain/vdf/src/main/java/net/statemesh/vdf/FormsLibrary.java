@@ -13,7 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** Loads what the build has made of {@code src/main/c}, once. */
+/** Loads the library built from {@code src/main/c}, once. */
 final class FormsLibrary {
     private static final String RESOURCE = "libforms.so";
     private static final Optional<SymbolLookup> LIBRARY = open(Path.of(System.getProperty("java.io.tmpdir")));
@@ -24,16 +24,16 @@ final class FormsLibrary {
         return LIBRARY.isPresent();
     }
 
-    /** @throws java.util.NoSuchElementException where {@link #isUsable} is false */
+    /** Requires {@link #isUsable}. */
     static MethodHandle function(String name, FunctionDescriptor signature) {
         return function(LIBRARY.orElseThrow(), name, signature);
     }
 
     /**
-     * Empty where the build had no compiler, libgmp is missing, the processor is another, native access is refused, or the folder takes no
-     * files or no programs. Nothing is left in the folder.
+     * Unpacks the library into the folder, loads it and deletes the file. Returns empty if the library or libgmp is
+     * missing, the CPU is unsupported, native access is denied, or the folder is read-only or noexec.
      */
-    @SuppressWarnings("restricted") // loads a resource of our own
+    @SuppressWarnings("restricted") // loads a bundled resource
     static Optional<SymbolLookup> open(Path folder) {
         try (InputStream packed = FormsLibrary.class.getResourceAsStream(RESOURCE)) {
             if (packed == null) {
@@ -41,7 +41,7 @@ final class FormsLibrary {
             }
             Path file = Files.createTempFile(folder, "statemesh-", RESOURCE);
             try {
-                // Files.copy would make the file anew, and so give up its name and its mode of 0600
+                // Files.copy would recreate the file, releasing its name and losing mode 0600
                 Files.write(file, packed.readAllBytes());
                 SymbolLookup library = SymbolLookup.libraryLookup(file, Arena.global());
                 return start(library) ? Optional.of(library) : Optional.empty();

@@ -10,7 +10,7 @@ import java.lang.invoke.MethodHandle;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Finds libgmp on this machine, once. */
+/** Loads the system's libgmp, once. */
 final class GmpLibrary {
     static final String MULTIPLY = "__gmpn_mul";
     static final String SQUARE = "__gmpn_sqr";
@@ -22,7 +22,7 @@ final class GmpLibrary {
 
     private GmpLibrary() {}
 
-    /** False where libgmp or one of its functions is missing, native access is refused, or addresses are not of 64 bits. */
+    /** Returns whether libgmp is loaded, has all required functions, and uses 64-bit addresses. */
     static boolean isUsable() {
         SymbolLookup library = LIBRARY;
         return library != null
@@ -31,12 +31,12 @@ final class GmpLibrary {
                         .allMatch(name -> library.find(name).isPresent());
     }
 
-    /** @throws UnsatisfiedLinkError where {@link #isUsable} is false */
+    /** Requires {@link #isUsable}. */
     @SuppressWarnings("restricted") // the signatures are those of gmp.h
     static MethodHandle function(String name, FunctionDescriptor signature) {
         SymbolLookup library = LIBRARY;
         if (library == null) {
-            throw new UnsatisfiedLinkError(FILE + " is not on this machine");
+            throw new UnsatisfiedLinkError(FILE + " is not installed");
         }
         return Linker.nativeLinker()
                 .downcallHandle(

@@ -7,8 +7,8 @@ import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandle;
 
 /**
- * Multiplication and division through the mpn layer of libgmp, called on the Java arrays themselves: the calls are <i>critical</i>, so
- * nothing is copied or allocated, and short, as critical calls must be.
+ * Multiplies and divides with the mpn functions of libgmp. The calls are <i>critical</i> downcalls on the Java arrays,
+ * so they copy nothing and must stay short.
  *
  * <p>Source: GNU MP manual, "Low-level Functions".
  */
@@ -25,7 +25,7 @@ final class GmpLimbs implements LimbArithmetic {
     private static final MethodHandle DIVIDE_EXACTLY = GmpLibrary.function(
             GmpLibrary.DIVIDE_EXACTLY, FunctionDescriptor.ofVoid(POINTER, POINTER, SIZE, POINTER, SIZE));
 
-    /** @throws UnsatisfiedLinkError where {@link GmpLibrary#isUsable} is false */
+    /** Requires {@link GmpLibrary#isUsable}. */
     GmpLimbs() {}
 
     @Override

@@ -5,27 +5,27 @@ import java.math.BigInteger;
 import java.nio.ByteBuffer;
 
 /**
- * A form that follows from a seed, and of which nobody knows powers beforehand. Its a is a prime: the first {@value #PRIME_BITS} bits of
- * SHA-256(seed | u16 candidate), with the highest bit and the two lowest set. A power of a known form would not do: one evaluation would
- * answer all seeds.
+ * A form derived from a seed, whose powers cannot be precomputed. Its a is a prime: the first {@value #PRIME_BITS} bits
+ * of SHA-256(seed | u16 candidate), with the highest and the two lowest bits set. A power of a known form would be
+ * insecure, because one evaluation would solve all seeds.
  *
  * <p>Source: Wesolowski, "Efficient verifiable delay functions" (2019), on hashing into class groups.
  *
- * @param candidate with it and b, checking takes one test for primality instead of the search
+ * @param candidate the index that, with b, lets a verifier run one primality test instead of the search
  */
 public record HashedForm(int candidate, Form form) {
-    /** Shortest discriminant over which every such form is reduced. */
+    /** The minimum discriminant length at which every such form is reduced. */
     public static final int MIN_BITS = 512;
 
     private static final int PRIME_BITS = 254;
 
-    /** One in 176 fits; that none does has the chance e^-372. */
+    /** One in 176 is valid, so the probability of none is e^-372. */
     private static final int CANDIDATES = 1 << 16;
 
     /**
-     * That of the first candidate that fits.
+     * Returns the form of the first valid candidate.
      *
-     * @throws IllegalArgumentException for a discriminant of less than {@value #MIN_BITS} bits
+     * @throws IllegalArgumentException if the discriminant has fewer than {@value #MIN_BITS} bits
      */
     public static HashedForm of(Discriminant discriminant, byte[] seed) {
         if (discriminant.bits() < MIN_BITS) {

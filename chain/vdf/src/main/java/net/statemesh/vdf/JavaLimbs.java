@@ -1,12 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.vdf;
 
-/** Multiplication and division in Java alone, for machines without libgmp. Source: Knuth, TAOCP 2, 4.3.1, algorithms M and D. */
+/** Multiplies and divides in pure Java, without libgmp. Source: Knuth, TAOCP 2, 4.3.1, algorithms M and D. */
 final class JavaLimbs implements LimbArithmetic {
     private final long[] dividend;
     private final long[] divisor;
 
-    /** @param capacityLimbs largest number of limbs of any operand */
     JavaLimbs(int capacityLimbs) {
         dividend = new long[capacityLimbs + 1];
         divisor = new long[capacityLimbs];
@@ -119,7 +118,7 @@ final class JavaLimbs implements LimbArithmetic {
         return q;
     }
 
-    /** Quotient digit that is right or one too large (Knuth D3, with the reciprocal in place of a division). */
+    /** Returns a quotient digit that is exact or one too large (Knuth D3, using the reciprocal). */
     private static long estimate(long high, long middle, long low, long top, long second, long reciprocal) {
         long q;
         long rest;

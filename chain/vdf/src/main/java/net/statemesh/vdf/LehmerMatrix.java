@@ -2,21 +2,21 @@
 package net.statemesh.vdf;
 
 /**
- * Many steps of Euclid's algorithm at once, found from the 127 leading bits of two numbers x and y (double-digit Lehmer: two rounds on
- * 63-bit words whose matrices are multiplied): x' = a x - b y and y' = d y - c x with ad - bc = 1. Both are positive, neither need be the
- * larger one, and each entry is below 2^62.
+ * Computes many Euclidean steps from the 127 leading bits of x and y, in two rounds on 63-bit words (double-digit
+ * Lehmer). The result is x' = a x - b y and y' = d y - c x, with ad - bc = 1 and entries below 2^62. Both remainders
+ * stay positive, and either may be larger.
  *
- * <p>The quotients need not be those that Euclid would find in the full numbers: the callers rely on the determinant only. That freedom is used
- * twice. One division of the words yields a quotient and {@value FareyTable#INDEX_BITS} bits after the point, from which {@link FareyTable} has the
- * product of the next steps ready: about 11 bits of x y for one division, where Euclid needs three or four, each waiting for the one before. And
- * swaps are left out, so that no branch depends on the numbers but the one that ends the loop.
+ * <p>Callers rely only on the determinant, so the quotients may differ from Euclid's. This allows two optimizations.
+ * One word division yields a quotient and {@value FareyTable#INDEX_BITS} fractional bits, which select the next steps
+ * from {@link FareyTable}. That removes about 11 bits of x y, for which Euclid needs three or four dependent divisions.
+ * Also, nothing is swapped, so only the loop's exit depends on the data.
  *
  * <p>Source: Knuth, TAOCP 2, 4.5.2 algorithm L; Jebelean, "A double-digit Lehmer-Euclid algorithm" (1995).
  */
 final class LehmerMatrix {
     /**
-     * Smallest remainder that the first round keeps. Entries stay at most 2^63 / 2^32, and leaving out the lower digits changes a
-     * remainder by less than one entry, so that it stays positive.
+     * The first round's smallest remainder. Entries stay at most 2^63 / 2^32, and the ignored low digits change a
+     * remainder by less than one entry, so it stays positive.
      */
     static final long FIRST_ROUND_FLOOR = 1L << 32;
 
@@ -31,10 +31,10 @@ final class LehmerMatrix {
     long d;
 
     /**
-     * Finds a matrix for x and y, given by their leading 127 bits at one common scale: the larger of the high words is in [2^62, 2^63).
+     * Computes a matrix from the leading 127 bits of x and y, scaled so that the larger high word is in [2^62, 2^63).
      *
-     * @param floorHigh no remainder below this value (at the scale of the high words) is made; for a whole gcd 0
-     * @return whether at least one step was made
+     * @param floorHigh the smallest allowed remainder, scaled like the high words; 0 for a full gcd
+     * @return whether any step was made
      */
     boolean reduce(long xHigh, long xLow, long yHigh, long yLow, long floorHigh) {
         round(xHigh, yHigh, Math.max(FIRST_ROUND_FLOOR, floorHigh), floorHigh > FIRST_ROUND_FLOOR);
@@ -74,10 +74,10 @@ final class LehmerMatrix {
     }
 
     /**
-     * Steps on two words, as long as the next remainders are at least {@code floor}; leaves the matrix in the fields. A row of the matrix is kept in one
-     * word, a half for each entry: both are below 2^31 because the remainders are at least 2^32.
+     * Reduces two words while the remainders stay at least {@code floor}, and stores the matrix in the fields. Each row
+     * is packed into one word: entries are below 2^31, because the remainders are at least 2^32.
      *
-     * @param thorough whether to go on with single steps where a whole table entry would lead below the floor
+     * @param thorough whether to finish with single steps when a table entry would pass the floor
      */
     private void round(long xStart, long yStart, long floor, boolean thorough) {
         long x = xStart;

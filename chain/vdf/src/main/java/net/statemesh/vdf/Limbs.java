@@ -2,19 +2,20 @@
 package net.statemesh.vdf;
 
 /**
- * Natural numbers as little-endian limbs of 64 bits in arrays that the caller owns; lengths are in limbs. Nothing here allocates.
+ * Allocation-free arithmetic on natural numbers, stored as little-endian 64-bit limbs in the caller's arrays. Sizes are
+ * in limbs.
  *
  * <p>Source: Knuth, TAOCP 2, 4.3.1.
  */
 final class Limbs {
     private Limbs() {}
 
-    /** 1 when a &lt; b as unsigned words: what a subtraction borrows. */
+    /** Returns 1 if a &lt; b (unsigned), otherwise 0. */
     static long borrow(long a, long b) {
         return Long.compareUnsigned(a, b) < 0 ? 1 : 0;
     }
 
-    /** Length without leading zero limbs. */
+    /** Returns the size without leading zero limbs. */
     static int trim(long[] a, int size) {
         int n = size;
         while (n > 0 && a[n - 1] == 0) {
@@ -77,7 +78,7 @@ final class Limbs {
         return trim(r, aSize);
     }
 
-    /** r = a &lt;&lt; bits for 0 &lt;= bits &lt; 64; returns the top limb that falls out. r may be a. */
+    /** r = a &lt;&lt; bits for 0 &lt;= bits &lt; 64; returns the overflow. r may be a. */
     static long shiftLeft(long[] r, long[] a, int size, int bits) {
         if (bits == 0) {
             System.arraycopy(a, 0, r, 0, size);
@@ -104,7 +105,7 @@ final class Limbs {
         r[size - 1] = a[size - 1] >>> bits;
     }
 
-    /** r = a * word; returns the limb above. r may be a. */
+    /** r = a * word; returns the carry. r may be a. */
     static long multiplyWord(long[] r, long[] a, int size, long word) {
         long carry = 0;
         for (int i = 0; i < size; i++) {
@@ -117,7 +118,7 @@ final class Limbs {
         return carry;
     }
 
-    /** r[from..] += a * word; returns the limb to add above. */
+    /** r[from..] += a * word; returns the carry. */
     static long addMultiple(long[] r, int from, long[] a, int size, long word) {
         long carry = 0;
         for (int i = 0; i < size; i++) {
@@ -133,7 +134,7 @@ final class Limbs {
         return carry;
     }
 
-    /** r[from..] -= a * word; returns the limb to subtract above. */
+    /** r[from..] -= a * word; returns the borrow. */
     static long subtractMultiple(long[] r, int from, long[] a, int size, long word) {
         long carry = 0;
         for (int i = 0; i < size; i++) {
@@ -178,8 +179,8 @@ final class Limbs {
     }
 
     /**
-     * (x, y) = (x a - y b, y d - x c), both known to be non-negative and to fit {@code size} limbs; x and y hold zeros up to size;
-     * the entries are below 2^63.
+     * (x, y) = (x a - y b, y d - x c). The results must be non-negative and fit {@code size} limbs, the inputs
+     * zero-padded to that size, and the entries below 2^63.
      */
     static void transform(long[] x, long[] y, int size, long a, long b, long c, long d) {
         long xCarry = 0;
@@ -204,7 +205,10 @@ final class Limbs {
         }
     }
 
-    /** (v, w) = (v a + w b, v c + w d); both hold zeros up to {@code size} and room for one limb more; the entries are below 2^63. */
+    /**
+     * (v, w) = (v a + w b, v c + w d). Both must be zero-padded to {@code size} with one spare limb, and the entries
+     * below 2^63.
+     */
     static void transformSum(long[] v, long[] w, int size, long a, long b, long c, long d) {
         long vCarry = 0;
         long wCarry = 0;

@@ -35,14 +35,14 @@ final class MutableForm {
         return same(a, other.a) && same(b, other.b) && same(c, other.c);
     }
 
-    /** Sets this to the reduced form {@code other}, or to that of the inverse class. */
+    /** Copies a reduced form or its inverse. */
     void setClass(MutableForm other, boolean inverse) {
         set(other);
         boolean ownInverse = a.compareMagnitude(b) == 0 || a.compareMagnitude(c) == 0;
         b.negative ^= inverse && !ownInverse;
     }
 
-    void swapEnds() {
+    void swapAAndC() {
         Register t = a;
         a = c;
         c = t;

@@ -12,8 +12,8 @@ import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
 
 /**
- * Squaring and composition in {@code forms.c}, which takes the common case and declines the rest. It works on copies outside the heap, so that the
- * calls need not be critical: no safepoint waits for one, however long it runs. One object serves one thread at a time.
+ * Calls the squaring and composition in {@code forms.c}, which handle only the common case. They work on off-heap
+ * copies, so the calls need not be critical and never delay a safepoint. Not thread-safe.
  */
 final class NativeForms {
     // the layout of `number` in number.h, and of `form`, which is three of them
@@ -36,7 +36,7 @@ final class NativeForms {
     private final MemorySegment form;
     private final MemorySegment other;
 
-    /** @param floorBits about a quarter of the discriminant's bits: where the partial gcd stops */
+    /** The partial gcd stops at {@code floorBits}, about a quarter of the discriminant's bits. */
     NativeForms(int floorBits) {
         this.floorBits = floorBits;
         Arena arena = Arena.ofAuto();
@@ -44,7 +44,7 @@ final class NativeForms {
         other = arena.allocate(FORM_BYTES, Long.BYTES);
     }
 
-    /** Squares f up to {@code times} times, and says how often: it stops before the first squaring that is declined. */
+    /** Squares f up to {@code times} times and returns the count. It stops before an unsupported case. */
     long square(MutableForm f, long times) {
         if (!write(f)) {
             return 0;
@@ -59,7 +59,7 @@ final class NativeForms {
         return done;
     }
 
-    /** As {@link Nucomp#multiply}; false, with r untouched, where it is declined. */
+    /** Works like {@link Nucomp#multiply}, but returns false and leaves r unchanged in an unsupported case. */
     boolean multiply(MutableForm r, MutableForm f, MutableForm h, boolean inverse) {
         if (!write(f) || !write(h.a, other, A) || !write(h.b, other, B)) {
             return false;
@@ -81,7 +81,7 @@ final class NativeForms {
         return write(f.a, form, A) && write(f.b, form, B) && write(f.c, form, C);
     }
 
-    /** False for a number that is too long: every bound of memory in C rests on this check. */
+    /** Rejects a number that is too long. The C code's memory safety depends on this check. */
     private static boolean write(Register x, MemorySegment target, long offset) {
         if (x.size > COEFFICIENT_LIMBS) {
             return false;

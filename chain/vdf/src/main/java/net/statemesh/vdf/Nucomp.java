@@ -2,9 +2,10 @@
 package net.statemesh.vdf;
 
 /**
- * Composition of forms of one discriminant, in the notation of the source.
+ * Composes forms of one discriminant with NUCOMP, in the source's notation.
  *
- * <p>Source: Shanks, Atkin; Cohen, algorithm 5.4.9; Jacobson and van der Poorten, "Computational aspects of NUCOMP" (2002).
+ * <p>Source: Shanks, Atkin; Cohen, algorithm 5.4.9; Jacobson and van der Poorten, "Computational aspects of NUCOMP"
+ * (2002).
  */
 final class Nucomp {
     private final LimbArithmetic arithmetic;
@@ -30,7 +31,7 @@ final class Nucomp {
     private Register a1;
     private Register a2;
 
-    /** @param floorBits about a quarter of the discriminant's bits: where the partial gcd stops when both a are of one length */
+    /** For equally long a, the partial gcd stops at {@code floorBits}, about a quarter of the discriminant's bits. */
     Nucomp(LimbArithmetic arithmetic, Euclid euclid, Reduction reduction, int floorBits, int capacityLimbs) {
         this.arithmetic = arithmetic;
         this.euclid = euclid;
@@ -57,8 +58,8 @@ final class Nucomp {
     }
 
     /**
-     * r = f h, or f / h when {@code inverse}; reduced. r may be either operand and need not have room for more than a reduced form. The c of h
-     * is not read, and h is another form than f when {@code inverse}.
+     * Sets r to the reduced f h, or f / h if {@code inverse}. r may alias an operand and only needs to hold a reduced
+     * form. The c of h is not read. If {@code inverse}, h must not alias f.
      */
     void multiply(MutableForm r, MutableForm f, MutableForm h, boolean inverse) {
         boolean hNegated = inverse && h.b.size > 0;
@@ -196,7 +197,7 @@ final class Nucomp {
         x.set(t);
     }
 
-    /** r = x / y, which may be x, where y divides x. */
+    /** r = x / y, where y divides x. r may be x. */
     private void divide(Register x, Register y, Register r) {
         t.set(x);
         arithmetic.divideExactly(r, t, y);

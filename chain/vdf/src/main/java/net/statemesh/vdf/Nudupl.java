@@ -2,10 +2,11 @@
 package net.statemesh.vdf;
 
 /**
- * Squaring of forms of prime discriminant. With gcd(a, b) = 1 (a common prime would divide the discriminant):
- * w = -c / b modulo a, then Euclid on (a, w) halfway, and the square from the two rows.
+ * Squares forms of a prime discriminant with NUDUPL. A common factor of a and b would divide the discriminant, so w =
+ * -c / b modulo a exists. The partial gcd of a and w then yields the square.
  *
- * <p>Source: Shanks, Atkin; Cohen, algorithm 5.4.8; Jacobson and van der Poorten, "Computational aspects of NUCOMP" (2002).
+ * <p>Source: Shanks, Atkin; Cohen, algorithm 5.4.8; Jacobson and van der Poorten, "Computational aspects of NUCOMP"
+ * (2002).
  */
 final class Nudupl {
     private final LimbArithmetic arithmetic;
@@ -18,7 +19,7 @@ final class Nudupl {
     private final Register g;
     private final Register w;
 
-    /** @param floorBits about a quarter of the discriminant's bits: where the partial gcd stops */
+    /** The partial gcd stops at {@code floorBits}, about a quarter of the discriminant's bits. */
     Nudupl(LimbArithmetic arithmetic, Euclid euclid, Reduction reduction, int floorBits, int capacityLimbs) {
         this.arithmetic = arithmetic;
         this.euclid = euclid;
@@ -53,7 +54,7 @@ final class Nudupl {
         reduction.reduce(f);
     }
 
-    /** No Euclidean step was needed: a is small. (a², b + 2aw, w² + (bw + c) / a). */
+    /** Computes (a², b + 2aw, w² + (bw + c) / a), when no Euclidean step was needed. */
     private void squareDirectly(MutableForm f) {
         arithmetic.multiply(t, w, f.b);
         t.setSum(t, f.c);

@@ -5,7 +5,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Encoded forms kept during an evaluation, in blocks so that growing copies nothing. */
+/** Stores an evaluation's encoded powers in blocks, so that growing copies nothing. */
 final class PowerStore {
     private static final int FORMS_PER_BLOCK = 1024;
 
@@ -26,7 +26,7 @@ final class PowerStore {
         size++;
     }
 
-    /** Sets a and b of {@code f}; c keeps what it had, because few need it. */
+    /** Sets only a and b, because c is rarely needed. */
     void get(int index, MutableForm f) {
         codec.readCoefficients(blocks.get(index / FORMS_PER_BLOCK), offset(index), f);
     }

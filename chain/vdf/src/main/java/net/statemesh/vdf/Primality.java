@@ -4,10 +4,11 @@ package net.statemesh.vdf;
 import java.math.BigInteger;
 
 /**
- * A primality test that gives the same answer everywhere, because provers and verifiers must agree: trial division, Miller-Rabin to the
- * first bases, and a strong Lucas test (with base 2 that is Baillie-PSW, for which no composite is known to pass).
+ * A deterministic primality test, because provers and verifiers must agree. It runs trial division, Miller-Rabin with
+ * fixed bases, and a strong Lucas test. This includes Baillie-PSW, which no known composite passes.
  *
- * <p>Source: Baillie and Wagstaff, "Lucas pseudoprimes" (1980); Crandall and Pomerance, "Prime Numbers", algorithms 3.5.2, 3.6.7 and 3.6.9.
+ * <p>Source: Baillie and Wagstaff, "Lucas pseudoprimes" (1980); Crandall and Pomerance, "Prime Numbers", algorithms
+ * 3.5.2, 3.6.7 and 3.6.9.
  */
 final class Primality {
     private static final int[] BASES = {2, 3, 5, 7};
@@ -49,7 +50,7 @@ final class Primality {
         return true;
     }
 
-    /** Products of as many small odd primes as fit a word each, so that one long division serves several of them. */
+    /** Groups small odd primes into word-sized products, so that one long division tests several. */
     private static long[] products() {
         long[] products = new long[SMALL_PRIMES.length];
         int count = 0;
@@ -121,9 +122,9 @@ final class Primality {
     }
 
     /**
-     * With w(k) = V(2k) / q^k, which takes two products for a bit where U, V and the powers of q take three or four. U or V of the odd part k of
-     * n + 1 is 0 exactly when w(k) and w(k + 1) are w(0) and w(1) or their negatives, and V(2k) when w(k) is. A common factor of q and n would have
-     * been an earlier d.
+     * Uses w(k) = V(2k) / q^k, which needs two products per bit instead of three or four. For the odd part k of n + 1,
+     * U(k) or V(k) is 0 exactly when w(k) and w(k + 1) equal w(0) and w(1) or their negatives. V(2k) is 0 when w(k) is.
+     * An earlier d would have revealed a common factor of q and n.
      */
     private static boolean strongLucas(BigInteger n, int q) {
         BigInteger next = n.add(BigInteger.ONE);

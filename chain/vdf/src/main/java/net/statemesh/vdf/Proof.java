@@ -4,8 +4,8 @@ package net.statemesh.vdf;
 import java.nio.ByteBuffer;
 
 /**
- * The bytes of a proof. Version 1: u8 version | u16 discriminant bits | u64 squarings | u8 key length | key | u16 number of the challenge | y | π,
- * big-endian, forms as in {@link FormCodec}. {@code docs/internals/vdf.md} has the table.
+ * The proof format, version 1, big-endian: u8 version | u16 discriminant bits | u64 squarings | u8 key length | key |
+ * u16 challenge index | y | π. Forms are encoded by {@link FormCodec}. See {@code docs/internals/vdf.md}.
  */
 final class Proof {
     static final byte VERSION = 1;
@@ -13,7 +13,6 @@ final class Proof {
 
     private Proof() {}
 
-    /** Length of a proof over a discriminant of so many bits, with a key of so many bytes. */
     static int length(int discriminantBits, int keyLength) {
         return KEY_OFFSET + keyLength + Short.BYTES + 2 * FormCodec.length(discriminantBits);
     }
@@ -39,8 +38,8 @@ final class Proof {
         return out.array();
     }
 
-    /** Whether these bytes have the length and the head of a proof of this statement. */
-    static boolean isAbout(Statement statement, byte[] proof) {
+    /** Returns whether the proof's length and header match the statement. */
+    static boolean matchesHeader(Statement statement, byte[] proof) {
         if (proof.length != length(statement.discriminant().bits(), statement.keyLength())) {
             return false;
         }

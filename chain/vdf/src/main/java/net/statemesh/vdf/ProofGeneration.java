@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.vdf;
 
-/** Making the proof of a finished evaluation, in steps of the caller's choosing. One object serves one thread at a time. */
+/**
+ * The second phase of the prover, which incrementally computes the proof of a finished {@link Evaluation}. Not
+ * thread-safe.
+ */
 public final class ProofGeneration {
     private final Statement statement;
     private final FormCodec codec;
@@ -17,7 +20,7 @@ public final class ProofGeneration {
         this.power = power;
     }
 
-    /** Does about so many compositions and squarings and stops at the end. */
+    /** Performs about this many of the remaining compositions and squarings. */
     public void advance(long operations) {
         power.advance(operations);
     }
@@ -26,15 +29,14 @@ public final class ProofGeneration {
         return power.isDone();
     }
 
-    /** Between 0 and 1. */
     public double fractionDone() {
         return isDone() ? 1 : Math.min(1, power.operationsDone() / (double) power.operations());
     }
 
     /**
-     * The bytes that {@link Verifier} takes.
+     * Returns the encoded proof.
      *
-     * @throws IllegalStateException before the last step is done
+     * @throws IllegalStateException if work remains
      */
     public byte[] proof() {
         if (!isDone()) {
@@ -45,7 +47,7 @@ public final class ProofGeneration {
         return Proof.encode(statement, challengeNumber, output, pi);
     }
 
-    /** Does all that is left; returns the proof. */
+    /** Completes the remaining work and returns the proof. */
     public byte[] finish() {
         power.advance(Long.MAX_VALUE - power.operationsDone());
         return proof();

@@ -2,15 +2,15 @@
 package net.statemesh.vdf;
 
 /**
- * How a proof is made from powers kept during evaluation: the exponent 2^T / B is read in digits of {@code digitBits} bits, and
- * x^(2^(i · digitBits · spacing)) is kept for every i, with its square if {@code squares}.
+ * Selects the powers that an evaluation stores for its proof. The exponent 2^T / B is read in digits, and x^(2^(i ·
+ * digitBits · spacing)) is stored for every i.
  *
- * @param digitBits at most {@value #MAX_DIGIT_BITS}
- * @param spacing digits between two kept powers; more of it saves memory and costs time
- * @param squares whether squares are kept too, which costs as much memory again and saves a third of the buckets
+ * @param digitBits bits per digit, at most {@value #MAX_DIGIT_BITS}
+ * @param spacing digits between stored powers; more saves memory and costs time
+ * @param squares whether their squares are stored too, which doubles the memory and saves a third of the buckets
  */
 record ProofPlan(int digitBits, long spacing, boolean squares) {
-    /** What kept powers may take, in any evaluation. */
+    /** The memory budget for stored powers. */
     static final long MEMORY_BYTES = 56L << 20;
 
     static final int MAX_DIGIT_BITS = 20;
@@ -31,45 +31,47 @@ record ProofPlan(int digitBits, long spacing, boolean squares) {
         return best;
     }
 
-    /** Squarings between two kept powers, their squares not counted. */
+    /** Returns the squarings between stored powers, ignoring their squares. */
     long powerDistance() {
         return digitBits * spacing;
     }
 
-    /** After how many squarings the kept power number {@code index} appears. */
+    /** Returns the number of squarings at which a power is stored. */
     long position(int index) {
         return squares ? (index >> 1) * powerDistance() + (index & 1) : index * powerDistance();
     }
 
-    /** How many powers appear before so many squarings are done, x itself among them. */
+    /** Counts the powers stored before this position, including x. */
     long powers(long squarings) {
         long powers = Math.ceilDiv(squarings, powerDistance());
         return squares ? powers + Math.ceilDiv(Math.max(0, squarings - 1), powerDistance()) : powers;
     }
 
-    /** Number of the kept power that serves digit {@code digit} of a lane with this value, which is not 0. */
+    /** Returns the index of the stored power for a lane's digit with this nonzero value. */
     int power(int digit, int value) {
         return squares ? 2 * digit + halvings(value) : digit;
     }
 
-    /** The exponent of that power, without its sign: the number of a bucket. */
+    /** Returns the bucket: the magnitude of that power's exponent. */
     int bucket(int value) {
         return Math.abs(value) >> halvings(value);
     }
 
-    /** Digits are signed, so that the highest bucket has half the number of digit values. */
+    /** Signed digits halve the number of buckets. */
     int highestBucket() {
         return 1 << (digitBits - 1);
     }
 
-    /** About how many compositions and squarings a proof takes; the first power in a bucket is a copy. */
+    /** Estimates a proof's compositions and squarings. A bucket's first power is only copied. */
     long operations(long squarings) {
         long buckets = squares ? 2 * highestBucket() / 3 + 1 : highestBucket();
         long placed = Math.ceilDiv(squarings, digitBits) - spacing * buckets;
         return Math.max(0, placed) + spacing * (2 * buckets + digitBits);
     }
 
-    /** 1 where half the value is raised to the square, which is as good for every value of 2, 6, 8, 10, … and needs no bucket for it. */
+    /**
+     * Returns 1 for the values 2, 6, 8, 10, …, which use the stored square with half the exponent and need no bucket.
+     */
     private int halvings(int value) {
         return squares ? Integer.numberOfTrailingZeros(value) & 1 : 0;
     }

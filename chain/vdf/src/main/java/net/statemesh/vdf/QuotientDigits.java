@@ -4,7 +4,8 @@ package net.statemesh.vdf;
 import java.math.BigInteger;
 
 /**
- * floor(2^T / B) in signed digits of k bits, by long division. With digits spaced l apart, the digits number j, j + l, j + 2 l, … are lane j.
+ * Computes floor(2^T / B) in signed k-bit digits by long division. With spacing l, lane j consists of the digits j, j +
+ * l, j + 2 l, ….
  *
  * <p>Source: Wesolowski, "Efficient verifiable delay functions" (2019), algorithm 4.
  */
@@ -20,7 +21,7 @@ final class QuotientDigits {
     private final Register quotient;
     private final Register next;
 
-    /** @param challenge of more than digitBits + 1 bits, so that the top digit is 0 */
+    /** The challenge needs more than digitBits + 1 bits, so that the top digit is 0. */
     QuotientDigits(ProofPlan plan, long squarings, BigInteger challenge) {
         if (challenge.bitLength() <= plan.digitBits() + 1) {
             throw new IllegalArgumentException("a challenge of " + challenge.bitLength() + " bits is too short");
@@ -63,8 +64,8 @@ final class QuotientDigits {
     }
 
     /**
-     * The digit floor(rest 2^k / B), less 2^k when its top bit is set, plus 1 when the top bit of the digit below is set. Leaves
-     * rest 2^k mod B, the rest of the digit below, in {@code next}.
+     * Returns floor(rest 2^k / B), minus 2^k if its top bit is set, plus 1 if the next lower digit's top bit is set.
+     * Leaves rest 2^k mod B in {@code next}.
      */
     private int digit(boolean lowest) {
         shifted.set(rest);

@@ -4,11 +4,15 @@ package net.statemesh.vdf;
 import java.math.BigInteger;
 
 /**
- * x^floor(2^T / B) from kept powers of x, in steps. With digits e_i of k bits and kept powers C_i = x^(2^(i k l)) this is the product over
- * j &lt; l of (Π_i C_i^e_(i l + j))^(2^(k j)). In an inner product all powers with one exponent v are multiplied first (bucket v), and
- * Π bucket_v^v is the product of the running products from the highest bucket downward. Digits are signed, which halves the buckets because
- * inverses are free; where squares are kept, C_i^v is (C_i²)^(v / 2) for every v of 2, 6, 8, 10, …, which leaves two thirds of the rest. Powers are
- * visited bucket by bucket, so that no more than one bucket exists at a time.
+ * Computes the proof π = x^floor(2^T / B) incrementally from stored powers. Not thread-safe.
+ *
+ * <p>With k-bit digits e_i and stored powers C_i = x^(2^(i k l)), π is the product over the lanes j &lt; l of (Π_i
+ * C_i^e_(i l + j))^(2^(k j)). Within a lane, the powers with exponent v are multiplied into bucket v. Π bucket_v^v is
+ * then the product of the running products from the highest bucket down. The powers are sorted by bucket, so only one
+ * bucket exists at a time.
+ *
+ * <p>Inverses are free, so signed digits halve the buckets. Stored squares save another third, because C_i^v =
+ * (C_i²)^(v / 2) for v = 2, 6, 8, 10, ….
  *
  * <p>Source: Wesolowski, "Efficient verifiable delay functions" (2019), algorithm 5; Pippenger's buckets.
  */
@@ -18,14 +22,17 @@ final class QuotientPower {
     private final PowerStore powers;
     private final QuotientDigits digits;
     private final long operations;
-    /** Of this lane: the numbers of the powers, those of bucket v from bucketStarts[v] to bucketStarts[v + 1]; ~number where the digit is negative. */
+    /**
+     * The lane's power indexes, complemented for negative digits. Bucket v spans bucketStarts[v] to bucketStarts[v +
+     * 1].
+     */
     private int[] order = new int[0];
 
     private final int[] bucketStarts;
     private final MutableForm power;
     private final MutableForm product;
     private final MutableForm running;
-    /** What goes into the result twice, because the bucket below does not exist. */
+    /** The running products that count twice, because the next lower bucket is skipped. */
     private final MutableForm twofold;
 
     private final MutableForm result;
@@ -52,12 +59,11 @@ final class QuotientPower {
         startLane();
     }
 
-    /** About how many compositions and squarings this takes in all. */
+    /** Returns the estimated total of compositions and squarings. */
     long operations() {
         return operations;
     }
 
-    /** How many of {@link #operations} are done. */
     long operationsDone() {
         return done;
     }
@@ -66,7 +72,6 @@ final class QuotientPower {
         return lane < 0;
     }
 
-    /** Does at most about {@code count} compositions and squarings. */
     void advance(long count) {
         long end = done + count;
         while (!isDone() && done < end) {
@@ -75,7 +80,7 @@ final class QuotientPower {
             } else if (next < bucketStarts[bucket + 1]) {
                 placePower();
             } else {
-                emptyBucket();
+                finishBucket();
             }
         }
     }
@@ -84,7 +89,7 @@ final class QuotientPower {
         return result;
     }
 
-    /** Sorts the powers by the exponents that they are raised to. */
+    /** Sorts the lane's powers by bucket. */
     private void startLane() {
         int[] values = digits.lane(lane);
         java.util.Arrays.fill(bucketStarts, 0);
@@ -116,7 +121,7 @@ final class QuotientPower {
         boolean inverse = i < 0;
         powers.get(inverse ? ~i : i, power);
         if (!productStarted) {
-            group.completeEnd(power);
+            group.deriveC(power);
             product.setClass(power, inverse);
             productStarted = true;
             return;
@@ -129,8 +134,10 @@ final class QuotientPower {
         done++;
     }
 
-    /** A bucket v counts v times: it stays in the running product, which goes into the result once for every step down. */
-    private void emptyBucket() {
+    /**
+     * Adds the bucket to the running product, which enters the result once per step down, so bucket v counts v times.
+     */
+    private void finishBucket() {
         if (productStarted) {
             group.multiply(running, running, product);
         }

@@ -2,10 +2,10 @@
 package net.statemesh.vdf;
 
 /**
- * Brings a positive definite form to the reduced one of its class: -a &lt; b &lt;= a &lt;= c, and b &gt;= 0 when a = c.
+ * Reduces a positive definite form, so that -a &lt; b &lt;= a &lt;= c, and b &gt;= 0 if a = c. NUCOMP and NUDUPL
+ * produce almost reduced forms, so the quotients nearly always fit a word.
  *
- * <p>Source: Cohen, "A Course in Computational Algebraic Number Theory", algorithm 5.4.2. NUCOMP and NUDUPL leave forms that are a step or
- * two away, so that the quotients fit a word nearly always.
+ * <p>Source: Cohen, "A Course in Computational Algebraic Number Theory", algorithm 5.4.2.
  */
 final class Reduction {
     private static final int WORD_QUOTIENT_BITS = 30;
@@ -35,7 +35,7 @@ final class Reduction {
                 f.b.negative = false;
                 return;
             }
-            f.swapEnds();
+            f.swapAAndC();
             f.b.negate();
         }
     }
@@ -61,7 +61,7 @@ final class Reduction {
         }
     }
 
-    /** About |b| / 2a, at least 1; less than one unit from the exact value, so that |b| - 2aq is below 2a. */
+    /** Estimates |b| / 2a as at least 1, with an error below 1, so that |b| - 2aq is below 2a. */
     private static long nearestQuotient(Register b, Register a) {
         int shift = Math.max(0, b.bitLength() - 62);
         long bTop = b.bitsFrom(shift);

@@ -5,9 +5,8 @@ import java.lang.foreign.MemorySegment;
 import java.math.BigInteger;
 
 /**
- * A signed number of bounded size in limbs that are allocated once. Limbs from {@code size} upward have no meaning.
- *
- * <p>{@code segment} is the view of the same limbs that the native back end hands to GMP.
+ * A mutable signed integer of fixed capacity. Limbs from {@code size} upward are undefined. {@code segment} is a view
+ * of the same limbs for GMP.
  */
 final class Register {
     final long[] limbs;
@@ -24,7 +23,7 @@ final class Register {
         return size == 0;
     }
 
-    /** Writes zeros above the size, up to {@code limbCount} limbs; the size stays. */
+    /** Zero-pads to {@code limbCount} limbs without changing the size. */
     void clearUpTo(int limbCount) {
         for (int i = size; i < limbCount; i++) {
             limbs[i] = 0;
@@ -39,7 +38,7 @@ final class Register {
         return Limbs.bitLength(limbs, size);
     }
 
-    /** The magnitude shifted right by {@code shift} bits, which leaves at most 64. */
+    /** Returns 64 bits of the magnitude, starting at bit {@code shift}. */
     long bitsFrom(int shift) {
         int limb = shift >>> 6;
         int bits = shift & 63;
@@ -62,7 +61,7 @@ final class Register {
         negative = value < 0;
     }
 
-    /** @throws IllegalArgumentException when the value needs more limbs than this register has */
+    /** Throws {@link IllegalArgumentException} if the value does not fit. */
     void set(BigInteger value) {
         byte[] bytes = value.abs().toByteArray();
         int needed = (bytes.length + Long.BYTES - 1) / Long.BYTES;
@@ -123,7 +122,6 @@ final class Register {
         }
     }
 
-    /** this = 2 this. */
     void twice() {
         shiftLeft(1);
     }

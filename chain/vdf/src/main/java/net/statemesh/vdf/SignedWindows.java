@@ -4,7 +4,10 @@ package net.statemesh.vdf;
 import java.math.BigInteger;
 import java.util.Arrays;
 
-/** Non-adjacent forms of width w: digits 0 or odd below 2^(w-1) in magnitude, at most one of w neighbours not 0. */
+/**
+ * Computes width-w non-adjacent forms. Nonzero digits are odd, below 2^(w-1) in magnitude, and at least w positions
+ * apart.
+ */
 final class SignedWindows {
     private SignedWindows() {}
 

@@ -6,15 +6,13 @@ import java.security.MessageDigest;
 import java.util.Arrays;
 
 /**
- * What a proof proves: that the holder of {@code key} knows y = input^(2^squarings) in the class group of {@code discriminant}.
+ * The claim that the holder of {@code key} knows y = input^(2^squarings) in the class group of {@code discriminant}.
  *
- * <p>The key is bound into the proof, so that nobody can pass off somebody else's proof as their own; what kind of key it is, is up to the
- * caller.
+ * <p>The proof is bound to the key, so a copied proof is invalid for another key. The key is opaque to this module.
  */
 public final class Statement {
-    /** Largest number of squarings: some months on one core. */
+    /** This many squarings take months on one core. */
     public static final long MAX_SQUARINGS = 1L << 40;
-    /** Longest key. */
     public static final int MAX_KEY_BYTES = 255;
 
     private static final byte[] DIGEST_TAG =
@@ -26,10 +24,12 @@ public final class Statement {
     private final byte[] key;
 
     /**
+     * Creates a statement.
+     *
      * @param input a reduced form of the discriminant
      * @param squarings 1 to {@link #MAX_SQUARINGS}
      * @param key the claimant's key, 1 to {@value #MAX_KEY_BYTES} bytes
-     * @throws IllegalArgumentException when one of them is not as said
+     * @throws IllegalArgumentException if an argument is invalid
      */
     public Statement(Discriminant discriminant, Form input, long squarings, byte[] key) {
         if (!input.isReduced() || !input.discriminant().equals(discriminant.value())) {
@@ -77,7 +77,7 @@ public final class Statement {
         out.put(key);
     }
 
-    /** Names this statement in checkpoints. */
+    /** Identifies this statement in checkpoints. */
     byte[] digest(FormCodec codec) {
         MessageDigest sha256 = CounterHash.sha256();
         sha256.update(DIGEST_TAG);

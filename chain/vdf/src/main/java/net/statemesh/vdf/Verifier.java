@@ -6,12 +6,11 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * Checks proofs over one discriminant, whose registers it keeps. One object serves one thread at a time.
+ * Verifies proofs over one discriminant. It reuses its registers and is not thread-safe.
  *
  * <p>Source: Wesolowski, "Efficient verifiable delay functions" (2019): π^B x^r = y with r = 2^T mod B.
  */
 public final class Verifier {
-    /** Length of the longest proof there is. */
     public static final int MAX_PROOF_BYTES = Proof.length(Discriminant.MAX_BITS, Statement.MAX_KEY_BYTES);
 
     private final ClassGroup group;
@@ -21,12 +20,12 @@ public final class Verifier {
     private final MutableForm pi;
     private final MutableForm product;
 
-    /** Verifies with the fastest back end of this machine. */
+    /** Uses the fastest available backend. */
     public Verifier(Discriminant discriminant) {
         this(new ClassGroup(discriminant, Backend.fastestForVerifying()));
     }
 
-    /** Verifies with the back end of {@code group}, which this object uses alone from now on. */
+    /** Takes exclusive ownership of the group. */
     public Verifier(ClassGroup group) {
         this.group = group;
         codec = new FormCodec(group);
@@ -37,11 +36,11 @@ public final class Verifier {
     }
 
     /**
-     * Whether {@code proof} proves {@code statement}. Never throws, whatever the bytes: everything but the one canonical encoding of a true
-     * proof is false, and so is any statement over another discriminant than this verifier's.
+     * Returns whether the bytes are a canonical, valid proof of the statement. It never throws, and returns false for a
+     * statement over another discriminant.
      */
     public boolean verify(Statement statement, byte[] proof) {
-        if (!statement.discriminant().equals(group.discriminant()) || !Proof.isAbout(statement, proof)) {
+        if (!statement.discriminant().equals(group.discriminant()) || !Proof.matchesHeader(statement, proof)) {
             return false;
         }
         int outputOffset = Proof.outputOffset(statement);
@@ -58,11 +57,11 @@ public final class Verifier {
         try {
             return holds(statement.squarings(), challenge.get().prime());
         } catch (CompositeDiscriminantException e) {
-            return false; // nothing can be proved over such a discriminant
+            return false; // no proof is valid over a composite discriminant
         }
     }
 
-    /** Whether π^B x^r = y for reduced forms, whatever way B was found. */
+    /** Checks π^B x^r = y for reduced forms and a given B. */
     boolean holds(Form input, Form output, Form quotientPower, long squarings, BigInteger challenge) {
         x.set(input);
         y.set(output);
