@@ -13,19 +13,19 @@ import {Towers} from "./Towers.sol";
 import {towersV2} from "./TowerStorage.sol";
 import {Clock, Election, Rules, Tower, Verdict} from "./TowerTypes.sol";
 
-/// @notice What the chain does: count slots, and at an epoch's end judge every tower and elect every zone's nodes.
+/// @notice Counts slots. After an epoch ends, it judges every tower and elects every zone's node set, over as many blocks as needed.
 abstract contract Elections is Towers, SystemCalled {
     using Heap for Heap.Uint256Heap;
 
-    /// @dev The bits of Tower.covered.
+    /// @dev The width of Tower.covered, in bits.
     uint256 private constant REMEMBERED_SLOTS = 128;
-    /// @dev Of a longer epoch the last ones count.
+    /// @dev Only the last slots of a longer epoch are judged.
     uint256 private constant MAX_JUDGED_SLOTS = 64;
-    /// @dev Genesis has checked that one step and an election fit into half a block at these prices.
+    /// @dev Genesis has checked that one step and an election fit in half a block at these costs.
     uint256 private constant STEP_GAS = 500_000;
     uint256 private constant SEAT_GAS = 15_000;
 
-    /// @dev What applies to all towers of the zone that is being judged. `conduct` is scratch space.
+    /// @dev The values shared by all towers of the zone being judged. `conduct` is scratch space.
     struct Round {
         Rules rules;
         Clock time;
@@ -36,7 +36,7 @@ abstract contract Elections is Towers, SystemCalled {
         Judgement.Conduct conduct;
     }
 
-    /// @dev Where the judgement goes on.
+    /// @dev The position at which the judgement resumes.
     uint64 private _nextZone;
     uint64 private _nextTower;
     address private _clerk;
@@ -45,24 +45,24 @@ abstract contract Elections is Towers, SystemCalled {
     /// judgement finds ranks of version 1 here, which also end in the id of a tower.
     Heap.Uint256Heap private _seats;
 
-    /// @param operators in no order
+    /// @param operators unordered
     event NodeSetElected(bytes32 indexed zoneHash, uint32 indexed epoch, string zone, address[] operators);
     event NodeJailed(address indexed operator, uint32 indexed epoch, uint256 run, uint256 slots, uint256 sentenceEpochs);
     event NodeReleased(address indexed operator, uint32 indexed epoch);
 
-    /// @notice Only the chain's own transaction may judge.
+    /// @notice Only the appointed system account may judge.
     error OnlyClerk(address caller);
 
-    /// @notice In the first block of each slot; the value is what all towers together can earn in it.
+    /// @notice Called in the first block of each slot. The value is the slot's total reward for all towers.
     function beginSlot() external payable onlySystem {
-        // time waits for a judgement so slow that towers would forget its slots
+        // Pause the clock if a slow judgement would lose its slots from Tower.covered.
         if (clock.judging && clock.slot - clock.judgedSlot + clock.judgedSlots >= REMEMBERED_SLOTS) return;
         Outages.recordSlot(towersV2().restarts, ++clock.slot, uint64(block.timestamp / _rules.slotSeconds));
         clock.reward = uint128(Math.min(_rules.maxReward, msg.value / Math.max(1, listedTowers)));
     }
 
-    /// @notice In the last block of an epoch: begins the judgement of the slots whose grace is over. No proof can change them any more, so that it
-    /// does not matter how many blocks it takes.
+    /// @notice Called in the last block of an epoch. Starts judging the slots whose grace period has expired. No proof can change those slots,
+    /// so the judgement may take many blocks.
     function sealEpoch(uint32 epoch) external onlySystem {
         uint256 last = Math.saturatingSub(clock.slot, _rules.graceSlots + 1);
         uint256 slots = last - clock.judgedSlot;
@@ -75,14 +75,14 @@ abstract contract Elections is Towers, SystemCalled {
         _randomness = block.prevrandao;
     }
 
-    /// @notice Names the sender of this block's `judge`, and gives it the money for its gas.
+    /// @notice Appoints the sender of this block's `judge` transaction, and funds its gas.
     function appoint(address clerk) external payable onlySystem {
         _clerk = clerk;
         Address.sendValue(payable(clerk), msg.value);
     }
 
-    /// @notice Goes on with the judgement as far as the gas reaches. A transaction, because only those have receipts in which people find events.
-    /// @dev The argument makes each such transaction another one.
+    /// @notice Continues the judgement until gas runs low. It is a transaction, so that its events appear in a receipt.
+    /// @dev The argument makes each transaction unique.
     function judge(bytes32) external {
         if (msg.sender != _clerk) revert OnlyClerk(msg.sender);
         Round memory round;
@@ -92,7 +92,7 @@ abstract contract Elections is Towers, SystemCalled {
         }
     }
 
-    /// @return whether the zone at hand is done
+    /// @return whether the current zone is finished
     function _judgeZone(Round memory round) private returns (bool) {
         string memory name = _zoneNames[_nextZone];
         (round.zone, round.previousEpoch, round.tallest) = (name, _zones[name].election.epoch, towersV2().tallest[name]);
@@ -120,14 +120,14 @@ abstract contract Elections is Towers, SystemCalled {
         return false;
     }
 
-    /// @return whether it stays in its zone's list
+    /// @return whether the tower stays in its zone's list
     function _judgeTower(uint64 id, Round memory round) private returns (bool) {
         Tower storage tower = _towers[id];
         if (tower.operator == address(0)) return false;
         if (tower.registeredSlot >= round.time.judgedSlot) return true;
         _sentence(tower, round);
         if (tower.judgedHeight > towersV2().tallestSoFar) towersV2().tallestSoFar = tower.judgedHeight;
-        // An outage keeps a candidate in the draw, but does not make one.
+        // Excused slots count only for towers that are already candidates.
         uint256 proofs = tower.verdict == Verdict.Candidate ? round.conduct.proofs : tower.proofs;
         Verdict verdict = Judgement.verdict(round.rules, tower.sentence, proofs, round.time.judgedSlots, tower.operator.balance);
         tower.verdict = verdict;
@@ -155,7 +155,7 @@ abstract contract Elections is Towers, SystemCalled {
         if (before != 0 && toServe == 0) emit NodeReleased(tower.operator, time.epoch);
     }
 
-    /// @dev This is one step, so that no reader sees half of a node set.
+    /// @dev Runs in one step, so that readers never see a partial node set.
     function _elect(string memory name, uint32 epoch) private {
         Heap.Uint256Heap storage retained = towersV2().retained;
         uint256 open = _seats.length();
@@ -164,7 +164,7 @@ abstract contract Elections is Towers, SystemCalled {
         uint32 lowest;
         for (uint256 i; i < operators.length; i++) {
             Tower storage tower = _towers[uint64(i < open ? _seats.tree[i] : retained.tree[i - open])];
-            if (tower.operator == address(0)) continue; // has left since it was judged
+            if (tower.operator == address(0)) continue; // deregistered since it was judged
             tower.electedAt = epoch;
             if (count == 0 || tower.judgedHeight < lowest) lowest = tower.judgedHeight;
             operators[count++] = tower.operator;

@@ -3,42 +3,40 @@ pragma solidity 0.8.37;
 
 import {SystemCalled} from "./SystemCalled.sol";
 
-/// @notice Gives everybody who asks a little money, on networks where it is worth nothing. Its balance is set at genesis; anybody may add to it.
+/// @notice Dispenses test coins on networks where they have no value. It is funded at genesis, and accepts deposits.
 contract Faucet is SystemCalled {
-    /// @notice Wei that a recipient gets at once.
+    /// @notice The payout, in wei.
     uint256 public amount;
-    /// @notice How long a recipient waits for the next time.
+    /// @notice The minimum time between payouts to one recipient.
     uint64 public intervalSeconds;
-    /// @notice When a recipient may ask again, in seconds since 1970.
+    /// @notice The Unix time of each recipient's earliest next payout.
     mapping(address recipient => uint256 time) public nextDrip;
 
-    /// @notice Money left for a recipient.
     event Dripped(address indexed to, uint256 amount);
 
     /// @notice Amount and interval are set once, at genesis.
     error AlreadyInitialized();
-    /// @notice This network's genesis has not said how much, and how often.
+    /// @notice Genesis did not initialize the faucet.
     error NotInitialized();
-    /// @notice Amount and interval must be more than zero.
+    /// @notice The amount and interval must be positive.
     error ZeroSetting();
-    /// @notice The recipient had its share; it may ask again at this time, in seconds since 1970.
+    /// @notice The recipient must wait until this Unix time.
     error TooEarly(address to, uint256 nextTime);
-    /// @notice What is left is less than what a recipient gets.
+    /// @notice The balance is below one payout.
     error Empty(uint256 balance, uint256 amount);
-    /// @notice The recipient is a contract that takes no money.
+    /// @notice The recipient rejected the transfer.
     error Refused(address to);
 
-    /// @notice Anybody may fill it up.
     receive() external payable {}
 
-    /// @notice Sets how much, and how often, at genesis.
+    /// @notice Called once, at genesis.
     function initialize(uint256 amount_, uint64 intervalSeconds_) external onlySystem {
         if (amount != 0) revert AlreadyInitialized();
         if (amount_ == 0 || intervalSeconds_ == 0) revert ZeroSetting();
         (amount, intervalSeconds) = (amount_, intervalSeconds_);
     }
 
-    /// @notice Sends a recipient its share; anybody may ask for anybody.
+    /// @notice Pays a recipient. Any account may call this for any recipient.
     function drip(address payable to) external {
         if (amount == 0) revert NotInitialized();
         if (block.timestamp < nextDrip[to]) revert TooEarly(to, nextDrip[to]);

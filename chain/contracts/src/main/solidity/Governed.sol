@@ -5,11 +5,11 @@ import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
 import {ScheduledSettings, stakingV2} from "./StakingStorage.sol";
 import {Settings, WHOLE_BASIS_POINTS} from "./StakingTypes.sol";
 
-/// @notice The settings, their bounds, and who may change them.
+/// @notice The staking settings, their bounds, and the governor that may change them.
 abstract contract Governed {
     uint256 private constant MIN_SELF_STAKE = 1 ether;
     uint256 private constant MAX_SELF_STAKE = 10_000_000 ether;
-    /// @dev What the end of an epoch costs grows with them.
+    /// @dev The cost of sealing an epoch grows with this number.
     uint256 private constant MAX_VALIDATORS = 200;
     uint256 private constant MAX_DELEGATION_FACTOR = 100;
     uint256 private constant MAX_COMMISSION_BASIS_POINTS = 5000;
@@ -17,25 +17,22 @@ abstract contract Governed {
     uint256 private constant MAX_WITHDRAWAL_DELAY_SECONDS = 60 days;
     /// @dev The smallest set that tolerates a faulty validator.
     uint256 private constant MIN_VALIDATORS = 4;
-    /// @dev Time alone would also pass during a halt, when stakers cannot react.
+    /// @dev The timelock also counts epochs, because time passes during a halt, when stakers cannot react.
     uint64 private constant TIMELOCK_EPOCHS = 12;
 
-    /// @notice The rules in force.
     Settings public settings;
-    /// @notice Who may become governor by accepting.
+    /// @notice The account that may accept governance.
     address public offeredGovernor;
-    /// @notice The delay at genesis. It never gets shorter: whoever double signs must not get its stake out before the proof comes in.
+    /// @notice The delay at genesis, and its lower bound. A double signer must not withdraw before the proof arrives.
     uint64 public minWithdrawalDelaySeconds;
 
-    /// @notice New rules are in force.
+    /// @notice New settings took effect.
     event SettingsChanged(Settings settings);
-    /// @notice New rules take effect when both the time, in seconds since 1970, and the epoch are reached.
+    /// @notice New settings take effect when both the Unix time and the epoch are reached.
     event SettingsScheduled(Settings settings, uint64 time, uint64 epoch);
-    /// @notice The scheduled rules will not take effect.
     event SettingsCancelled();
-    /// @notice An account may become governor by accepting.
     event GovernanceOffered(address indexed to);
-    /// @notice The node ends the epoch with the block that has this event.
+    /// @notice The node ends the epoch with the block that emits this event.
     event EpochSealRequested();
 
     /// @notice Only the governor may do this.
@@ -54,8 +51,8 @@ abstract contract Governed {
         _;
     }
 
-    /// @notice Schedules new rules, in place of any that are scheduled. They wait for twice the withdrawal delay, so that stakers can leave first.
-    /// A new minimum or cap binds what is staked from now on, and takes nothing from what is there.
+    /// @notice Schedules new settings, replacing any scheduled ones. They wait for twice the withdrawal delay, so that stakers can leave first.
+    /// A new minimum or cap applies only to later stake changes.
     function changeSettings(Settings calldata next) external onlyGovernor {
         if (next.governor != settings.governor) revert GovernorMustAccept(next.governor);
         _checkBounds(next);
@@ -65,24 +62,23 @@ abstract contract Governed {
         emit SettingsScheduled(next, time, epoch);
     }
 
-    /// @notice Discards the scheduled rules.
     function cancelSettings() external onlyGovernor {
         delete stakingV2().scheduled;
         emit SettingsCancelled();
     }
 
-    /// @notice The rules that wait for the timelock.
+    /// @notice Returns the settings that await the timelock.
     function scheduledSettings() external view returns (ScheduledSettings memory) {
         return stakingV2().scheduled;
     }
 
-    /// @notice Offers governance to an account; a mistyped one can never accept, and the governor stays.
+    /// @notice Offers governance. The governor stays until the offer is accepted, so a mistyped address is harmless.
     function offerGovernance(address to) external onlyGovernor {
         offeredGovernor = to;
         emit GovernanceOffered(to);
     }
 
-    /// @notice Takes an offer.
+    /// @notice Accepts an offer of governance.
     function acceptGovernance() external {
         if (msg.sender != offeredGovernor) revert GovernanceNotOffered(msg.sender);
         offeredGovernor = address(0);
@@ -91,7 +87,7 @@ abstract contract Governed {
     }
 
     /// @notice Asks the node to end the epoch now.
-    /// @dev It is rationed, because a series of short epochs would defeat every limit that is counted in epochs.
+    /// @dev It is rate-limited, because a series of short epochs would defeat every limit that is counted in epochs.
     function requestSeal() external onlyGovernor {
         uint64 next = stakingV2().nextSealRequestEpoch;
         if (_epoch() < next) revert SealRequestedTooSoon(next);

@@ -4,9 +4,9 @@ pragma solidity 0.8.37;
 import {WHOLE_BASIS_POINTS} from "./StakingTypes.sol";
 import {Rules, Verdict} from "./TowerTypes.sol";
 
-/// @notice Liveness, jail and candidacy, as functions of values.
+/// @notice Pure functions that decide a tower's liveness, jail sentence and candidacy.
 library Judgement {
-    /// @notice What a tower did in the judged slots: its proofs, and the longest run of them.
+    /// @notice A tower's number of proofs in the judged slots, and its longest consecutive run.
     struct Conduct {
         uint256 proofs;
         uint256 run;
@@ -34,7 +34,7 @@ library Judgement {
         }
     }
 
-    /// @notice The epochs that a tower has to serve after this one. A newcomer was not there for all slots, and is not blamed for them.
+    /// @notice Returns the remaining sentence, in epochs. A newcomer is not jailed, because it did not exist for all slots.
     /// @param credited its conduct if excused slots count as proven; they neither serve a sentence nor restart it
     function sentence(Rules memory rules, uint256 before, uint256 proofs, Conduct memory credited, uint256 slots, bool isNewcomer) internal pure returns (uint256) {
         if (before == 0) return isNewcomer || credited.run * WHOLE_BASIS_POINTS > slots * rules.livenessBasisPoints ? 0 : rules.sentenceEpochs;

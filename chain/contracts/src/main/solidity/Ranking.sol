@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 pragma solidity 0.8.37;
 
-/// @notice Validators by stake, ties by lower id, as a heap with the greatest on top. A change costs the logarithm of how many there are, and is paid by whoever
-/// makes it; reading the greatest costs only as much as are read. So nobody can make the end of an epoch dearer with validators that will never be elected.
+/// @notice A max-heap of validators by stake, with ties won by the lower id. The sender of a change pays its logarithmic cost. Reading the top
+/// depends only on the number read, so validators that are never elected cannot make sealing an epoch more expensive.
 library Ranking {
     uint256 private constant STAKE_BITS_BELOW = 64;
     uint256 private constant ID_BITS_BELOW = 32;
 
-    /// @param heap stake, then the id's complement, so that entries compare as numbers; the lowest 32 bits are free
-    /// @param place where an id is in the heap, counted from 1
+    /// @param heap the stake, then the id's complement, so that entries compare as numbers; the lowest 32 bits are unused
+    /// @param place an id's position in the heap, starting at 1
     struct Ranked {
         uint256[] heap;
         mapping(uint32 id => uint256) place;
@@ -37,13 +37,13 @@ library Ranking {
         if (place <= self.heap.length) _settle(self, place - 1, last);
     }
 
-    /// @notice The greatest, at most so many, in their order.
+    /// @notice Returns up to `most` validators with the largest stakes, in descending order.
     function top(Ranked storage self, uint256 most) internal view returns (uint32[] memory ids, uint128[] memory stakes) {
         uint256 length = self.heap.length;
         uint256 count = most < length ? most : length;
         (ids, stakes) = (new uint32[](count), new uint128[](count));
         if (count == 0) return (ids, stakes);
-        // those whose superiors are taken already, as a heap too, each with its place in the free bits
+        // A second heap holds the entries whose parents were already taken, each with its index in the unused bits.
         uint256[] memory next = new uint256[](count + 1);
         next[0] = self.heap[0];
         uint256 waiting = 1;
@@ -52,14 +52,14 @@ library Ranking {
             ids[i] = type(uint32).max - uint32(best >> ID_BITS_BELOW);
             stakes[i] = uint128(best >> STAKE_BITS_BELOW);
             uint256 child = 2 * uint256(uint32(best)) + 1;
-            // the first child takes the free top, or else the last of those who wait
+            // The first child replaces the top. If there is none, the last waiting entry does.
             uint256 follower = child < length ? self.heap[child] | child : next[--waiting];
             _sink(next, waiting, follower);
             if (++child < length) _rise(next, waiting++, self.heap[child] | child);
         }
     }
 
-    /// @dev Lets an entry fall from the free top to its place.
+    /// @dev Sifts an entry down from the vacant root.
     function _sink(uint256[] memory heap, uint256 length, uint256 entry) private pure {
         uint256 index = 0;
         for (uint256 child = 1; child < length; child = 2 * index + 1) {
@@ -71,7 +71,7 @@ library Ranking {
         heap[index] = entry;
     }
 
-    /// @dev Lets an entry climb from the free end to its place.
+    /// @dev Sifts an entry up from the vacant last index.
     function _rise(uint256[] memory heap, uint256 index, uint256 entry) private pure {
         while (index != 0 && heap[(index - 1) / 2] < entry) {
             heap[index] = heap[(index - 1) / 2];
@@ -80,7 +80,7 @@ library Ranking {
         heap[index] = entry;
     }
 
-    /// @dev Moves others until the entry fits at the free index.
+    /// @dev Sifts an entry up or down from a vacant index.
     function _settle(Ranked storage self, uint256 index, uint256 entry) private {
         while (index != 0 && self.heap[(index - 1) / 2] < entry) {
             _put(self, index, self.heap[(index - 1) / 2]);

@@ -10,80 +10,73 @@ import {Ranking} from "./Ranking.sol";
 import {DEACTIVATION_EPOCHS, Voter, stakingV2} from "./StakingStorage.sol";
 import {Delegation, SignerUse, Validator, WHOLE_BASIS_POINTS, Withdrawal} from "./StakingTypes.sol";
 
-/// @notice What people do with their stakes and rewards.
+/// @notice Lets owners and delegators create validators, stake, withdraw and claim rewards.
 abstract contract Stakes is Governed, ReentrancyGuardTransient {
     using Ranking for Ranking.Ranked;
 
-    /// @dev So that a wei of reward for a large stake is not lost.
+    /// @dev The fixed-point precision of rewardPerStake, so that small rewards on large stakes are not rounded away.
     uint256 internal constant REWARD_SHIFT = 128;
     /// @dev Undelegated stake stays slashable for the rest of its epoch and the whole next one.
     uint64 private constant WITHDRAWAL_EPOCHS = 2;
 
     /// @notice The running epoch; the first is 1.
     uint64 public currentEpoch;
-    /// @notice How many validators were ever created; ids count from 1.
+    /// @notice The number of validators ever created. Ids start at 1.
     uint32 public validatorCount;
-    /// @notice How many withdrawals were ever asked for; requests count from 1.
+    /// @notice The number of withdrawals ever requested. Requests start at 1.
     uint256 public withdrawalCount;
-    /// @notice Wei that belong to somebody: stakes, withdrawals and rewards to claim. The rest of the balance is the reward of the running epoch.
+    /// @notice The wei owed as stakes, withdrawals and unclaimed rewards. The rest of the balance is the running epoch's reward.
     uint256 public owedWei;
 
     mapping(uint32 id => Validator) internal validators;
-    /// @notice The one validator that a key ever signs for, so that a proof always has one culprit.
+    /// @notice A key only ever signs for one validator, so that a proof of double signing is unambiguous.
     mapping(address signer => SignerUse) public signers;
-    /// @notice Stake on its way out, by request.
+    /// @notice Pending withdrawals.
     mapping(uint256 request => Withdrawal) public withdrawals;
 
     mapping(uint32 id => mapping(address owner => Delegation)) internal delegations;
-    /// @dev Kept for epochs in which stake was added: where this stake starts to earn.
+    /// @dev For each epoch in which stake was added, the rewardPerStake from which that stake earns.
     mapping(uint32 id => mapping(uint64 epoch => uint256)) internal rewardPerStakeAfter;
-    /// @dev Whoever can be elected.
+    /// @dev The electable validators.
     Ranking.Ranked internal ranked;
 
-    /// @notice Somebody wants to validate.
     event ValidatorCreated(uint32 indexed id, address indexed owner, address signer);
-    /// @notice From the next epoch on another key signs.
+    /// @notice The new key signs from the next epoch on.
     event SignerChanged(uint32 indexed id, address signer);
-    /// @notice From that epoch on the owner keeps this share of the rewards.
+    /// @notice The new commission applies from this epoch on.
     event CommissionChanged(uint32 indexed id, uint16 basisPoints, uint64 epoch);
-    /// @notice Stake was added.
     event Delegated(uint32 indexed id, address indexed owner, uint256 amount);
-    /// @notice Stake is on its way out; it can be withdrawn from that time on, in seconds since 1970.
+    /// @notice The stake can be withdrawn from this Unix time on.
     event Undelegated(uint32 indexed id, address indexed owner, uint256 indexed request, uint256 amount, uint64 time);
-    /// @notice Stake went back to its owner, but for what was burned for double signing.
+    /// @notice Stake was paid out, less the part burned for double signing.
     event Withdrawn(uint256 indexed request, address indexed owner, uint256 paid, uint256 burned);
-    /// @notice Rewards went to their owner.
     event RewardsClaimed(uint32 indexed id, address indexed owner, uint256 amount);
     /// @notice A deactivated validator can be elected again.
     event ValidatorReactivated(uint32 indexed id);
 
-    /// @notice There is no validator of this id.
     error UnknownValidator(uint32 id);
-    /// @notice It has signed twice, and is out for good.
+    /// @notice The validator was permanently slashed for double signing.
     error ValidatorEnded(uint32 id);
-    /// @notice Its owner has taken out all of the own stake, or it was deactivated; a delegator cannot bring it back.
+    /// @notice The owner has removed all self-stake, or the validator was deactivated. A delegator cannot restore it.
     error ValidatorLeft(uint32 id);
     /// @notice Only the validator's owner may do this.
     error OnlyOwner(uint32 id, address caller);
-    /// @notice This key signs, or signed, for another validator, or is no key.
+    /// @notice The signer is zero, or belongs to another validator.
     error SignerTaken(address signer, uint32 id);
-    /// @notice The owner would have less at stake than a validator needs.
+    /// @notice The owner's stake would be below the minimum.
     error SelfStakeTooLow(uint256 selfStake, uint256 minimum);
-    /// @notice Others would have more at stake than the owner's own stake allows.
+    /// @notice Delegations would exceed the cap that the owner's stake allows.
     error TooMuchDelegated(uint256 delegated, uint256 maximum);
-    /// @notice Owners may keep at most so much of the rewards.
     error CommissionTooHigh(uint16 basisPoints, uint16 maximum);
-    /// @notice Nothing to do for no wei.
     error ZeroAmount();
-    /// @notice The caller has no rewards with this validator; what an epoch earns is there once it has ended.
+    /// @notice The caller has no rewards from this validator. Rewards are credited when an epoch ends.
     error NothingToClaim(uint32 id, address owner);
-    /// @notice So much is not staked.
     error MoreThanStaked(uint256 amount, uint256 staked);
-    /// @notice No withdrawal of the caller's has this number, or it is done.
+    /// @notice The caller has no pending withdrawal with this number.
     error UnknownWithdrawal(uint256 request, address caller);
-    /// @notice It can be withdrawn from that time on, in seconds since 1970.
+    /// @notice The withdrawal is locked until this Unix time.
     error TooEarly(uint256 request, uint64 time);
-    /// @notice The recipient is a contract that takes no money.
+    /// @notice The recipient rejected the transfer.
     error Refused(address to);
     /// @notice The signer's key has not signed its consent to this owner.
     error NoProofOfPossession(address signer, address owner);
@@ -92,8 +85,8 @@ abstract contract Stakes is Governed, ReentrancyGuardTransient {
     /// @notice Only a deactivated validator can be reactivated.
     error NotDeactivated(uint32 id);
 
-    /// @notice Makes the caller the owner of a new validator, which can be elected from the next epoch on. The value is the own stake.
-    /// @param signer whose key signs the validator's events; it can never sign for another one
+    /// @notice Creates a validator that the caller owns, electable from the next epoch on. The value is the self-stake.
+    /// @param signer the key that signs the validator's events; it can never sign for another validator
     /// @param proof the signer's EIP-191 signature of keccak256(abi.encode(chain id, this contract, owner))
     function createValidator(address signer, bytes memory proof) public payable returns (uint32 id) {
         id = ++validatorCount;
@@ -104,19 +97,19 @@ abstract contract Stakes is Governed, ReentrancyGuardTransient {
         _checkLimits(id, validators[id]);
     }
 
-    /// @notice The same for an owner that is its own signer, and therefore needs no proof.
+    /// @notice Creates a validator whose owner is its signer, and therefore needs no proof.
     function createValidator(address signer) external payable returns (uint32 id) {
         return createValidator(signer, "");
     }
 
-    /// @notice Lets another key sign from the next epoch on. The proof is that of createValidator.
+    /// @notice Changes the signer from the next epoch on. The proof is as in createValidator.
     function changeSigner(uint32 id, address signer, bytes memory proof) public {
         _checkOwner(id);
         _setSigner(id, signer, proof);
         emit SignerChanged(id, signer);
     }
 
-    /// @notice The same for an owner that becomes its own signer.
+    /// @notice Makes the owner the signer, which needs no proof.
     function changeSigner(uint32 id, address signer) external {
         changeSigner(id, signer, "");
     }
@@ -132,7 +125,7 @@ abstract contract Stakes is Governed, ReentrancyGuardTransient {
         emit ValidatorReactivated(id);
     }
 
-    /// @notice Changes what the owner keeps of the rewards, from the epoch after the next one on: whoever disagrees has a whole epoch to leave.
+    /// @notice Changes the commission from the epoch after next, so that delegators have a full epoch to leave.
     function changeCommission(uint32 id, uint16 basisPoints) external {
         Validator storage validator = _checkOwner(id);
         if (basisPoints > settings.maxCommissionBasisPoints) {
@@ -155,8 +148,8 @@ abstract contract Stakes is Governed, ReentrancyGuardTransient {
         if (joins || !byOwner) _checkLimits(id, validator);
     }
 
-    /// @notice Starts to take stake out. It earns no more at once, and can be withdrawn after a delay, during which it still answers for double signing.
-    /// @return request for withdraw
+    /// @notice Starts a withdrawal. The stake stops earning immediately, and remains slashable during the withdrawal delay.
+    /// @return request the number to pass to withdraw
     function undelegate(uint32 id, uint256 amount) external returns (uint256 request) {
         if (amount == 0) revert ZeroAmount();
         Validator storage validator = _validator(id);
@@ -177,7 +170,7 @@ abstract contract Stakes is Governed, ReentrancyGuardTransient {
         emit Undelegated(id, msg.sender, request, amount, time);
     }
 
-    /// @notice Pays out what was undelegated. Where the validator has signed twice before the delay was over, a share of it is burned.
+    /// @notice Pays out undelegated stake. If the validator was slashed during the delay, a share is burned.
     function withdraw(uint256 request) external nonReentrant {
         Withdrawal memory leaving = withdrawals[request];
         if (leaving.owner != msg.sender) revert UnknownWithdrawal(request, msg.sender);
@@ -188,15 +181,15 @@ abstract contract Stakes is Governed, ReentrancyGuardTransient {
         delete stakingV2().undelegatedIn[request];
         owedWei -= leaving.amount;
         Validator storage validator = validators[leaving.id];
-        // rounded up, so that nobody escapes by leaving wei by wei
+        // Round up, so that tiny withdrawals cannot avoid the penalty.
         uint256 burned = isLiable ? Math.ceilDiv(leaving.amount * validator.slashedBasisPoints, WHOLE_BASIS_POINTS) : 0;
         emit Withdrawn(request, msg.sender, leaving.amount - burned, burned);
-        // to the address that nobody has a key for: nobody must gain from somebody else's fall
+        // Burn the penalty, so that no account profits from a slashing.
         _pay(address(0), burned);
         _pay(msg.sender, leaving.amount - burned);
     }
 
-    /// @notice Pays out all rewards that the caller has with a validator.
+    /// @notice Pays the caller's rewards from a validator.
     function claimRewards(uint32 id) external nonReentrant returns (uint256 amount) {
         _validator(id);
         Delegation storage own = _settle(id, msg.sender);
@@ -208,12 +201,11 @@ abstract contract Stakes is Governed, ReentrancyGuardTransient {
         _pay(msg.sender, amount);
     }
 
-    /// @notice All about a validator.
     function validatorInfo(uint32 id) external view returns (Validator memory) {
         return _validator(id);
     }
 
-    /// @notice What an account has with a validator: wei at stake, and rewards to claim.
+    /// @notice Returns an account's stake and unclaimed rewards with a validator, in wei.
     function delegationOf(uint32 id, address owner) external view returns (uint256 staked, uint256 rewards) {
         Delegation storage own = delegations[id][owner];
         return (uint256(own.stake) + own.freshStake, own.rewards + _earned(id, own));
@@ -231,7 +223,7 @@ abstract contract Stakes is Governed, ReentrancyGuardTransient {
         }
     }
 
-    /// @notice Whether a withdrawal has to wait for further epochs, whatever its time.
+    /// @notice Returns whether a withdrawal must wait for more epochs, regardless of its time.
     function isHeld(uint256 request) public view returns (bool) {
         uint32 id = withdrawals[request].id;
         return validators[id].slashedAt == 0 && _isHeldIn(currentEpoch, request, id);
@@ -260,7 +252,7 @@ abstract contract Stakes is Governed, ReentrancyGuardTransient {
             : validator.nextCommissionBasisPoints;
     }
 
-    /// @dev A key that was replaced before it could sign is free again.
+    /// @dev Releases the old key if it was replaced before it could sign.
     function _setSigner(uint32 id, address signer, bytes memory proof) private {
         uint32 taken = signers[signer].id;
         if (signer == address(0) || (taken != 0 && taken != id)) revert SignerTaken(signer, taken);
@@ -296,14 +288,14 @@ abstract contract Stakes is Governed, ReentrancyGuardTransient {
         emit Delegated(id, owner, amount);
     }
 
-    /// @dev Puts a validator where its changed stake belongs; without any of its owner's it cannot be elected.
+    /// @dev Updates the validator's rank. Without self-stake it cannot be elected.
     function _rank(uint32 id, Validator storage validator) private {
         if (validator.slashedAt != 0 || stakingV2().voters[id].silentEpochs >= DEACTIVATION_EPOCHS) return;
         if (_selfStake(id, validator) == 0) ranked.remove(id);
         else ranked.set(id, validator.stake);
     }
 
-    /// @dev Whoever takes everything out is bound by none of these: limits must lock nobody in.
+    /// @dev A full withdrawal skips this check, because limits must never lock stake in.
     function _checkLimits(uint32 id, Validator storage validator) private view {
         uint256 selfStake = _selfStake(id, validator);
         if (selfStake < settings.minSelfStake) revert SelfStakeTooLow(selfStake, settings.minSelfStake);
@@ -316,7 +308,7 @@ abstract contract Stakes is Governed, ReentrancyGuardTransient {
         return uint256(own.stake) + own.freshStake;
     }
 
-    /// @dev Brings rewards up to date, and lets stake of earlier epochs earn.
+    /// @dev Accrues rewards, and activates stake that was added in earlier epochs.
     function _settle(uint32 id, address owner) internal returns (Delegation storage own) {
         own = delegations[id][owner];
         own.rewards += SafeCast.toUint128(_earned(id, own));
@@ -327,7 +319,7 @@ abstract contract Stakes is Governed, ReentrancyGuardTransient {
         }
     }
 
-    /// @dev Rewards since the last change.
+    /// @dev Returns the rewards since the last settlement.
     function _earned(uint32 id, Delegation storage own) private view returns (uint256 earned) {
         uint256 latest = validators[id].rewardPerStake;
         earned = own.stake * (latest - own.rewardPerStake) >> REWARD_SHIFT;

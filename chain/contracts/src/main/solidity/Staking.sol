@@ -7,28 +7,27 @@ import {Voter, stakingV2} from "./StakingStorage.sol";
 import {Performance, Validator, WHOLE_BASIS_POINTS} from "./StakingTypes.sol";
 import {ValidatorSet} from "./ValidatorSet.sol";
 
-/// @notice Who validates the chain, with what weight, and what they earn. It is the coinbase of every block, so priority fees raise its balance without a call.
-/// @dev What the node calls here must never fail because of what users did: the chain would stop.
+/// @notice Manages the validators, their weights and their rewards. It is every block's coinbase, so it receives priority fees without a call.
+/// @dev No user action may make a system call revert, because the chain would halt.
 contract Staking is ValidatorSet {
     using Ranking for Ranking.Ranked;
 
-    /// @dev Of one epoch, so that no sum of rewards can ever be too large for its place; the rest comes later.
+    /// @dev Caps an epoch's reward, so that sums of rewards cannot overflow. The excess carries over.
     uint256 private constant MAX_REWARD = type(uint96).max;
 
-    /// @notice An epoch has ended; this is what was shared, and what of it stays for the next one.
+    /// @notice An epoch has ended. `left` is the part of its reward that carries over.
     event EpochSealed(uint64 indexed epoch, uint32 blocks, uint256 reward, uint256 left);
-    /// @notice A validator got its part; the owner's commission is in it.
+    /// @notice A validator was rewarded. The amount includes the commission.
     event Rewarded(uint32 indexed id, uint64 indexed epoch, uint256 amount, uint256 commission);
-    /// @notice A validator has signed twice and is out for good. All who back it lose this share when they withdraw.
+    /// @notice A validator was permanently removed for double signing. Its stakers lose this share when they withdraw.
     event ValidatorSlashed(uint32 indexed id, uint64 indexed epoch, uint16 basisPoints, uint256 stake);
 
-    /// @notice Another epoch is running.
     error WrongEpoch(uint64 epoch, uint64 running);
 
-    /// @notice Ends an epoch: shares its rewards, ends those who signed twice, and fixes the validators of the next one.
-    /// @param epoch the one that ends
-    /// @param blocks how many it had
-    /// @param performances of the epoch's validators, in any order; who is missing did nothing
+    /// @notice Ends an epoch: slashes double signers, distributes rewards, and elects the next validators.
+    /// @param epoch the epoch that ends
+    /// @param blocks its number of blocks
+    /// @param performances in any order; a missing validator counts as inactive
     function sealEpoch(uint64 epoch, uint32 blocks, Performance[] calldata performances) external payable onlySystem {
         if (epoch != currentEpoch) revert WrongEpoch(epoch, currentEpoch);
         for (uint256 i = 0; i < performances.length; i++) {
@@ -56,7 +55,7 @@ contract Staking is ValidatorSet {
         emit ValidatorSlashed(id, currentEpoch, validator.slashedBasisPoints, validator.stake);
     }
 
-    /// @dev Shares by weight and activity. What nobody has earned, and what rounding leaves, is part of the next epoch's reward.
+    /// @dev Distributes by weight and activity. Unearned rewards and rounding remainders carry over to the next epoch.
     function _share(uint256 reward, uint32 blocks, Performance[] calldata performances) private returns (uint256 paid) {
         uint256[] memory points = new uint256[](performances.length);
         uint256 all;
@@ -71,10 +70,10 @@ contract Staking is ValidatorSet {
         }
     }
 
-    /// @return paid less than the amount where stake has left since the epoch began
+    /// @return paid less than the amount if stake has left since the epoch began
     function _reward(uint32 id, uint256 amount) private returns (uint256 paid) {
         Validator storage validator = validators[id];
-        if (validator.weight == 0) return 0; // named twice
+        if (validator.weight == 0) return 0; // listed twice
         validator.weight = 0;
         uint64 epoch = currentEpoch;
         uint256 commission = amount * _commission(validator, epoch) / WHOLE_BASIS_POINTS;
@@ -84,7 +83,7 @@ contract Staking is ValidatorSet {
         validator.rewardPerStake += perStake;
         if (hasFresh) rewardPerStakeAfter[id][epoch] = validator.rewardPerStake;
         delegations[id][validator.owner].rewards += uint128(commission);
-        // rounded up: delegators' shares of several epochs are added before they are rounded down
+        // Round up, because delegators' shares of several epochs are summed before they are rounded down.
         paid = commission + Math.ceilDiv(earning * perStake, 1 << REWARD_SHIFT);
         emit Rewarded(id, epoch, paid, commission);
     }

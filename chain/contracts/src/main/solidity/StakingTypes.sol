@@ -1,17 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 pragma solidity 0.8.37;
 
-/// @dev Shares are counted in basis points, of which the whole has so many.
+/// @dev 100%, in basis points.
 uint256 constant WHOLE_BASIS_POINTS = 10_000;
 
-/// @notice What the governor may change.
-/// @param governor may change settings and ask for the end of an epoch; zero: nobody
-/// @param minSelfStake wei that a validator's owner stakes at least
-/// @param maxValidators most validators of an epoch
-/// @param maxDelegationFactor others delegate at most so many times the owner's own stake
-/// @param maxCommissionBasisPoints most that an owner keeps of the rewards, of 10,000
-/// @param slashBasisPoints what proven double signing costs everybody who backs the validator, of 10,000
-/// @param withdrawalDelaySeconds from undelegating to the withdrawal; longer than an epoch, so that a proof of double signing comes in time
+/// @notice The settings that the governor may change.
+/// @param governor may change settings and request an epoch's end; zero for none
+/// @param minSelfStake the owner's minimum stake, in wei
+/// @param maxValidators the maximum number of validators per epoch
+/// @param maxDelegationFactor the cap on delegations, as a multiple of the owner's stake
+/// @param maxCommissionBasisPoints the maximum commission
+/// @param slashBasisPoints the share that every staker loses for proven double signing
+/// @param withdrawalDelaySeconds the time from undelegation to withdrawal; longer than an epoch, so that a proof of double signing arrives in time
 struct Settings {
     address governor;
     uint256 minSelfStake;
@@ -22,9 +22,9 @@ struct Settings {
     uint64 withdrawalDelaySeconds;
 }
 
-/// @notice What a validator did in an epoch.
-/// @param activeBlocks blocks of the epoch in which it took part
-/// @param doubleSigned whether it is proven to have signed events that exclude each other
+/// @notice A validator's activity in an epoch.
+/// @param activeBlocks the number of blocks in which it took part
+/// @param doubleSigned whether it provably signed conflicting events
 struct Performance {
     uint32 id;
     uint32 activeBlocks;
@@ -38,18 +38,18 @@ struct Elected {
     address signer;
 }
 
-/// @notice Somebody who validates, or did.
-/// @param owner whose own stake it is, and who gets the commission
-/// @param commissionBasisPoints in force until the next one's epoch
-/// @param nextCommissionBasisPoints in force from that epoch on
-/// @param signer whose key signs its events, from the next epoch on
+/// @notice A current or former validator.
+/// @param owner provides the self-stake and receives the commission
+/// @param commissionBasisPoints applies before nextCommissionEpoch
+/// @param nextCommissionBasisPoints applies from nextCommissionEpoch on
+/// @param signer the key that signs its events from the next epoch on
 /// @param weight in the running epoch; zero when it is not elected, or has been paid for the epoch
-/// @param slashedAt when it was ended for double signing, in seconds since 1970; zero: never
-/// @param stake wei that back it: the owner's and others'
+/// @param slashedAt the Unix time of its slashing, or zero
+/// @param stake self-stake plus delegations, in wei
 /// @param electedStake the greater of its stake and its voting power when the epoch began
-/// @param freshStake what of it was added in the latest epoch that saw additions; it earns from the next one on
-/// @param slashedBasisPoints what double signing cost
-/// @param rewardPerStake all rewards so far for one wei that was there from the start, times 2^128
+/// @param freshStake the stake added in freshEpoch, which earns from the following epoch on
+/// @param slashedBasisPoints the penalty for its double signing
+/// @param rewardPerStake the cumulative reward per wei of stake, times 2^128
 struct Validator {
     address owner;
     uint16 commissionBasisPoints;
@@ -66,11 +66,11 @@ struct Validator {
     uint256 rewardPerStake;
 }
 
-/// @notice What one account has with one validator.
+/// @notice One account's stake with one validator.
 /// @param stake wei that earn in the running epoch
-/// @param freshStake wei added in this epoch, which earn from the next one on
-/// @param rewards wei to claim, as of the last change
-/// @param rewardPerStake the validator's, as of the last change
+/// @param freshStake wei added in freshEpoch, which earn from the following epoch on
+/// @param rewards unclaimed wei at the last settlement
+/// @param rewardPerStake the validator's value at the last settlement
 struct Delegation {
     uint128 stake;
     uint128 freshStake;
@@ -79,16 +79,16 @@ struct Delegation {
     uint256 rewardPerStake;
 }
 
-/// @notice Whose events a key signs.
-/// @param id the validator's
-/// @param epoch in which this was said
+/// @notice The assignment of a signer key to a validator.
+/// @param id the validator
+/// @param epoch the epoch of the assignment
 struct SignerUse {
     uint32 id;
     uint64 epoch;
 }
 
-/// @notice Stake on its way out.
-/// @param time when it may be withdrawn, in seconds since 1970
+/// @notice A pending withdrawal.
+/// @param time the Unix time from which it can be withdrawn
 struct Withdrawal {
     address owner;
     uint32 id;

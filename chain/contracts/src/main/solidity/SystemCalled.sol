@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 pragma solidity 0.8.37;
 
-/// @notice Functions that only the node itself calls, as part of a block.
+/// @notice Restricts functions to system calls, which the node makes as part of a block.
 abstract contract SystemCalled {
-    /// @notice Who calls them; nobody has a key for this address.
+    /// @notice The sender of system calls. This address has no known private key.
     address public constant SYSTEM = 0xffffFFFfFFffffffffffffffFfFFFfffFFFfFFfE;
 
     /// @notice Only the node may do this.

@@ -5,7 +5,7 @@ import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
 import {Elections} from "./Elections.sol";
 import {Election, Rules, Tower} from "./TowerTypes.sol";
 
-/// @notice Machines earn their place in a zone by proven time; docs/chain/towers.md has the rules. This file has the migration and the views.
+/// @notice Elects each zone's nodes by their proven uptime (see docs/chain/towers.md). This file has the migration and the views.
 contract TimeTowers is Elections {
     /// @dev Version 1 did not limit the number of zones. Further ones are adopted at their next election.
     uint256 private constant MAX_MIGRATED_ZONES = 32;
@@ -21,12 +21,12 @@ contract TimeTowers is Elections {
         return _rules;
     }
 
-    /// @notice The latest tower of an operator: without an operator when it has left, without a zone when there never was one.
+    /// @notice Returns an operator's latest tower. Its operator is zero if it was deregistered, and its zone is empty if none ever existed.
     function towerOf(address operator) external view returns (Tower memory) {
         return _towers[_idOf[operator]];
     }
 
-    /// @notice For each key its tower, or one without an operator.
+    /// @notice Returns each key's tower. The operator is zero if there is none.
     function towersOfNodes(address[] calldata nodeKeys) external view returns (Tower[] memory towers) {
         towers = new Tower[](nodeKeys.length);
         for (uint256 i; i < towers.length; i++) {
@@ -34,7 +34,7 @@ contract TimeTowers is Elections {
         }
     }
 
-    /// @notice A page of a zone's list, with those that have left since the last judgement.
+    /// @notice Returns a page of a zone's list, including towers deregistered since the last judgement.
     function towersIn(string calldata zone, uint256 from, uint256 most) external view returns (Tower[] memory towers) {
         uint64[] storage ids = _zones[zone].towers;
         towers = new Tower[](Math.min(most, Math.saturatingSub(ids.length, from)));
@@ -43,7 +43,7 @@ contract TimeTowers is Elections {
         }
     }
 
-    /// @notice Its node set are the towers whose electedAt is this election's epoch.
+    /// @notice Returns the latest election. The node set consists of the towers whose electedAt equals its epoch.
     function electionOf(string calldata zone) external view returns (Election memory) {
         return _zones[zone].election;
     }

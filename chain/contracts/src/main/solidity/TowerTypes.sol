@@ -1,45 +1,45 @@
 // SPDX-License-Identifier: Apache-2.0
 pragma solidity 0.8.37;
 
-/// @notice What towers go by, from genesis on. Nobody can change it: whoever could would decide who is in every zone.
+/// @notice The tower rules. They are fixed at genesis, because changing them would control every zone's membership.
 struct Rules {
-    /// @dev A tower grows by one proof in this time at most.
+    /// @dev A tower grows by at most one proof per slot.
     uint32 slotSeconds;
-    /// @dev So many slots after its own a proof still counts.
+    /// @dev The number of slots by which a proof may be late.
     uint8 graceSlots;
     /// @dev An epoch with fewer slots is judged together with the next one.
     uint8 minEpochSlots;
-    /// @dev Pi: whose longest run of proofs is no greater share of the epoch's slots is jailed.
+    /// @dev Pi: a tower is jailed unless its longest run of proofs exceeds this share of the slots.
     uint16 livenessBasisPoints;
-    /// @dev Tau: a candidate has proofs for a greater share of the slots; an epoch of a sentence is served with this share.
+    /// @dev Tau: a candidate's proofs must exceed this share of the slots. A jailed tower must reach it to serve an epoch.
     uint16 proofsBasisPoints;
-    /// @dev Phi.
+    /// @dev Phi: the length of a jail sentence.
     uint8 sentenceEpochs;
-    /// @dev Seats of a zone.
+    /// @dev The maximum size of a zone's node set.
     uint16 maxNodes;
-    /// @dev A jailed tower without a proof for so many slots is not judged any more, until it has one again.
+    /// @dev A jailed tower without a proof for this many slots is not judged until its next proof.
     uint32 restSlots;
-    /// @dev Of one proof.
+    /// @dev Squarings per proof.
     uint64 squarings;
-    /// @dev What an operator owns to register and to be a candidate, and also the bond of a tower, in wei.
+    /// @dev The operator's minimum balance for registration and candidacy, and also the bond, in wei.
     uint128 minBalance;
-    /// @dev Most that a proof earns, in wei.
+    /// @dev The maximum reward per proof, in wei.
     uint128 maxReward;
 }
 
-/// @notice Where towers are in time. Only slots in which the chain makes a block are counted: its outages cost nobody anything.
+/// @notice The slot clock. It counts only slots that contain a block, so chain outages do not penalize towers.
 struct Clock {
-    /// @dev The running one.
+    /// @dev The current slot.
     uint32 slot;
-    /// @dev The latest one whose end began a judgement.
+    /// @dev The latest epoch whose end started a judgement.
     uint32 epoch;
     /// @dev The last slot of that judgement.
     uint32 judgedSlot;
-    /// @dev How many slots it looks at.
+    /// @dev The number of slots in that judgement.
     uint8 judgedSlots;
-    /// @dev Whether it has zones left to do.
+    /// @dev Whether zones remain to be judged.
     bool judging;
-    /// @dev What a proof earns now, in wei.
+    /// @dev The current reward per proof, in wei.
     uint128 reward;
 }
 
@@ -52,26 +52,26 @@ enum Verdict {
 }
 
 struct Tower {
-    /// @dev Zero once the tower has left.
+    /// @dev Zero after deregistration.
     address operator;
     uint32 height;
-    /// @dev Of the latest proof; before the first one, of the registration.
+    /// @dev The slot of the latest proof, or initially of the registration.
     uint32 lastSlot;
-    /// @dev Whether its zone's list has it.
+    /// @dev Whether it is in its zone's list.
     bool listed;
     /// @dev Bit i: slot lastSlot - i has a proof.
     uint128 covered;
     uint32 registeredSlot;
     /// @dev The latest epoch at whose end it was elected.
     uint32 electedAt;
-    /// @dev What the latest judgement found: the height at its last slot, the proofs in its slots, the longest run of them.
+    /// @dev The latest judgement's results: the height at its last slot, the number of proofs, and their longest run.
     uint32 judgedHeight;
     uint8 proofs;
     uint8 run;
     Verdict verdict;
-    /// @dev Epochs to serve; zero for the free.
+    /// @dev The remaining epochs in jail.
     uint8 sentence;
-    /// @dev What the next proof builds on.
+    /// @dev The hash on which the next proof builds.
     bytes32 tip;
     /// @dev The address of the node's public key.
     address nodeKey;
@@ -83,9 +83,9 @@ struct Tower {
 
 /// @notice A zone's latest election.
 struct Election {
-    /// @dev At whose end it was; zero before the first.
+    /// @dev The epoch at whose end it took place, or zero before the first.
     uint32 epoch;
     uint16 elected;
-    /// @dev Of the elected.
+    /// @dev The lowest height among the elected towers.
     uint32 lowestHeight;
 }

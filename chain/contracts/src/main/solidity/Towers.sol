@@ -12,13 +12,13 @@ import {TowerProofs} from "./TowerProofs.sol";
 import {Holding, towersV2} from "./TowerStorage.sol";
 import {Clock, Election, Rules, Tower} from "./TowerTypes.sol";
 
-/// @notice What operators do: begin a tower, make it grow, end it.
+/// @notice Lets operators register towers, submit proofs and deregister.
 abstract contract Towers is ReentrancyGuardTransient {
     TowerAdmissions internal constant REGISTRY = TowerAdmissions(REGISTRY_ADDRESS);
     /// @dev The part of a proof's cost that the contract cannot measure: the transaction, its data, the payments and a small tip.
     uint256 private constant UNMEASURED_GAS = 100_000;
 
-    /// @dev Operators only add to the lists of zones and towers, and only the judgement takes from them: it finds its place again a block later.
+    /// @dev Operators only append to the zone and tower lists, and only the judgement removes entries, so it can resume by index in a later block.
     struct Zone {
         uint64[] towers;
         Election election;
@@ -29,13 +29,13 @@ abstract contract Towers is ReentrancyGuardTransient {
     Clock public clock;
     /// @notice The magnitude of the discriminant of all proofs.
     bytes public discriminant;
-    /// @notice How many towers the lists of all zones have.
+    /// @notice The total length of all zones' tower lists.
     uint64 public listedTowers;
     uint64 private _lastId;
     string[] internal _zoneNames;
     mapping(string name => Zone) internal _zones;
     mapping(uint64 id => Tower) internal _towers;
-    /// @dev Stays when the tower leaves.
+    /// @dev Kept after deregistration.
     mapping(address operator => uint64 id) internal _idOf;
     mapping(address nodeKey => uint64 id) internal _idOfNode;
 
@@ -45,9 +45,9 @@ abstract contract Towers is ReentrancyGuardTransient {
     event TowerOffered(address indexed operator, address indexed to);
     event TowerTransferred(address indexed operator, address indexed to);
 
-    /// @notice A key has one tower.
+    /// @notice An operator can have only one tower.
     error AlreadyRegistered(address operator);
-    /// @notice A node has one tower.
+    /// @notice A node can have only one tower.
     error NodeKeyTaken(address nodeKey);
     /// @notice The node's key has not signed this registration.
     error NotSignedByNode(address nodeKey);
@@ -57,15 +57,15 @@ abstract contract Towers is ReentrancyGuardTransient {
     error BalanceTooLow(uint256 balance, uint256 least);
     error NoTower(address operator);
     error WrongHeight(uint32 height, uint32 next);
-    /// @notice The proof builds on something else than the tower's latest one.
+    /// @notice The proof does not build on the tower's tip.
     error WrongTip(bytes32 given, bytes32 tip);
-    /// @notice The running slot has its proof; wait for the next.
+    /// @notice The current slot already has a proof.
     error SlotUsed(uint32 slot);
     error BadProof();
 
-    /// @notice Begins the sender's tower; its first slot is the next one. The value is the bond, which equals the minimum balance.
+    /// @notice Registers the sender's tower, starting with the next slot. The value is the bond, which equals the minimum balance.
     /// A founding operator may omit it, and builds it from rewards as towers from version 1 do.
-    /// @param signature of the node's key, over keccak256(abi.encode(chain id, this contract, operator, keccak256(zone), keccak256(node)))
+    /// @param signature by the node's key, over keccak256(abi.encode(chain id, this contract, operator, keccak256(zone), keccak256(node)))
     function register(string memory zone, string memory node, address nodeKey, bytes memory signature) external payable nonReentrant {
         if (_towers[_idOf[msg.sender]].operator != address(0)) revert AlreadyRegistered(msg.sender);
         if (_idOfNode[nodeKey] != 0) revert NodeKeyTaken(nodeKey);
@@ -95,8 +95,8 @@ abstract contract Towers is ReentrancyGuardTransient {
         emit TowerRegistered(msg.sender, nodeKey, zone, node);
     }
 
-    /// @notice Adds a proof to the sender's tower, for the earliest slot that is still open to it, and pays the reward.
-    /// @param candidate with b: the proof's input, as TowerProofs hashes it from the tip
+    /// @notice Adds a proof to the sender's tower for its earliest open slot, and pays the reward.
+    /// @param candidate together with b, identifies the input form that TowerProofs derives from the tip
     function submit(uint32 height, bytes32 tip, uint16 candidate, uint256 b, bytes calldata proof) external nonReentrant {
         uint256 gasAtStart = gasleft();
         Tower storage tower = _standing(msg.sender);
@@ -105,18 +105,18 @@ abstract contract Towers is ReentrancyGuardTransient {
         if (tip != tower.tip) revert WrongTip(tip, tower.tip);
         if (tower.lastSlot == clock.slot) revert SlotUsed(clock.slot);
         if (!TowerProofs.verify(discriminant, _rules.squarings, TowerProofs.prime(tip, candidate), b, proof)) revert BadProof();
-        // with this block's randomness, so that nobody can have begun the next proof
+        // Include this block's randomness, so that the next proof cannot be started early.
         tower.tip = sha256(abi.encodePacked(tip, TowerProofs.output(proof, discriminant.length), block.prevrandao));
         uint256 reward = _grow(tower);
         _distribute(reward, (gasAtStart - gasleft() + UNMEASURED_GAS) * block.basefee);
     }
 
-    /// @notice Ends the sender's tower, and pays the bond to its owner. Its height is lost, or leaving would be a way around jail.
+    /// @notice Deregisters the sender's tower and pays the bond to its owner. The height is lost, so that leaving cannot bypass jail.
     function deregister() external {
         _end(msg.sender);
     }
 
-    /// @notice The same for the tower's owner, who may have lost the machine and its keys.
+    /// @notice Lets the owner deregister a tower, even after losing the machine and its keys.
     function retire(address operator) external {
         _authorize(_ownerOf(operator));
         _end(operator);

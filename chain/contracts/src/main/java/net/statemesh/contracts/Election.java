@@ -4,12 +4,12 @@ package net.statemesh.contracts;
 /**
  * A zone's latest election.
  *
- * @param epoch at whose end it was; 0 before the first
- * @param elected how many towers
- * @param lowestHeight of those
+ * @param epoch the epoch at whose end it took place; 0 before the first
+ * @param elected the number of elected towers
+ * @param lowestHeight the lowest height among them
  */
 public record Election(long epoch, int elected, long lowestHeight) {
-    /** Whether a tower of this zone is in its node set. */
+    /** Returns whether a tower of this zone is in the node set. */
     public boolean hasElected(Tower tower) {
         return epoch > 0 && tower.electedAt() == epoch && tower.stands();
     }

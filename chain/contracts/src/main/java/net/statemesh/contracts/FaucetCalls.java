@@ -11,12 +11,12 @@ public final class FaucetCalls {
 
     private FaucetCalls() {}
 
-    /** Once, at genesis, from {@link SystemContracts#SYSTEM}: what a recipient gets, and how long it waits for the next time. */
+    /** Initializes the faucet at genesis, as a system call. */
     public static Bytes initialize(Word amountWei, long intervalSeconds) {
         return ABI.call("initialize", amountWei, intervalSeconds);
     }
 
-    /** Anybody's, for anybody. */
+    /** Requests a payout. Any account may send this. */
     public static Bytes drip(Address to) {
         return ABI.call("drip", to);
     }

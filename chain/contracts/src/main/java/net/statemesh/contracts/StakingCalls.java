@@ -9,7 +9,7 @@ import net.statemesh.evm.type.Word;
 
 /** The node's calls to {@link SystemContracts#STAKING}. All but {@link #electedValidators} come from {@link SystemContracts#SYSTEM}. */
 public final class StakingCalls {
-    /** The first topic of the event upon which the node ends the epoch with that block. */
+    /** The topic of the event that makes the node end the epoch with that block. */
     public static final Word EPOCH_SEAL_REQUESTED = Abi.hash("EpochSealRequested()");
 
     /** Later versions keep these functions, except for {@code initialize}. */
@@ -18,14 +18,14 @@ public final class StakingCalls {
     private StakingCalls() {}
 
     /**
-     * What the governor may change. {@code Governed.sol} has the bounds; a call with others fails.
+     * The settings that the governor may change, within the bounds in {@code Governed.sol}.
      *
-     * @param governor may change settings and ask for the end of an epoch; zero: nobody
-     * @param minSelfStakeWei what a validator's owner stakes at least
-     * @param maxDelegationFactor others delegate at most so many times the owner's own stake
-     * @param maxCommissionBasisPoints most that an owner keeps of the rewards, of 10,000
-     * @param slashBasisPoints what proven double signing costs everybody who backs the validator, of 10,000
-     * @param withdrawalDelaySeconds from undelegating to the withdrawal; longer than an epoch, so that a proof of double signing comes in time
+     * @param governor may change settings and request an epoch's end; zero for none
+     * @param minSelfStakeWei the owner's minimum stake
+     * @param maxDelegationFactor the cap on delegations, as a multiple of the owner's stake
+     * @param slashBasisPoints the share that every staker loses for proven double signing
+     * @param withdrawalDelaySeconds the time from undelegation to withdrawal; longer than an epoch, so that a proof
+     *     of double signing arrives in time
      */
     public record Settings(
             Address governor,
@@ -36,26 +36,26 @@ public final class StakingCalls {
             int slashBasisPoints,
             long withdrawalDelaySeconds) {}
 
-    /** A validator of the first epoch; founders get the ids 1, 2, 3, … in their order. */
+    /** A validator of the first epoch. Founders get consecutive ids from 1. */
     public record Founder(Address owner, Address signer, Word stakeWei) {}
 
     /**
-     * What a validator did in an epoch.
+     * A validator's activity in an epoch.
      *
-     * @param activeBlocks blocks of the epoch in which it took part
-     * @param doubleSigned whether it is proven to have signed events that exclude each other
+     * @param activeBlocks the number of blocks in which it took part
+     * @param doubleSigned whether it provably signed conflicting events
      */
     public record Performance(long id, long activeBlocks, boolean doubleSigned) {}
 
     /**
      * A validator of the running epoch.
      *
-     * @param signer whose key signs its events
-     * @param weight at least 1; all weights together are below 2^31
+     * @param signer the key that signs its events
+     * @param weight at least 1; the total is below 2^31
      */
     public record ElectedValidator(long id, Address signer, int weight) {}
 
-    /** Once, at genesis; the call's value is the sum of the founders' stakes. */
+    /** Initializes the contract at genesis. The call's value is the sum of the founders' stakes. */
     public static Bytes initialize(Settings settings, List<Founder> founders) {
         List<?> first = List.of(
                 settings.governor(),
@@ -74,11 +74,11 @@ public final class StakingCalls {
     }
 
     /**
-     * In the last block of an epoch, before users' transactions; the call's value is the epoch's minted reward.
+     * Seals an epoch in its last block, before user transactions. The call's value is the minted reward.
      *
-     * @param epoch the one that ends; the first is 1
-     * @param blocks how many it had
-     * @param performances in any order; a validator that is missing did nothing; an offence of an earlier epoch may be named as well
+     * @param epoch the epoch that ends, counted from 1
+     * @param blocks its number of blocks
+     * @param performances in any order; missing validators count as inactive, and earlier offenses may be included
      */
     public static Bytes sealEpoch(long epoch, long blocks, List<Performance> performances) {
         return ABI.call(
@@ -95,15 +95,15 @@ public final class StakingCalls {
         return StakeCalls.ABI.call("deactivate", ids);
     }
 
-    /** A view; its output is for {@link #decodeElectedValidators}. */
+    /** Encodes the view call whose output {@link #decodeElectedValidators} reads. */
     public static Bytes electedValidators() {
         return ABI.call("electedValidators");
     }
 
     /**
-     * The set of the running epoch.
+     * Decodes the current validator set.
      *
-     * @throws IllegalArgumentException when this is no output of {@link #electedValidators}
+     * @throws IllegalArgumentException if the output is malformed
      */
     public static List<ElectedValidator> decodeElectedValidators(Bytes output) {
         AbiValues set = ABI.view(_ -> output, "electedValidators");

@@ -20,19 +20,22 @@ import net.statemesh.evm.type.Bytes;
 import net.statemesh.evm.type.Word;
 
 /**
- * One version of a contract that the chain itself installs.
+ * One version of a contract that the chain installs.
  *
- * @param address the ASCII of its name
- * @param runtimeCode the account's code; there is no constructor
- * @param abi a JSON array, as wallets and tools read it
+ * @param address its name in ASCII
+ * @param runtimeCode the deployed code; no constructor runs
+ * @param abi the JSON ABI
  */
 public record SystemContract(Address address, Bytes runtimeCode, String abi) {
-    /** The name of the contract's error with which the output of a failed call begins. */
+    /** Returns the name of the custom error in a failed call's output. */
     public Optional<String> errorIn(Bytes output) {
         return error(output).map(ContractError::getName);
     }
 
-    /** That error with its arguments, for people: {@code BalanceTooLow: balance 3, least 5}. For output that the contract itself has made. */
+    /**
+     * Formats the custom error with its arguments, such as {@code BalanceTooLow: balance 3, least 5}. The output must
+     * come from this contract.
+     */
     public Optional<String> explain(Bytes output) {
         return error(output).map(error -> {
             AbiValues values = AbiValues.decode(

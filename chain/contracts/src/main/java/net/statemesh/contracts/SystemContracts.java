@@ -8,13 +8,13 @@ public final class SystemContracts {
     /** The caller of functions that only the node may call. */
     public static final Address SYSTEM = Address.ofHex("0xfffffffffffffffffffffffffffffffffffffffe");
 
-    /** Validators and stakes; also the coinbase of every block. */
+    /** Manages validators and stakes, and is every block's coinbase. */
     public static final SystemContract STAKING = SystemContract.named("Staking", 1);
 
-    /** Money for everybody; on networks where it is worth nothing. */
+    /** Dispenses coins on test networks. */
     public static final SystemContract FAUCET = SystemContract.named("Faucet", 1);
 
-    /** Towers of operators, and the node sets of zones. */
+    /** Tracks Time Towers and elects each zone's node set. */
     public static final SystemContract TIME_TOWERS = SystemContract.named("TimeTowers", 1);
 
     private SystemContracts() {}

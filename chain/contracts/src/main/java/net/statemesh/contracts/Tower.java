@@ -5,12 +5,12 @@ import net.statemesh.evm.type.Address;
 import net.statemesh.evm.type.Word;
 
 /**
- * A Time Tower as the chain has it.
+ * A Time Tower's state on the chain.
  *
- * @param operator zero once it has left
+ * @param operator zero after deregistration
  * @param nodeKey the address of the node's public key
- * @param tip what the next proof builds on
- * @param lastSlot of the latest proof; before the first one, of the registration
+ * @param tip the hash on which the next proof builds
+ * @param lastSlot the slot of the latest proof, or initially of the registration
  * @param electedAt the latest epoch at whose end it was elected
  */
 public record Tower(
@@ -26,7 +26,7 @@ public record Tower(
         long electedAt,
         Word earnedWei) {
 
-    /** In the contract's order. */
+    /** A judgement's outcome. The order must match the contract's enum. */
     public enum Verdict {
         NONE,
         CANDIDATE,
@@ -36,15 +36,15 @@ public record Tower(
     }
 
     /**
-     * What the latest end of an epoch found.
+     * The result of the latest judgement.
      *
-     * @param height at the last slot that was judged
-     * @param run most proofs in a row
-     * @param sentenceEpochs still to serve
+     * @param height the height at the last judged slot
+     * @param run the longest run of consecutive proofs
+     * @param sentenceEpochs the remaining epochs in jail
      */
     public record Judgement(Verdict verdict, long height, int proofs, int run, int sentenceEpochs) {}
 
-    /** Whether it has not left. */
+    /** Returns whether the tower is still registered. */
     public boolean stands() {
         return !operator.equals(Address.ZERO);
     }

@@ -9,14 +9,14 @@ import net.statemesh.evm.type.Bytes;
 import net.statemesh.evm.type.Word;
 import net.statemesh.vdf.Discriminant;
 
-/** Calls that change {@link SystemContracts#TIME_TOWERS}: those of operators, then those of the chain itself. */
+/** Encodes the operator calls and system calls that change {@link SystemContracts#TIME_TOWERS}. */
 public final class TowerCalls {
     /** Version 2 keeps the functions of version 1, except for {@code initialize}. */
     static final Abi ABI = new Abi(ContractsV2.TIME_TOWERS);
 
     private TowerCalls() {}
 
-    /** Begins the operator's tower; the node's key agrees by its signature. From version 2 on, the call's value is the bond. */
+    /** Registers a tower, with the node key's signature as consent. From version 2 on, the call's value is the bond. */
     public static Bytes register(long chainId, Address operator, String zone, String node, SigningKey nodeKey) {
         Word binding = Abi.digest(
                 "(uint256,address,address,bytes32,bytes32)",
@@ -38,12 +38,12 @@ public final class TowerCalls {
                 proof);
     }
 
-    /** Ends the sender's tower; its height is lost. */
+    /** Deregisters the sender's tower, which loses its height. */
     public static Bytes deregister() {
         return ABI.call("deregister");
     }
 
-    /** Ends a tower that the sender owns. */
+    /** Deregisters a tower that the sender owns. */
     public static Bytes retire(Address operator) {
         return ABI.call("retire", operator);
     }
@@ -57,7 +57,7 @@ public final class TowerCalls {
         return ABI.call("acceptTower", operator);
     }
 
-    /** Once, at genesis. The discriminant's bits are a multiple of 16. */
+    /** Initializes the contract at genesis. The discriminant's bit length must be a multiple of 16. */
     public static Bytes initialize(TowerRules rules, Discriminant discriminant) {
         byte[] signed = discriminant.absolute().toByteArray();
         List<?> first = List.of(
@@ -76,22 +76,22 @@ public final class TowerCalls {
                 .call("initialize", first, Arrays.copyOfRange(signed, 1, signed.length));
     }
 
-    /** In the first block of each slot; the call's value is what all towers together can earn in it. */
+    /** Starts a slot in its first block. The call's value is the slot's total reward. */
     public static Bytes beginSlot() {
         return ABI.call("beginSlot");
     }
 
-    /** In the last block of this epoch. */
+    /** Seals an epoch in its last block. */
     public static Bytes sealEpoch(long epoch) {
         return ABI.call("sealEpoch", epoch);
     }
 
-    /** Names who may {@link #judge}; the call's value goes to that account. */
+    /** Appoints the sender of {@link #judge}, which receives the call's value. */
     public static Bytes appoint(Address clerk) {
         return ABI.call("appoint", clerk);
     }
 
-    /** Goes on with the judgement as far as the gas reaches; the salt makes each such transaction another one. */
+    /** Continues the judgement until gas runs low. The salt makes each transaction unique. */
     public static Bytes judge(Word salt) {
         return ABI.call("judge", salt);
     }

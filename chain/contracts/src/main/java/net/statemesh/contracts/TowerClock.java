@@ -4,13 +4,13 @@ package net.statemesh.contracts;
 import net.statemesh.evm.type.Word;
 
 /**
- * Where towers are in time. Only slots in which the chain makes a block are counted.
+ * The slot clock of the towers, which counts only slots that contain a block.
  *
- * @param slot the running one
- * @param epoch the latest one whose end began a judgement; 0 before the first
- * @param judgedSlot the last slot of that judgement
- * @param judgedSlots how many it looks at
- * @param isJudging whether it has zones left to do: towers then have verdicts of two epochs
- * @param rewardWei what a proof earns now
+ * @param slot the current slot
+ * @param epoch the latest epoch whose end started a judgement; 0 before the first
+ * @param judgedSlot that judgement's last slot
+ * @param judgedSlots its number of slots
+ * @param isJudging whether zones remain to be judged, so that verdicts are from two epochs
+ * @param rewardWei the current reward per proof
  */
 public record TowerClock(long slot, long epoch, long judgedSlot, int judgedSlots, boolean isJudging, Word rewardWei) {}

@@ -4,18 +4,19 @@ package net.statemesh.contracts;
 import net.statemesh.evm.type.Word;
 
 /**
- * What towers go by, from genesis on. Version 1 of the contract checks the bounds at genesis.
+ * The tower rules, fixed at genesis. Version 1 of the contract checks their bounds.
  *
- * @param slotSeconds a tower grows by one proof in this time at most
- * @param graceSlots so many slots after its own a proof still counts
- * @param minEpochSlots an epoch with fewer is judged together with the next one
- * @param livenessBasisPoints whose longest run of proofs is no greater share of the epoch's slots is jailed; of 10,000
- * @param proofsBasisPoints a candidate has proofs for a greater share of the slots; an epoch of a sentence is served with this share
- * @param maxNodes seats of a zone
- * @param restSlots a jailed tower without a proof for so long is not judged any more, until it has one again
- * @param squarings of one proof
- * @param minBalanceWei what an operator owns to register and to be a candidate; also the bond of a tower
- * @param maxRewardWei most that a proof earns
+ * @param slotSeconds a tower grows by at most one proof per slot
+ * @param graceSlots the number of slots by which a proof may be late
+ * @param minEpochSlots a shorter epoch is judged together with the next one
+ * @param livenessBasisPoints a tower is jailed unless its longest run of proofs exceeds this share of the slots
+ * @param proofsBasisPoints the share of slots with proofs that a candidate must exceed, and a jailed tower must
+ *     reach to serve an epoch
+ * @param maxNodes the maximum size of a node set
+ * @param restSlots a jailed tower without a proof for this long is not judged until its next proof
+ * @param squarings per proof
+ * @param minBalanceWei the operator's minimum balance for registration and candidacy; also the bond
+ * @param maxRewardWei the maximum reward per proof
  */
 public record TowerRules(
         int slotSeconds,
@@ -31,17 +32,17 @@ public record TowerRules(
         Word maxRewardWei) {
     private static final int WHOLE_BASIS_POINTS = 10_000;
 
-    /** The shortest run of proofs that keeps a tower out of jail, in an epoch of so many slots. */
+    /** Returns the shortest run of proofs that avoids jail. */
     public int runToStayFree(int slots) {
         return slots * livenessBasisPoints / WHOLE_BASIS_POINTS + 1;
     }
 
-    /** The fewest proofs of a candidate. */
+    /** Returns the fewest proofs that a candidate needs. */
     public int proofsToStand(int slots) {
         return slots * proofsBasisPoints / WHOLE_BASIS_POINTS + 1;
     }
 
-    /** The fewest proofs with which an epoch of a sentence is served. */
+    /** Returns the fewest proofs that serve one epoch of a sentence. */
     public int proofsToServe(int slots) {
         return Math.ceilDiv(slots * proofsBasisPoints, WHOLE_BASIS_POINTS);
     }

@@ -7,10 +7,10 @@ import net.statemesh.vdf.HashedForm;
 import net.statemesh.vdf.Statement;
 
 /**
- * The one proof that a tower can take next.
+ * The next proof that a tower needs.
  *
- * @param height that the tower has with it
- * @param candidate of {@link HashedForm}, which led from the tip to the statement's input
+ * @param height the tower's height after this proof
+ * @param candidate the {@link HashedForm} index that derives the input from the tip
  */
 public record TowerTask(long height, Word tip, int candidate, Statement statement) {
     public static TowerTask after(Tower tower, Discriminant discriminant, long squarings) {

@@ -11,14 +11,16 @@ import net.statemesh.evm.type.Bytes;
 import net.statemesh.evm.type.Word;
 import net.statemesh.vdf.Discriminant;
 
-/** Reads {@link SystemContracts#TIME_TOWERS} in one state of the chain. An answer of another form is an IllegalArgumentException. */
+/**
+ * Reads {@link SystemContracts#TIME_TOWERS} at one chain state. Malformed output causes an IllegalArgumentException.
+ */
 public final class TowerViews {
-    /** Towers in one answer: about 10 million gas, which every node grants a call. */
+    /** Towers per call. A page costs about 10 million gas, which every node allows. */
     private static final int PAGE = 400;
 
     private final UnaryOperator<Bytes> contract;
 
-    /** @param contract from a call's input to its output */
+    /** Takes a function from a call's input to its output. */
     public TowerViews(UnaryOperator<Bytes> contract) {
         this.contract = contract;
     }
@@ -61,7 +63,7 @@ public final class TowerViews {
                 out.get("reward").asWord());
     }
 
-    /** How many towers the next judgement looks at. */
+    /** Returns the number of towers in the next judgement. */
     public long listedTowers() {
         return view("listedTowers").only().asLong();
     }
@@ -74,7 +76,7 @@ public final class TowerViews {
                 out.get("lowestHeight").asLong());
     }
 
-    /** The operator's latest tower, also when it has left. */
+    /** Returns the operator's latest tower, even if it was deregistered. */
     public Optional<Tower> towerOf(Address operator) {
         return Optional.of(tower(view("towerOf", operator).only()))
                 .filter(tower -> !tower.zone().isEmpty());
@@ -86,23 +88,23 @@ public final class TowerViews {
         return new Holding(out.get("owner").asAddress(), out.get("bond").asWord());
     }
 
-    /** The towers that stand for these keys, in whatever zone. */
+    /** Returns the registered towers of these keys, in any zone. */
     public List<Tower> towersOfNodes(List<Address> nodeKeys) {
         List<Tower> towers = new ArrayList<>();
         for (int from = 0; from < nodeKeys.size(); from += PAGE) {
             List<Address> page = nodeKeys.subList(from, Math.min(from + PAGE, nodeKeys.size()));
-            towers.addAll(standing(view("towersOfNodes", page).only().items().toList()));
+            towers.addAll(registered(view("towersOfNodes", page).only().items().toList()));
         }
         return towers;
     }
 
-    /** The towers that stand in a zone, but for those that rest. */
+    /** Returns a zone's registered towers, except jailed ones that were unlisted for inactivity. */
     public List<Tower> towersIn(String zone) {
         List<Tower> towers = new ArrayList<>();
         for (long from = 0; ; from += PAGE) {
             List<AbiValues> page =
                     view("towersIn", zone, from, PAGE).only().items().toList();
-            towers.addAll(standing(page));
+            towers.addAll(registered(page));
             if (page.size() < PAGE) {
                 return towers;
             }
@@ -113,7 +115,7 @@ public final class TowerViews {
         return TowerCalls.ABI.view(contract, function, arguments);
     }
 
-    private static List<Tower> standing(List<AbiValues> page) {
+    private static List<Tower> registered(List<AbiValues> page) {
         return page.stream().map(TowerViews::tower).filter(Tower::stands).toList();
     }
 
