@@ -8,11 +8,11 @@ import org.xbill.DNS.Rcode;
 import org.xbill.DNS.Record;
 
 /**
- * What a zone says to a question.
+ * The result of a DNS lookup.
  *
- * @param code {@link Rcode}
- * @param soa says for how long a "no" is good
- * @param alias a name outside of the zone that the answer goes on with, or null
+ * @param code an {@link Rcode}
+ * @param soa sets how long a negative response may be cached
+ * @param alias a CNAME target that the caller must still resolve, or null
  */
 public record Answer(
         int code,

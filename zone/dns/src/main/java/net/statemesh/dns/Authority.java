@@ -24,14 +24,13 @@ import org.xbill.DNS.TXTRecord;
 import org.xbill.DNS.Type;
 
 /**
- * Answers questions about the names of one zone. A name that nothing has is denied, also where others exist below it: an empty answer
- * would end the search of some resolvers (musl) before their last search domain.
+ * Resolves the cluster DNS names of one zone. A name without records gets NXDOMAIN even if names exist below it,
+ * because an empty response makes some resolvers (musl) skip their remaining search domains.
  */
 public final class Authority {
-    /** As all clusters have it. */
     public static final String DOMAIN = "cluster.local";
 
-    /** So long may a client go on with an answer: replicas come and go. */
+    /** Short, because replicas change often. */
     static final long TTL_SECONDS = 5;
 
     private static final String SPECIFICATION_VERSION = "1.1.0";
@@ -54,10 +53,10 @@ public final class Authority {
     private final Predicate<String> isOfZone;
 
     /**
-     * The names of one zone.
+     * Creates the resolver.
      *
-     * @param zone its name: {@code svc.<zone>} means the same as {@code svc.cluster.local}
-     * @param isOfZone whether an IPv4 address is one of the zone's
+     * @param zone the zone's name; {@code svc.<zone>} is an alias of {@code svc.cluster.local}
+     * @param isOfZone tests whether an IPv4 address belongs to the zone
      */
     public Authority(String zone, Predicate<String> isOfZone) {
         this.services = Name.fromConstantString("svc." + zone + ".");
@@ -65,10 +64,10 @@ public final class Authority {
     }
 
     /**
-     * What the zone says, or nothing where others have to be asked.
+     * Resolves a name, or returns empty if the query must be forwarded.
      *
-     * @param type {@link Type}
-     * @param turn another number brings another order of the addresses, and another replica to the front
+     * @param type a {@link Type}
+     * @param turn rotates the addresses, for round-robin DNS
      */
     public Optional<Answer> answer(ZoneNames names, Name question, int type, int turn) {
         if (question.subdomain(REVERSE)) {
@@ -92,13 +91,15 @@ public final class Authority {
                 : Optional.empty();
     }
 
-    /** {@code path} from the right, below the domain: svc, project, service, and so on. */
+    /**
+     * A query. {@code path} holds the labels below the domain, from right to left: svc, project, service, and so on.
+     */
     private record Question(Name name, List<String> path, int type, int turn) {
         String at(int depth) {
             return path.get(depth);
         }
 
-        boolean isAbout(int one) {
+        boolean asksFor(int one) {
             return type == one || type == Type.ANY;
         }
     }
@@ -115,23 +116,23 @@ public final class Authority {
         String first = question.path().isEmpty() ? "" : question.at(0);
         int depth = question.path().size();
         if (depth == 0) {
-            return found(question.isAbout(Type.SOA) ? List.of(SOA) : List.of());
+            return found(question.asksFor(Type.SOA) ? List.of(SOA) : List.of());
         }
         if (depth == 1 && first.equals("dns-version")) {
             return found(
-                    question.isAbout(Type.TXT)
+                    question.asksFor(Type.TXT)
                             ? List.of(new TXTRecord(question.name(), DClass.IN, TTL_SECONDS, SPECIFICATION_VERSION))
                             : List.of());
         }
         if (depth == 3 && first.equals("pod")) {
             byte @Nullable [] address = Address.toByteArray(question.at(2).replace('-', '.'), Address.IPv4);
-            return address == null ? denied() : addresses(question, List.of(address));
+            return address == null ? nxDomain() : addresses(question, List.of(address));
         }
         return first.equals("svc") && depth >= 3
                 ? names.service(question.at(1), question.at(2))
                         .map(service -> ofService(service, question))
-                        .orElseGet(Authority::denied)
-                : denied();
+                        .orElseGet(Authority::nxDomain)
+                : nxDomain();
     }
 
     private static Answer ofService(ServiceNames service, Question question) {
@@ -142,10 +143,10 @@ public final class Authority {
                         .filter(endpoint -> endpoint.label().equals(question.at(3)))
                         .map(endpoint -> bytes(endpoint.address()))
                         .toList();
-                yield !hosts.isEmpty() ? addresses(question, hosts) : denied();
+                yield !hosts.isEmpty() ? addresses(question, hosts) : nxDomain();
             }
             case 5 -> ports(service, question);
-            default -> denied();
+            default -> nxDomain();
         };
     }
 
@@ -164,10 +165,10 @@ public final class Authority {
                         .map(endpoint -> bytes(endpoint.address()))
                         .toList()
                 : service.addresses().stream().map(Authority::bytes).toList();
-        return addresses.isEmpty() ? denied() : addresses(question, addresses);
+        return addresses.isEmpty() ? nxDomain() : addresses(question, addresses);
     }
 
-    /** {@code _http._tcp.shop.team.svc}: where a port with a name is. */
+    /** Resolves an SRV name such as {@code _http._tcp.shop.team.svc}. */
     private static Answer ports(ServiceNames service, Question question) {
         Predicate<Port> wanted = port -> question.at(4).equals('_' + port.name())
                 && question.at(3).equals('_' + port.protocol())
@@ -189,9 +190,9 @@ public final class Authority {
                             add(question, port, name, service.addresses().getFirst(), found, additional));
         }
         if (found.isEmpty()) {
-            return denied();
+            return nxDomain();
         }
-        return question.isAbout(Type.SRV) ? new Answer(Rcode.NOERROR, found, additional, SOA, null) : found(List.of());
+        return question.asksFor(Type.SRV) ? new Answer(Rcode.NOERROR, found, additional, SOA, null) : found(List.of());
     }
 
     private static void add(
@@ -206,7 +207,7 @@ public final class Authority {
         String address = String.join(".", path);
         Optional<String> pointer = names.pointer(address);
         if (pointer.isEmpty()) {
-            return isOfZone.test(address) ? Optional.of(denied()) : Optional.empty();
+            return isOfZone.test(address) ? Optional.of(nxDomain()) : Optional.empty();
         }
         return Optional.of(found(
                 type == Type.PTR || type == Type.ANY
@@ -215,7 +216,7 @@ public final class Authority {
     }
 
     private static Answer addresses(Question question, List<byte[]> addresses) {
-        if (!question.isAbout(Type.A)) {
+        if (!question.asksFor(Type.A)) {
             return found(List.of());
         }
         List<Record> records = new ArrayList<>();
@@ -230,7 +231,7 @@ public final class Authority {
         return new Answer(Rcode.NOERROR, records, List.of(), SOA, null);
     }
 
-    private static Answer denied() {
+    private static Answer nxDomain() {
         return new Answer(Rcode.NXDOMAIN, List.of(), List.of(), SOA, null);
     }
 

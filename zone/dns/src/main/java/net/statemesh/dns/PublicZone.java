@@ -24,12 +24,13 @@ import org.xbill.DNS.TXTRecord;
 import org.xbill.DNS.Type;
 
 /**
- * A zone's names as the public sees them: one wildcard to the routers that are well, and few exact names. Authoritative, and nothing else.
+ * Serves a zone's public names authoritatively, without recursion: a wildcard for the healthy routers, and a few exact
+ * names.
  *
  * @param nameServers addresses of {@code ns1}, {@code ns2} and so on
- * @param authorities that alone may certify these names; none: any
- * @param proofs values of {@code _acme-challenge}
- * @param subdomainProofs gives the values of {@code _acme-challenge.LABEL} for a label in lower case
+ * @param authorities the CAs allowed by CAA records; empty allows any
+ * @param proofs TXT values of {@code _acme-challenge}
+ * @param subdomainProofs returns the TXT values of {@code _acme-challenge.LABEL} for a lowercase label
  */
 public record PublicZone(
         Name origin,
@@ -38,18 +39,17 @@ public record PublicZone(
         List<String> authorities,
         List<String> proofs,
         Function<String, List<String>> subdomainProofs) {
-    /** So long may the public go on with a router that is dead. */
+    /** Limits how long clients keep using a dead router. */
     private static final long TTL_SECONDS = 30;
-    /** Of what hardly changes. */
     private static final long LONG_TTL_SECONDS = 3600;
-    /** Of a "no": every name exists here, and only a type can be missing. */
+    /** Can be long: under the wildcard, only a record type can be missing. */
     private static final long NEGATIVE_TTL_SECONDS = 300;
-    /** So that an answer fits the smallest datagram. */
+    /** Keeps a response within the smallest datagram. */
     private static final int MAX_ADDRESSES = 8;
 
     private static final String PROOF = "_acme-challenge";
 
-    /** A zone whose subdomains have no certificates of their own. */
+    /** Creates a zone whose subdomains have no certificates of their own. */
     public PublicZone(
             Name origin,
             List<String> nameServers,
@@ -59,7 +59,7 @@ public record PublicZone(
         this(origin, nameServers, routers, authorities, proofs, _ -> List.of());
     }
 
-    /** Another {@code turn} brings other routers, in another order. */
+    /** Returns the response. {@code turn} rotates the routers' addresses. */
     public Message answer(Message query, int turn) {
         int refusal = refusal(query);
         Message reply = Replies.of(query, refusal & 0xf);
@@ -99,14 +99,14 @@ public record PublicZone(
                 && routers.isEmpty()
                 && isAddress(question.getType())
                 && all.get().stream().noneMatch(each -> isAddress(each.getType()))) {
-            // a "no" would be remembered; this sends the resolver to the next server
+            // Resolvers would cache a negative response. SERVFAIL sends them to the next server.
             reply.getHeader().setRcode(Rcode.SERVFAIL);
             return;
         }
         reply.getHeader().setFlag(Flags.AA);
         reply.getHeader().setRcode(all.isPresent() ? Rcode.NOERROR : Rcode.NXDOMAIN);
         List<Record> records = all.orElse(List.of());
-        // one type for ANY, as RFC 8482 allows
+        // ANY returns one record type, as RFC 8482 allows.
         int type = question.getType() == Type.ANY && !records.isEmpty()
                 ? records.getFirst().getType()
                 : question.getType();
@@ -116,7 +116,7 @@ public record PublicZone(
                 .toList();
         found.forEach(each -> reply.addRecord(each, Section.ANSWER));
         if (found.isEmpty()) {
-            // a proof is asked for a moment after it was missing
+            // A missing ACME challenge must not be cached, since it may appear a moment later.
             boolean isProof = question.getName().equals(below(PROOF)) || isSubdomainProof(question.getName());
             reply.addRecord(soa(origin, isProof ? 0 : NEGATIVE_TTL_SECONDS), Section.AUTHORITY);
         } else if (type == Type.NS) {
@@ -130,7 +130,7 @@ public record PublicZone(
         return type == Type.A || type == Type.AAAA;
     }
 
-    /** Empty for a name that is not there: a wildcard does not reach below one that is (RFC 4592). */
+    /** Returns empty if the name does not exist. The wildcard does not match below an existing name (RFC 4592). */
     private Optional<List<Record>> recordsOf(Name name, int turn) {
         List<Record> records = new ArrayList<>();
         if (name.subdomain(below(PROOF))) {
@@ -157,7 +157,7 @@ public record PublicZone(
         for (int i = 0; i < routers.size(); i++) {
             records.add(address(name, routers.get(Math.floorMod(turn + i, routers.size())), TTL_SECONDS));
         }
-        // at every name: for a customer's CNAME, authorities look at its target and do not climb from there
+        // Every name has CAA records, because a CA checks the target of a customer's CNAME but not its parents.
         authorities.forEach(
                 authority -> records.add(new CAARecord(name, DClass.IN, LONG_TTL_SECONDS, 0, "issue", authority)));
         return Optional.of(records);
@@ -167,7 +167,7 @@ public record PublicZone(
         return name.labels() == origin.labels() + 2 && name.getLabelString(0).equalsIgnoreCase(PROOF);
     }
 
-    /** No server copies from another, so the serial means nothing, and is the same on all. */
+    /** The serial is constant, because there are no zone transfers. */
     private Record soa(Name name, long ttlSeconds) {
         return new SOARecord(
                 name,

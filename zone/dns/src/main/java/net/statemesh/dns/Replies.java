@@ -9,16 +9,16 @@ import org.xbill.DNS.OPTRecord;
 import org.xbill.DNS.Record;
 import org.xbill.DNS.Section;
 
-/** Makes messages out of answers. */
+/** Builds and encodes DNS response messages. */
 public final class Replies {
-    /** Larger datagrams are cut to pieces on some ways, and lost there. */
+    /** Larger datagrams are fragmented, and then lost, on some paths. */
     public static final int MAX_DATAGRAM_BYTES = 1232;
 
     private static final int MIN_DATAGRAM_BYTES = 512;
 
     private Replies() {}
 
-    /** A reply without records. */
+    /** Returns a response without records. */
     public static Message of(Message query, int code) {
         Message reply = new Message(query.getHeader().getID());
         Header header = reply.getHeader();
@@ -38,7 +38,7 @@ public final class Replies {
         return reply;
     }
 
-    /** What the zone says. */
+    /** Returns an authoritative response. */
     public static Message of(Message query, Answer answer) {
         Message reply = of(query, answer.code());
         reply.getHeader().setFlag(Flags.AA);
@@ -50,7 +50,7 @@ public final class Replies {
         return reply;
     }
 
-    /** How large a datagram may be that answers this. */
+    /** Returns the size limit of a UDP response to the query. */
     public static int maxDatagramBytes(Message query) {
         OPTRecord edns = query.getOPT();
         return edns == null
@@ -59,8 +59,8 @@ public final class Replies {
     }
 
     /**
-     * The message in so many bytes. Of what does not fit, as much as does, and the sign that there is more: older resolvers (musl before
-     * 1.2.4) never ask again over TCP, and go on with what they got.
+     * Encodes a response in at most {@code maxBytes}. A truncated response has the TC flag and keeps as many records as
+     * fit, because older resolvers (musl before 1.2.4) never retry over TCP.
      */
     public static byte[] wire(Message reply, int maxBytes) {
         byte[] whole = reply.toWire();
@@ -72,16 +72,16 @@ public final class Replies {
         int tooMany = records.size() + 1;
         while (tooMany - fits > 1) {
             int middle = (fits + tooMany) / 2;
-            if (cut(reply, records, middle).toWire().length <= maxBytes) {
+            if (truncated(reply, records, middle).toWire().length <= maxBytes) {
                 fits = middle;
             } else {
                 tooMany = middle;
             }
         }
-        return cut(reply, records, fits).toWire();
+        return truncated(reply, records, fits).toWire();
     }
 
-    private static Message cut(Message reply, List<Record> records, int count) {
+    private static Message truncated(Message reply, List<Record> records, int count) {
         Message shorter = new Message(reply.getHeader().getID());
         copyFlags(reply.getHeader(), shorter.getHeader());
         shorter.getHeader().setFlag(Flags.TC);

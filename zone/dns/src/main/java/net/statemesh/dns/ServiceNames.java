@@ -4,12 +4,12 @@ package net.statemesh.dns;
 import java.util.List;
 
 /**
- * What is known of one Service.
+ * The DNS data of one Service.
  *
- * @param addresses its own; empty when it has none and its name leads to the replicas (a headless Service)
- * @param externalName another name that this one stands for; empty when there is none
- * @param ports with a name
- * @param endpoints replicas that take requests
+ * @param addresses its cluster IPs; empty for a headless Service, whose name resolves to the replicas
+ * @param externalName the CNAME target, or empty
+ * @param ports the named ports
+ * @param endpoints the replicas that accept requests
  */
 public record ServiceNames(
         String namespace,
@@ -33,21 +33,21 @@ public record ServiceNames(
         return namespace.contains(".");
     }
 
-    /** A port with a name; {@code protocol} in lower case. */
+    /** A named port. {@code protocol} is lowercase. */
     public record Port(String name, String protocol, int number) {}
 
     /**
      * One replica.
      *
-     * @param address IPv4
-     * @param hostname empty when it has none; its name is made of the address then
+     * @param address an IPv4 address
+     * @param hostname if empty, the replica's name is derived from its address
      */
     public record Endpoint(String address, String hostname, List<Port> ports) {
         public Endpoint {
             ports = List.copyOf(ports);
         }
 
-        /** First label of the replica's own name. */
+        /** Returns the first label of the replica's DNS name. */
         String label() {
             return hostname.isEmpty() ? address.replace('.', '-') : hostname;
         }

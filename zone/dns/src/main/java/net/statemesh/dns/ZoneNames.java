@@ -10,9 +10,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 
-/** All Services of a zone, found by name and by address. Several threads may use it. */
+/** A thread-safe index of a zone's Services, by name and by address. */
 public final class ZoneNames {
-    /** Nothing is known yet: no name may be denied. */
+    /** Stands for an index that is not loaded yet. Callers must not return NXDOMAIN from it. */
     public static final ZoneNames NONE = new ZoneNames(Map.of(), Map.of());
 
     private final Map<String, List<ServiceNames>> services;
@@ -29,7 +29,7 @@ public final class ZoneNames {
         return names;
     }
 
-    /** Changes some Services in one step, without reading the others. {@link #NONE} cannot be changed. */
+    /** Replaces some Services atomically, without reading the others. {@link #NONE} cannot be changed. */
     public synchronized void replace(Collection<ServiceNames> removed, Collection<ServiceNames> added) {
         for (ServiceNames service : removed) {
             remove(services, nameOf(service), service);
@@ -65,13 +65,16 @@ public final class ZoneNames {
         index.computeIfPresent(key, (_, values) -> values.remove(value) && values.isEmpty() ? null : values);
     }
 
-    /** No Service has an underscore in its name, so {@code orders_store}, as Compose allows it, is an alias of {@code orders-store}. */
+    /**
+     * Finds a Service. Service names have no underscores, so the Compose name {@code orders_store} is an alias of
+     * {@code orders-store}.
+     */
     synchronized Optional<ServiceNames> service(String namespace, String name) {
         return Optional.ofNullable(services.get(name.replace('_', '-') + '.' + namespace))
                 .map(List::getLast);
     }
 
-    /** Name of whoever has the address, without {@code svc} and what follows. Of several names, it is always the same one. */
+    /** Returns an address's PTR name, without the {@code svc} suffix. If there are several, the smallest wins. */
     synchronized Optional<String> pointer(String address) {
         return Optional.ofNullable(pointers.get(address)).map(Collections::min);
     }
