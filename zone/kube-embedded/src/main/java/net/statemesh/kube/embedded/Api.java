@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The way of every request: who is it, what does it ask for, may it, do it. */
+/** Handles every request: authenticates the caller, parses the path, authorizes the verb and dispatches it. */
 final class Api implements RequestService {
     private static final Logger LOG = LoggerFactory.getLogger(Api.class);
 
@@ -98,7 +98,7 @@ final class Api implements RequestService {
             throw ApiException.noSuchPath();
         }
         List<String> methods = Methods.of(path, type);
-        // what takes every other method passes OPTIONS on as well
+        // Proxy paths, which accept every other method, forward OPTIONS too.
         boolean passedOn = request.method().equals(HttpMethod.OPTIONS) && methods.contains("POST");
         if (!passedOn && !methods.contains(request.method().name())) {
             throw ApiException.methodNotAllowed(methods);

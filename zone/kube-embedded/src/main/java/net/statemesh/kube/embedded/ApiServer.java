@@ -79,7 +79,10 @@ import net.statemesh.kube.embedded.watch.Watches;
 import net.statemesh.kube.embedded.webhook.AdmissionWebhooks;
 import net.statemesh.machine.Parts;
 
-/** One machine's Kubernetes API server: in process, durable on local disk, over HTTPS. It is no cluster and does not become one. */
+/**
+ * The embedded Kubernetes API server. It runs in one process, stores objects on local disk and serves HTTPS. It is
+ * never replicated (ADR 25).
+ */
 public final class ApiServer implements AutoCloseable {
     private final Parts parts;
     private final HttpServer http;
@@ -91,17 +94,15 @@ public final class ApiServer implements AutoCloseable {
         this.metrics = metrics;
     }
 
-    /** Starts and listens. */
     public static ApiServer start(ApiServerConfig config) throws IOException {
         return start(config, Audit.NONE);
     }
 
-    /** The same; {@code audit} is told who asked for what. */
     public static ApiServer start(ApiServerConfig config, Audit audit) throws IOException {
         return start(config, audit, List.of());
     }
 
-    /** The same with further admission steps, which run after mutating webhooks and before validation. */
+    /** Starts the server. The extra admission {@code steps} run after mutating webhooks and before validation. */
     public static ApiServer start(ApiServerConfig config, Audit audit, List<Admission.Step> steps) throws IOException {
         Parts parts = new Parts();
         try {
@@ -115,12 +116,12 @@ public final class ApiServer implements AutoCloseable {
         }
     }
 
-    /** Port of the first address it listens on. */
+    /** Returns the port of the first listen address. */
     public int port() {
         return http.port();
     }
 
-    /** What it answers at {@code /metrics}, to which the rest of its process may add. */
+    /** Returns the metrics served at {@code /metrics}. The rest of the process may add to them. */
     public Metrics metrics() {
         return metrics;
     }
@@ -226,7 +227,7 @@ public final class ApiServer implements AutoCloseable {
                         .filter(access -> access.isPod(address))
                         .isPresent()));
         metrics.add(http.figures());
-        // whoever watches is told the end before the connections go
+        // Registered after the HTTP server, so that watches close cleanly before their connections do.
         parts.keep(watches);
         parts.keep(collector).start();
         parts.keep(new EventExpiry(writer, clock)).start();
@@ -246,7 +247,7 @@ public final class ApiServer implements AutoCloseable {
         return new ApiServer(parts, http, metrics);
     }
 
-    /** Under the names that Kubernetes' own server has for it. */
+    /** Uses the metric names of kube-apiserver. */
     private static MeterBinder figures(ObjectStore store, Watches watches) {
         return meters -> {
             Gauge.builder("apiserver.storage.objects", store, ObjectStore::size)
@@ -258,7 +259,7 @@ public final class ApiServer implements AutoCloseable {
         };
     }
 
-    /** Every kind, in step with the definitions that are stored. */
+    /** Returns a registry that stays in sync with the stored CRDs. */
     private static ResourceRegistry registry(ObjectStore store) {
         ResourceRegistry registry = new ResourceRegistry();
         CustomTypes customTypes = new CustomTypes(registry);
@@ -298,7 +299,7 @@ public final class ApiServer implements AutoCloseable {
                                         call.user().node())));
     }
 
-    /** What is answered by the kubelet of a pod's node. */
+    /** Registers the subresources that kubelets serve. */
     private static void registerKubelets(ResourceService resources, ObjectStore store, KubeletConnector kubelets) {
         PodStreams streams = new PodStreams(store, kubelets);
         List.of("exec", "attach", "portforward").forEach(name -> resources.register("pods/" + name, streams));
@@ -320,7 +321,7 @@ public final class ApiServer implements AutoCloseable {
     }
 
     private static Validation validation(InstantSource clock, ApiServerConfig config) {
-        Map<String, KindRules> elsewhere = Map.of(
+        Map<String, KindRules> specialRules = Map.of(
                 CustomTypes.RESOURCE,
                 new DefinitionRules(clock),
                 "resourcequotas",
@@ -330,7 +331,7 @@ public final class ApiServer implements AutoCloseable {
         return new Validation(
                 type -> type.isCustom()
                         ? new CustomRules(type)
-                        : elsewhere.getOrDefault(type.id(), BuiltinRules.of(type.id())),
+                        : specialRules.getOrDefault(type.id(), BuiltinRules.of(type.id())),
                 config.podCheck());
     }
 

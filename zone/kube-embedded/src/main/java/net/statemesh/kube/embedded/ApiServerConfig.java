@@ -10,18 +10,18 @@ import net.statemesh.kube.embedded.webhook.Exemptions;
 import net.statemesh.machine.Ipv4Range;
 
 /**
- * What an API server needs. All files are PEM.
+ * The API server's configuration. Certificates and keys are PEM files.
  *
- * @param dataDirectory where objects and the token key are kept
- * @param listen addresses as {@code host:port}; port 0 takes a free one
- * @param clientCa authorities whose client certificates are accepted
- * @param kubeletClientCertificate shown to nodes for logs, exec, attach and port-forward
- * @param kubeletCa authorities of the nodes' serving certificates
- * @param nodeLabels those that nodes may not change
- * @param serviceAddresses what Services get addresses from; without it all of them are headless
- * @param podAccess without it pods do not find the server
- * @param exemptions what admission webhooks are not asked about
- * @param podCheck finds what nodes would refuse in a pod, for warnings
+ * @param dataDirectory holds the objects and the token key
+ * @param listen addresses as {@code host:port}; port 0 picks a free port
+ * @param clientCa the CAs of accepted client certificates
+ * @param kubeletClientCertificate presented to kubelets for logs, exec, attach and port-forward
+ * @param kubeletCa the CAs of the kubelets' serving certificates
+ * @param nodeLabels the labels that nodes may not change
+ * @param serviceAddresses the cluster IP range; if empty, all Services are headless
+ * @param podAccess if empty, pods cannot discover the server
+ * @param exemptions the requests that bypass admission webhooks
+ * @param podCheck warns about pods that nodes would reject
  */
 public record ApiServerConfig(
         Path dataDirectory,
@@ -37,7 +37,7 @@ public record ApiServerConfig(
         Optional<PodAccess> podAccess,
         Exemptions exemptions,
         PodCheck podCheck) {
-    private static final NodeLabels OF_EARLIER_VERSIONS = new NodeLabels(
+    private static final NodeLabels LEGACY_NODE_LABELS = new NodeLabels(
             List.of("statemesh.net/only-project", "statemesh.net/profile"),
             List.of("statemesh.net/operator", "topology.kubernetes.io/region", "topology.kubernetes.io/zone"));
 
@@ -48,7 +48,6 @@ public record ApiServerConfig(
         }
     }
 
-    /** A server that does not warn about pods that nodes refuse. */
     public ApiServerConfig(
             Path dataDirectory,
             List<String> listen,
@@ -78,7 +77,6 @@ public record ApiServerConfig(
                 PodCheck.NONE);
     }
 
-    /** Of a server that pods do not find. */
     public ApiServerConfig(
             Path dataDirectory,
             List<String> listen,
@@ -105,7 +103,6 @@ public record ApiServerConfig(
                 Exemptions.NONE);
     }
 
-    /** Of a server whose Services are headless. */
     public ApiServerConfig(
             Path dataDirectory,
             List<String> listen,
@@ -129,7 +126,6 @@ public record ApiServerConfig(
                 Optional.empty());
     }
 
-    /** The same with addresses for Services. */
     public ApiServerConfig withServiceAddresses(Ipv4Range range) {
         return new ApiServerConfig(
                 dataDirectory,
@@ -147,7 +143,6 @@ public record ApiServerConfig(
                 podCheck);
     }
 
-    /** The same for a server that pods find. */
     public ApiServerConfig withPodAccess(PodAccess access) {
         return new ApiServerConfig(
                 dataDirectory,
@@ -165,7 +160,6 @@ public record ApiServerConfig(
                 podCheck);
     }
 
-    /** The same with more that no webhook can hold up. */
     public ApiServerConfig withExemptions(Exemptions more) {
         return new ApiServerConfig(
                 dataDirectory,
@@ -183,7 +177,6 @@ public record ApiServerConfig(
                 podCheck);
     }
 
-    /** The same with warnings about pods that nodes refuse. */
     public ApiServerConfig withPodCheck(PodCheck check) {
         return new ApiServerConfig(
                 dataDirectory,
@@ -202,9 +195,9 @@ public record ApiServerConfig(
     }
 
     /**
-     * For programs written against earlier versions.
+     * Creates a configuration with a fixed list of protected node labels.
      *
-     * @deprecated it guards the labels that StateMesh had then; say which
+     * @deprecated pass the {@link NodeLabels} explicitly
      */
     @Deprecated(forRemoval = false)
     public ApiServerConfig(
@@ -225,6 +218,6 @@ public record ApiServerConfig(
                 kubeletClientCertificate,
                 kubeletClientKey,
                 kubeletCa,
-                OF_EARLIER_VERSIONS);
+                LEGACY_NODE_LABELS);
     }
 }

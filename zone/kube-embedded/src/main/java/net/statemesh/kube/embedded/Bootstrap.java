@@ -14,7 +14,7 @@ import net.statemesh.kube.embedded.resource.ResourceRegistry;
 import net.statemesh.kube.embedded.resource.ResourceType;
 import net.statemesh.kube.embedded.store.ObjectKey;
 
-/** Objects that every Kubernetes has from its first start: namespaces, service accounts, roles. */
+/** Creates the default namespaces, service accounts, priority classes and RBAC objects if they are missing. */
 final class Bootstrap {
     private static final List<String> NAMESPACES = List.of("default", "kube-system", "kube-public", "kube-node-lease");
     private static final String RBAC = "rbac.authorization.k8s.io";
@@ -41,7 +41,6 @@ final class Bootstrap {
         }
     }
 
-    /** The account that pods of a namespace run as unless they name another. */
     void defaultAccount(String namespace) {
         createUnlessThere(registry.builtin("", "serviceaccounts"), namespace, "default", Json.object());
     }
@@ -79,7 +78,7 @@ final class Bootstrap {
         objects.update(roles, key, present -> addRules(present, role.path("rules")));
     }
 
-    /** As in Kubernetes, a role of an earlier version gets the rules that came since, unless it says that it wants none. */
+    /** Adds missing default rules to an existing role unless it opts out, as Kubernetes does. */
     private static void addRules(ObjectNode role, JsonNode rules) {
         if (Json.text(role, "metadata", "annotations", "rbac.authorization.kubernetes.io/autoupdate")
                 .equals("false")) {

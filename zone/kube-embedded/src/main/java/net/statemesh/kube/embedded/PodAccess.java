@@ -7,12 +7,12 @@ import java.util.List;
 import net.statemesh.machine.Ipv4Range;
 
 /**
- * How pods and the API server reach each other. With it, pods get the tokens of their accounts, namespaces the ConfigMap
- * {@code kube-root-ca.crt}, and the server the Service {@code default/kubernetes}.
+ * Configures API access from pods. It enables service account tokens in pods, the ConfigMap {@code kube-root-ca.crt} in
+ * each namespace, and the Service {@code default/kubernetes}.
  *
- * @param host IPv4 address at which pods reach the server, on the port of the first address that it listens on
- * @param authority PEM file with which pods verify the server's certificate
- * @param pods all addresses that pods can have
+ * @param host the IPv4 address at which pods reach the server, on its first listen port
+ * @param authority the PEM file of the CA with which pods verify the server
+ * @param pods all pod address ranges
  */
 public record PodAccess(String host, Path authority, List<Ipv4Range> pods) {
 

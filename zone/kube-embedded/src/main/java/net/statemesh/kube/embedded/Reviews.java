@@ -19,14 +19,16 @@ import net.statemesh.kube.embedded.request.ResourceCall;
 import net.statemesh.kube.embedded.status.ApiException;
 import net.statemesh.kube.embedded.view.Form;
 
-/** Answers kinds that are not stored: who am I, what may I, what may they, and what others answer. */
+/**
+ * Serves the kinds that are not stored. It handles token, identity and access reviews itself and delegates the rest.
+ */
 final class Reviews {
     private final ServiceAccountTokens tokens;
     private final Authorizer authorizer;
     private final Rbac rbac;
     private final Map<String, ResourceService.Subresource> others;
 
-    /** @param others what answers kinds that are no reviews, by resource id */
+    /** Takes the handlers of the remaining kinds in {@code others}, by resource ID. */
     Reviews(
             ServiceAccountTokens tokens,
             Authorizer authorizer,
@@ -73,7 +75,7 @@ final class Reviews {
         call.exchange().json(201, review);
     }
 
-    /** Who reviews tokens for somebody else than this server names him as the audience. */
+    /** Reviews a token. The audience defaults to this server. */
     private ObjectNode tokenReview(JsonNode spec) {
         List<String> audiences =
                 spec.path("audiences").valueStream().map(JsonNode::asText).toList();

@@ -140,7 +140,7 @@ class AccessTest {
         assertThat(revoked.code()).isEqualTo(401);
         assertThat(revoked.message()).contains("token is revoked");
         assertThat(withToken(token.substring(0, token.length() - 4) + "AAAA").message())
-                .contains("token is not one of this server");
+                .contains("token was not issued by this server");
     }
 
     @Test

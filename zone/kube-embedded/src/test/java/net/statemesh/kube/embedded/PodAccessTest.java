@@ -59,7 +59,7 @@ class PodAccessTest {
         String slice =
                 "{\"metadata\":{\"name\":\"mine\",\"labels\":{\"kubernetes.io/service-name\":\"kubernetes\"}},\"addressType\":\"IPv4\",\"endpoints\":[]}";
 
-        assertThat(zone.as("eve", "POST", SLICES, slice).message()).contains("leads to the API server");
+        assertThat(zone.as("eve", "POST", SLICES, slice).message()).contains("is reserved for the API server");
         assertThat(zone.call(
                                 "eve",
                                 "PATCH",

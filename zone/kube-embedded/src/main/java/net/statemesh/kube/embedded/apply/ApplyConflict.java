@@ -9,11 +9,11 @@ import java.util.Map;
 import net.statemesh.kube.embedded.object.Json;
 import net.statemesh.kube.embedded.status.ApiException;
 
-/** The 409 of an apply that would change fields of others. */
+/** Builds the 409 error for an apply that would change other managers' fields. */
 final class ApplyConflict {
     private ApplyConflict() {}
 
-    /** Makes the answer from fields by who owns them. */
+    /** Takes the conflicting field paths, grouped by manager. */
     static ApiException of(Map<String, List<String>> conflicts) {
         ObjectNode details = Json.object();
         ArrayNode causes = details.putArray("causes");

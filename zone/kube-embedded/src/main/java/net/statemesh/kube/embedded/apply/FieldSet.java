@@ -10,8 +10,9 @@ import net.statemesh.kube.embedded.object.Json;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A set of field paths as a tree, in the vocabulary of {@code FieldsV1}: {@code f:name} a field, {@code k:{...}} a list item by its
- * keys, {@code v:...} an item of a set.
+ * A mutable set of field paths, stored as a tree of {@code FieldsV1} steps: {@code f:name} is a field, {@code k:{...}}
+ * a list item identified by keys, and {@code v:...} an item of a set. A path can be a member independently of the paths
+ * below it.
  */
 public final class FieldSet {
     private final TreeMap<String, FieldSet> children = new TreeMap<>();
@@ -31,7 +32,6 @@ public final class FieldSet {
         return set;
     }
 
-    /** The set as {@code FieldsV1}. */
     public ObjectNode toJson() {
         ObjectNode out = Json.object();
         if (member && !children.isEmpty()) {
@@ -66,7 +66,6 @@ public final class FieldSet {
         member = true;
     }
 
-    /** True when no path is in the set. */
     public boolean isEmpty() {
         return !member && children.values().stream().allMatch(FieldSet::isEmpty);
     }
@@ -93,7 +92,6 @@ public final class FieldSet {
         });
     }
 
-    /** Paths that are in both. */
     FieldSet intersection(FieldSet other) {
         FieldSet both = new FieldSet();
         both.member = member && other.member;
@@ -107,7 +105,7 @@ public final class FieldSet {
         return both;
     }
 
-    /** Takes a path and everything below it out of the set. */
+    /** Removes a path and everything below it. */
     void cut(String... path) {
         FieldSet at = this;
         for (int i = 0; i < path.length - 1; i++) {
@@ -123,7 +121,7 @@ public final class FieldSet {
         }
     }
 
-    /** Takes the path of a child out of the set, but nothing below it. */
+    /** Removes a child's path but keeps the paths below it. */
     void disown(String step) {
         FieldSet child = children.get(step);
         if (child != null) {
@@ -137,7 +135,7 @@ public final class FieldSet {
         return copy;
     }
 
-    /** Every path in the set as people read it: {@code .spec.containers[name="web"].image}. */
+    /** Visits every path in readable form, such as {@code .spec.containers[name="web"].image}. */
     void paths(String prefix, Consumer<String> each) {
         if (member) {
             each.accept(prefix);

@@ -12,11 +12,11 @@ import net.statemesh.kube.embedded.schema.Schema;
 import net.statemesh.kube.embedded.status.ApiException;
 import org.jspecify.annotations.Nullable;
 
-/** The parts of a value by their path step, for values that are merged part by part. */
+/** Splits objects and non-atomic lists into their children, keyed by {@link FieldSet} path step. */
 final class Items {
     private Items() {}
 
-    /** True for values that are owned and replaced as a whole. */
+    /** Returns whether a value is owned and replaced atomically. */
     static boolean isLeaf(JsonNode value, @Nullable Schema schema) {
         if (value.isObject()) {
             return schema != null && schema.atomicMap();
@@ -24,7 +24,6 @@ final class Items {
         return !value.isArray() || schema == null || schema.listType() == ListType.ATOMIC;
     }
 
-    /** Parts in order. */
     static Map<String, JsonNode> of(JsonNode value, @Nullable Schema schema) {
         Map<String, JsonNode> parts = new LinkedHashMap<>();
         if (value.isObject()) {
@@ -32,14 +31,13 @@ final class Items {
             return parts;
         }
         for (JsonNode item : value) {
-            // a list that names an item twice is merged as if it did so once: built-in kinds do not forbid that
-            // everywhere
+            // The first of two duplicate items wins. Some built-in kinds allow duplicates.
             parts.putIfAbsent(step(item, schema), item);
         }
         return parts;
     }
 
-    /** Schema of one part; null when nothing is known about it. */
+    /** Returns a child's schema, or null if it is unknown. */
     static @Nullable Schema schemaOf(String step, @Nullable Schema schema) {
         if (schema == null) {
             return null;
@@ -47,12 +45,12 @@ final class Items {
         return step.startsWith("f:") ? schema.field(step.substring(2)) : schema.items();
     }
 
-    /** True for steps that are entries of a map or items of a list: these are members of a set of their own. */
+    /** Returns whether a step is a map entry or list item. These are set members themselves, unlike declared fields. */
     static boolean isEntry(String step, @Nullable Schema schema) {
         return !step.startsWith("f:") || schema == null || schema.property(step.substring(2)) == null;
     }
 
-    /** Refuses a configuration to be applied whose lists name an item twice. */
+    /** Rejects an applied configuration with duplicate list items. */
     static void refuseDuplicates(JsonNode value, @Nullable Schema schema) {
         if (isLeaf(value, schema)) {
             return;

@@ -7,14 +7,20 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import net.statemesh.kube.embedded.object.Json;
 
-/** Lets kubectl change between applying from the client, which keeps what it applied in an annotation, and from the server. */
+/**
+ * Lets kubectl switch between client-side apply, which records its configuration in an annotation, and server-side
+ * apply.
+ */
 final class LastApplied {
     private static final String ANNOTATION = "kubectl.kubernetes.io/last-applied-configuration";
     private static final String KUBECTL = "kubectl";
 
     private LastApplied() {}
 
-    /** What kubectl applied from the client and nobody has changed since: it takes that over without a conflict. */
+    /**
+     * Returns the fields that are unchanged since the last client-side apply. kubectl takes them over without a
+     * conflict.
+     */
     static FieldSet stillOwned(ObjectNode live, Ownership.Writer writer) {
         if (!concerns(live, writer)) {
             return new FieldSet();
@@ -34,7 +40,7 @@ final class LastApplied {
         return owned;
     }
 
-    /** Keeps the annotation true where there is one, for the next apply from the client. */
+    /** Updates an existing annotation for the next client-side apply. */
     static void record(ObjectNode result, ObjectNode config, Ownership.Writer writer) {
         if (concerns(result, writer)
                 && !Json.at(config, "metadata", "annotations").has(ANNOTATION)) {

@@ -13,10 +13,10 @@ import net.statemesh.kube.embedded.object.Json;
 record ManagedField(Manager manager, String time, FieldSet fields) {
 
     /**
-     * Who owns fields.
+     * The identity of a field manager.
      *
      * @param operation {@code Apply} or {@code Update}
-     * @param subresource through which the fields were written, empty for the object itself
+     * @param subresource empty for writes to the main resource
      */
     record Manager(String name, String operation, String apiVersion, String subresource) {
         static final String APPLY = "Apply";
@@ -51,7 +51,7 @@ record ManagedField(Manager manager, String time, FieldSet fields) {
         return entry;
     }
 
-    /** As conflict messages name it. */
+    /** Describes the manager for conflict messages. */
     String described() {
         String text = '"' + manager.name() + '"';
         if (!manager.subresource().isEmpty()) {

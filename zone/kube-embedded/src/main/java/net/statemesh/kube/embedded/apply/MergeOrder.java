@@ -6,7 +6,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Order of a merged list: the applied order holds, and items that were not applied stay where they were. */
+/** Orders a merged list. Applied items follow the applied order, and other items keep their relative position. */
 final class MergeOrder {
     private MergeOrder() {}
 
@@ -19,7 +19,7 @@ final class MergeOrder {
                 result.add(step);
                 continue;
             }
-            // everything the applied order puts before this item comes before it
+            // Emit the applied items up to and including this one.
             int place = wanted.indexOf(step);
             while (next <= place) {
                 result.add(wanted.get(next++));

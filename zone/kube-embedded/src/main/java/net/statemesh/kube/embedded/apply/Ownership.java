@@ -19,11 +19,21 @@ import net.statemesh.kube.embedded.status.ApiException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who owns which field of an object ({@code metadata.managedFields}), as Kubernetes' structured merge does it: updates take what they
- * change, applies own what they name, and an apply that would change another manager's field is a conflict unless forced.
+ * Implements server-side apply and tracks {@code metadata.managedFields}, following Kubernetes' structured merge.
+ *
+ * <p>Each field manager owns a {@link FieldSet}. An update never conflicts: it takes the fields that it adds or changes
+ * from their previous owners. An apply owns exactly the fields in its configuration, and shares those whose value it
+ * does not change.
+ *
+ * <p>An apply merges the configuration into the live object, prunes the fields that the manager applied last time and
+ * that no manager still owns, and compares the result with the live object. Changing another manager's field is a 409
+ * conflict unless the apply is forced, in which case the other manager loses the field.
+ *
+ * <p>The class is stateless and runs on the request's thread. If a concurrent write wins, the caller repeats the apply
+ * on the newer object.
  */
 public final class Ownership {
-    /** Update entries of one object; older ones are joined into {@link #ANCIENT}. */
+    /** The limit of Update entries per object. Older ones are merged into {@link #ANCIENT}. */
     static final int MAX_UPDATE_MANAGERS = 10;
 
     private static final String ANCIENT = "ancient-changes";
@@ -31,7 +41,7 @@ public final class Ownership {
 
     private Ownership() {}
 
-    /** Who writes, through what, and when. */
+    /** The field manager, target and time of a write. */
     public record Writer(String name, ResourceType type, String subresource, String time) {
         Manager as(String operation) {
             return new Manager(name, operation, type.apiVersion(), subresource);
@@ -39,10 +49,9 @@ public final class Ownership {
     }
 
     /**
-     * Records what an update or a create changed.
+     * Records a create or update in the managedFields of {@code next}. A list with one empty entry clears them.
      *
-     * @param before the stored object, null on creation
-     * @param next the object to be stored: its managedFields are set
+     * @param before the stored object, or null on creation
      */
     public static void update(@Nullable ObjectNode before, ObjectNode next, Writer writer) {
         JsonNode sent = next.path("metadata").path("managedFields");
@@ -69,7 +78,7 @@ public final class Ownership {
         } else if (!mine.equals(had)) {
             managers.put(me, new ManagedField(me, writer.time(), mine));
         }
-        join(managers, writer);
+        mergeOldestUpdates(managers, writer);
         store(next, managers);
     }
 
@@ -145,7 +154,7 @@ public final class Ownership {
         }
     }
 
-    /** Takes changed and removed fields away from everybody but {@code me}. */
+    /** Removes the changed and deleted fields from every manager except {@code me}. */
     private static void release(Map<Manager, ManagedField> managers, Manager me, Typed.Difference difference) {
         FieldSet lost = difference.touched();
         lost.addAll(difference.removed());
@@ -164,8 +173,7 @@ public final class Ownership {
         }
     }
 
-    /** Joins the oldest update entries, so that their number stays bounded. */
-    private static void join(Map<Manager, ManagedField> managers, Writer writer) {
+    private static void mergeOldestUpdates(Map<Manager, ManagedField> managers, Writer writer) {
         List<ManagedField> updates = managers.values().stream()
                 .filter(each -> !each.manager().applies()
                         && each.manager().subresource().isEmpty())
@@ -209,7 +217,10 @@ public final class Ownership {
         }
     }
 
-    /** The object without what nobody owns; it shares the rest with the object, so it is only to be read. */
+    /**
+     * Returns the object without its untracked metadata. The result shares nodes with the argument and must not be
+     * modified.
+     */
     private static ObjectNode tracked(ObjectNode object) {
         ObjectNode rest = Json.object();
         rest.setAll(object);
@@ -221,7 +232,7 @@ public final class Ownership {
         return rest;
     }
 
-    /** What is tracked of an object as it is stored: its metadata went through a type that leaves empty maps and lists out. */
+    /** Like {@link #tracked}, but also drops empty maps and lists from the metadata, as the stored form does. */
     private static ObjectNode stored(ObjectNode object) {
         ObjectNode rest = tracked(object);
         Json.child(rest, "metadata").properties().removeIf(each -> isEmptyContainer(each.getValue()));
@@ -242,7 +253,7 @@ public final class Ownership {
             "deletionTimestamp",
             "deletionGracePeriodSeconds");
 
-    /** Nobody owns these, so nobody who stops applying takes them away. */
+    /** No manager owns these fields, so an apply never removes them. */
     private static final List<String> IDENTITY =
             Stream.concat(Stream.of("name", "namespace"), UNTRACKED.stream()).toList();
 
@@ -269,7 +280,7 @@ public final class Ownership {
         return set;
     }
 
-    /** Fields that nobody owns, and the half of the object that this endpoint does not write. */
+    /** Drops the fields that have no owner, and the spec or status if this endpoint cannot write it. */
     private static void ignore(FieldSet set, Writer writer) {
         set.cut("f:apiVersion");
         set.cut("f:kind");
@@ -280,7 +291,7 @@ public final class Ownership {
             set.cut("f:metadata");
         }
         if (!writer.type().isCustom()) {
-            // these are always present in built-in kinds: nobody owns that they exist
+            // Built-in kinds always have these fields, so no manager owns their existence.
             List.of("f:metadata", "f:spec", "f:status").forEach(set::disown);
         }
         if (writer.subresource().equals("status")) {

@@ -11,11 +11,11 @@ import net.statemesh.kube.embedded.object.Json;
 import net.statemesh.kube.embedded.schema.Schema;
 import org.jspecify.annotations.Nullable;
 
-/** Values seen through their schema: their field set, what differs between two, their merge, what is left after removal. */
+/** The schema-aware operations of server-side apply: listing fields, comparing, merging and pruning. */
 final class Typed {
     private Typed() {}
 
-    /** Fields of a value that somebody who applies it owns. */
+    /** Returns the fields that a manager owns by applying the value. */
     static FieldSet fields(JsonNode value, @Nullable Schema schema) {
         FieldSet set = new FieldSet();
         collect(value, schema, set);
@@ -36,7 +36,6 @@ final class Typed {
         });
     }
 
-    /** What an update changed. */
     record Difference(FieldSet added, FieldSet modified, FieldSet removed) {
         static Difference none() {
             return new Difference(new FieldSet(), new FieldSet(), new FieldSet());
@@ -90,7 +89,7 @@ final class Typed {
         }
     }
 
-    /** Lays an applied value over a live one. */
+    /** Returns a copy of the live value with the applied value merged in. */
     static JsonNode merge(@Nullable JsonNode live, JsonNode applied, @Nullable Schema schema) {
         if (live == null || Items.isLeaf(applied, schema) || live.getNodeType() != applied.getNodeType()) {
             return applied.deepCopy();
@@ -116,7 +115,7 @@ final class Typed {
         return result;
     }
 
-    /** Takes out what is in {@code unwanted} and not, itself or below, in {@code kept}. Works in place. */
+    /** Removes in place each path of {@code unwanted}, unless {@code kept} contains it or a path below it. */
     static void prune(JsonNode value, FieldSet unwanted, FieldSet kept, @Nullable Schema schema) {
         if (Items.isLeaf(value, schema)) {
             return;

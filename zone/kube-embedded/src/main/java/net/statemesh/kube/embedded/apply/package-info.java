@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Server-side apply: who owns which field, conflicts, merging. */
+/** Server-side apply and field ownership. Start at {@code Ownership}. */
 @NullMarked
 package net.statemesh.kube.embedded.apply;
 

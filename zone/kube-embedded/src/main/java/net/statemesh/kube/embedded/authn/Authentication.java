@@ -9,7 +9,7 @@ import net.statemesh.kube.embedded.authz.Authorizer;
 import net.statemesh.kube.embedded.http.ApiRequest;
 import net.statemesh.kube.embedded.status.ApiException;
 
-/** Finds out who is calling: a bearer token, else a client certificate; and for whom, when they impersonate. */
+/** Authenticates requests by bearer token or else by client certificate, and handles impersonation. */
 public final class Authentication {
     private static final String BEARER = "Bearer ";
     private static final String ACCOUNT = "system:serviceaccount:";
@@ -22,7 +22,7 @@ public final class Authentication {
         this.tokens = tokens;
     }
 
-    /** The caller, or 401 with what was wrong. */
+    /** Returns the effective user. Fails with 401 for bad credentials and 403 for forbidden impersonation. */
     public User user(ApiRequest request, Authorizer authorizer) {
         User caller = caller(request);
         String wanted = request.header("Impersonate-User");
@@ -30,8 +30,8 @@ public final class Authentication {
             return caller;
         }
         List<String> groups = new ArrayList<>(request.headers().getAll("Impersonate-Group"));
-        may(authorizer, caller, "users", wanted);
-        groups.forEach(group -> may(authorizer, caller, "groups", group));
+        checkImpersonation(authorizer, caller, "users", wanted);
+        groups.forEach(group -> checkImpersonation(authorizer, caller, "groups", group));
         if (wanted.startsWith(ACCOUNT) && groups.isEmpty()) {
             groups.add("system:serviceaccounts");
             groups.add("system:serviceaccounts:"
@@ -43,7 +43,7 @@ public final class Authentication {
         return new User(wanted, "", List.copyOf(groups), Map.of());
     }
 
-    /** Who shows these credentials, whoever they want to act for; 401 when they are not accepted. */
+    /** Returns the owner of the credentials, ignoring impersonation, or fails with 401. */
     public User caller(ApiRequest request) {
         String header = request.header("Authorization");
         if (header.regionMatches(true, 0, BEARER, 0, BEARER.length())) {
@@ -52,10 +52,10 @@ public final class Authentication {
         if (!request.peer().isEmpty()) {
             return certificates.user(request.peer());
         }
-        throw ApiException.of(401, "Unauthorized", "Unauthorized: show a client certificate or a bearer token");
+        throw ApiException.of(401, "Unauthorized", "Unauthorized: provide a client certificate or a bearer token");
     }
 
-    private static void may(Authorizer authorizer, User caller, String resource, String name) {
+    private static void checkImpersonation(Authorizer authorizer, User caller, String resource, String name) {
         boolean account = resource.equals("users") && name.startsWith(ACCOUNT);
         String[] parts = account ? name.substring(ACCOUNT.length()).split(":", 2) : new String[0];
         Attributes wanted = parts.length == 2

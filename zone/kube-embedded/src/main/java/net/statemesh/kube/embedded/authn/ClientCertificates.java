@@ -27,14 +27,14 @@ import javax.naming.ldap.LdapName;
 import javax.naming.ldap.Rdn;
 import net.statemesh.kube.embedded.status.ApiException;
 
-/** Users behind client certificates: CN is the name, every O a group. */
+/** Authenticates client certificates. The CN is the user name, and each O is a group. */
 public final class ClientCertificates {
-    /** Certificates whose chain need not be verified again; those used longest ago go first. */
+    /** The size of the LRU cache of verified certificates. */
     static final int MAX_REMEMBERED = 512;
 
     private final Set<TrustAnchor> anchors = new HashSet<>();
     private final InstantSource clock;
-    private final Map<X509Certificate, User> accepted = Collections.synchronizedMap(new Latest<>(MAX_REMEMBERED));
+    private final Map<X509Certificate, User> accepted = Collections.synchronizedMap(new LruCache<>(MAX_REMEMBERED));
 
     public ClientCertificates(Path authorities, InstantSource clock) throws IOException, GeneralSecurityException {
         this.clock = clock;
@@ -48,7 +48,10 @@ public final class ClientCertificates {
         }
     }
 
-    /** The user of a chain, leaf first; answers 401 when the chain does not lead to a client authority or is out of time. */
+    /**
+     * Returns the user of a chain, leaf first. Fails with 401 unless the leaf is currently valid and issued by a client
+     * CA.
+     */
     public User user(List<X509Certificate> chain) {
         X509Certificate leaf = chain.getFirst();
         User known = accepted.get(leaf);
@@ -102,13 +105,12 @@ public final class ClientCertificates {
         return User.of(name, List.copyOf(groups));
     }
 
-    /** A map that forgets what was used longest ago. */
-    private static final class Latest<K, V> extends LinkedHashMap<K, V> {
+    private static final class LruCache<K, V> extends LinkedHashMap<K, V> {
         private static final long serialVersionUID = 1;
 
         private final int max;
 
-        Latest(int max) {
+        LruCache(int max) {
             super(16, 0.75f, true);
             this.max = max;
         }

@@ -22,8 +22,8 @@ import net.statemesh.kube.embedded.store.ObjectStore;
 import net.statemesh.kube.embedded.store.StoredObject;
 
 /**
- * Tokens of service accounts: JWTs (RFC 7519) signed by a key that only this server has (HS256), good until they expire or until the
- * account or the object they are bound to is gone.
+ * Issues and verifies service account tokens: JWTs (RFC 7519) signed with the server's secret key (HS256). A token is
+ * valid until it expires or its account or bound object is deleted.
  */
 public final class ServiceAccountTokens {
     public static final String ISSUER = "https://kubernetes.default.svc.cluster.local";
@@ -47,9 +47,9 @@ public final class ServiceAccountTokens {
     }
 
     /**
-     * Makes a token.
+     * Issues a token.
      *
-     * @param bound the Pod or Secret whose end ends the token; an empty object for none
+     * @param bound the Pod or Secret whose deletion revokes it, or an empty object
      */
     public String issue(ObjectNode account, JsonNode audiences, long seconds, JsonNode bound) {
         Instant now = clock.instant();
@@ -72,19 +72,19 @@ public final class ServiceAccountTokens {
         return body + "." + ENCODER.encodeToString(sign(body));
     }
 
-    /** The account behind a token that is meant for this server; answers 401 that says what is wrong with it. */
+    /** Returns the user of a token whose audience is this server, or fails with 401. */
     public User user(String token) {
         return review(token, List.of(ISSUER)).user();
     }
 
     /**
-     * A token that was accepted.
+     * An accepted token.
      *
-     * @param audiences those who asked and for whom it is meant; at least one
+     * @param audiences the requested audiences that the token names; never empty
      */
     public record Reviewed(User user, List<String> audiences) {}
 
-    /** The same for a token that is meant for any of {@code audiences}. */
+    /** Verifies a token for any of {@code audiences}, or fails with 401. */
     public Reviewed review(String token, List<String> audiences) {
         JsonNode claims = claims(token);
         if (claims.path("exp").asLong(0) <= clock.instant().getEpochSecond()) {
@@ -105,10 +105,10 @@ public final class ServiceAccountTokens {
         String namespace = kubernetes.path("namespace").asText();
         String name = Json.text(kubernetes, "serviceaccount", "name");
         String uid = Json.text(kubernetes, "serviceaccount", "uid");
-        living("serviceaccounts", namespace, name, uid);
+        requireExists("serviceaccounts", namespace, name, uid);
         for (String bound : List.of("pod", "secret")) {
             if (kubernetes.has(bound)) {
-                living(
+                requireExists(
                         bound + "s",
                         namespace,
                         Json.text(kubernetes, bound, "name"),
@@ -123,7 +123,7 @@ public final class ServiceAccountTokens {
         return new Reviewed(account, reached);
     }
 
-    private void living(String resource, String namespace, String name, String uid) {
+    private void requireExists(String resource, String namespace, String name, String uid) {
         StoredObject object = store.get(new ObjectKey(resource, namespace, name));
         if (object == null || !Meta.uid(object.tree()).equals(uid)) {
             throw refused("token is revoked: its " + resource.substring(0, resource.length() - 1) + " " + namespace
@@ -134,12 +134,12 @@ public final class ServiceAccountTokens {
     private JsonNode claims(String token) {
         int last = token.lastIndexOf('.');
         if (token.length() > MAX_TOKEN_BYTES || last < 0 || !token.startsWith(HEADER + ".")) {
-            throw refused("token is not one of this server");
+            throw refused("token was not issued by this server");
         }
         try {
             byte[] signature = Base64.getUrlDecoder().decode(token.substring(last + 1));
             if (!MessageDigest.isEqual(signature, sign(token.substring(0, last)))) {
-                throw refused("token is not one of this server");
+                throw refused("token was not issued by this server");
             }
             return Json.parse(Base64.getUrlDecoder().decode(token.substring(HEADER.length() + 1, last)));
         } catch (IllegalArgumentException | IOException e) {

@@ -9,7 +9,7 @@ import javax.crypto.SecretKey;
 import javax.crypto.spec.SecretKeySpec;
 import net.statemesh.machine.AtomicFile;
 
-/** The key that signs service account tokens: made at first start, readable by the server's user alone. */
+/** The signing key of service account tokens. It is created at first start, in a file that only its owner can read. */
 public final class TokenKey {
     private static final int BYTES = 32;
 

@@ -14,7 +14,7 @@ import net.statemesh.kube.embedded.store.ObjectKey;
 import net.statemesh.kube.embedded.store.ObjectStore;
 import net.statemesh.kube.embedded.store.StoredObject;
 
-/** {@code serviceaccounts/NAME/token}. */
+/** Serves {@code serviceaccounts/NAME/token}. */
 public final class TokenRequests {
     private static final long DEFAULT_SECONDS = 3600;
 
@@ -28,15 +28,14 @@ public final class TokenRequests {
         this.clock = clock;
     }
 
-    /** Completes a TokenRequest of somebody who is no node. */
     public ObjectNode answer(ObjectKey account, ObjectNode request) {
         return answer(account, request, "");
     }
 
     /**
-     * Completes a TokenRequest with a token of an account.
+     * Issues a token and returns the completed TokenRequest.
      *
-     * @param node that asks, else empty; it gets only tokens that end with a pod of its own
+     * @param node the requesting node, or empty; a node gets only tokens bound to its own pods
      */
     public ObjectNode answer(ObjectKey account, ObjectNode request, String node) {
         StoredObject found = store.get(account);

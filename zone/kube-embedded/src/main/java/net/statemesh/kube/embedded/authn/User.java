@@ -4,7 +4,7 @@ package net.statemesh.kube.embedded.authn;
 import java.util.List;
 import java.util.Map;
 
-/** Who is calling. */
+/** The identity of a caller. */
 public record User(String name, String uid, List<String> groups, Map<String, List<String>> extra) {
     public static final String MASTERS = "system:masters";
     public static final String AUTHENTICATED = "system:authenticated";
@@ -21,7 +21,7 @@ public record User(String name, String uid, List<String> groups, Map<String, Lis
         return groups.contains(group);
     }
 
-    /** Name of the node this is; empty when it is no node. */
+    /** Returns the node's name, or empty if the user is not a node. */
     public String node() {
         return name.startsWith(NODE) && inGroup("system:nodes") ? name.substring(NODE.length()) : "";
     }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Who is calling: client certificates and service account tokens. */
+/** Authentication by client certificate and service account token. */
 @NullMarked
 package net.statemesh.kube.embedded.authn;
 

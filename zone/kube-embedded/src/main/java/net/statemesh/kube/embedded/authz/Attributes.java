@@ -4,10 +4,10 @@ package net.statemesh.kube.embedded.authz;
 import net.statemesh.kube.embedded.request.ResourcePath;
 
 /**
- * What a caller wants to do: either on a resource or on a path that is none.
+ * The action to authorize, on a resource or a non-resource path.
  *
- * @param path of a non-resource request, else empty
- * @param selectedNode the node whose pods alone a list or watch selects, else empty
+ * @param path the path of a non-resource request, or empty
+ * @param selectedNode the node to which a field selector restricts a pod list or watch, or empty
  */
 public record Attributes(
         String verb,
@@ -41,7 +41,7 @@ public record Attributes(
         return new Attributes(verb, "", "", "", "", "", "", path);
     }
 
-    /** The same request, narrowed by a field selector to one object or one node; empty where it is not. */
+    /** Returns a copy narrowed to one object name or node. An empty argument does not narrow. */
     public Attributes selecting(String objectName, String nodeName) {
         return new Attributes(verb, group, version, resource, subresource, namespace, objectName, path, nodeName);
     }
@@ -50,7 +50,6 @@ public record Attributes(
         return path.isEmpty();
     }
 
-    /** {@code resource} or {@code resource/subresource}. */
     public String fullResource() {
         return subresource.isEmpty() ? resource : resource + "/" + subresource;
     }

@@ -6,11 +6,7 @@ import net.statemesh.kube.embedded.authn.User;
 /** Decides whether a caller may do something. */
 @FunctionalInterface
 public interface Authorizer {
-    /**
-     * The answer.
-     *
-     * @param reason why not, or by which rule; may be empty
-     */
+    /** A decision, with an explanation that may be empty. */
     record Decision(boolean allowed, String reason) {}
 
     Decision decide(User user, Attributes attributes);

@@ -6,7 +6,7 @@ import net.statemesh.kube.embedded.request.ResourcePath;
 import net.statemesh.kube.embedded.request.Verb;
 import net.statemesh.kube.embedded.status.ApiException;
 
-/** Who may change an object may not therefore make it: an apply of what is not there also needs the right to create. */
+/** Requires the create permission when a patch or update would create an object. */
 public final class CreationRight {
     private final Authorizer authorizer;
 
@@ -14,7 +14,6 @@ public final class CreationRight {
         this.authorizer = authorizer;
     }
 
-    /** For an object that is about to be made. */
     public void check(ResourceCall call) {
         if (call.verb() == Verb.CREATE) {
             return;

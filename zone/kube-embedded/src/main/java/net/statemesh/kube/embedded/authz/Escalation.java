@@ -15,16 +15,19 @@ import net.statemesh.kube.embedded.request.ResourceCall;
 import net.statemesh.kube.embedded.status.ApiException;
 import org.jspecify.annotations.Nullable;
 
-/** Nobody grants what they do not hold: checked when roles and bindings are written. */
+/**
+ * Prevents privilege escalation. A role or binding may grant only permissions that its writer holds, unless the writer
+ * has the escalate or bind verb.
+ */
 public final class Escalation {
     private static final String GROUP = "rbac.authorization.k8s.io";
-    /** Each combination is checked on its own, and a short rule can have billions of them. */
+    /** Each combination is checked separately, and a short rule can expand to billions. */
     private static final int MAX_PERMISSIONS = 10_000;
 
-    /** Fields of a rule by the names, and in the order, in which they are printed. */
+    /** The labels of a rule's fields, in print order. */
     private static final Map<String, String> PRINTED = new LinkedHashMap<>();
 
-    /** Who writes an aggregation does not know what it will hold one day. */
+    /** An aggregated role can gain any rule later, so writing one requires all permissions. */
     private static final ObjectNode EVERYTHING = Json.object();
 
     static {
@@ -43,7 +46,6 @@ public final class Escalation {
         this.rbac = rbac;
     }
 
-    /** Refuses a write of a role or a binding that gives more than the writer has. */
     public void check(ResourceCall call, @Nullable JsonNode before, JsonNode after) {
         User user = call.user();
         if (!call.type().group().equals(GROUP) || user.inGroup(User.MASTERS)) {
@@ -72,7 +74,7 @@ public final class Escalation {
         List<JsonNode> granted = new ArrayList<>();
         if (binding) {
             if (rbac.role(roleRef, namespace) == null) {
-                // whoever creates the role later would decide what this binding grants
+                // Otherwise, the role's later creator would decide what this binding grants.
                 throw ApiException.notFound(
                         GROUP, plural(roleRef), roleRef.path("name").asText());
             }
@@ -109,7 +111,7 @@ public final class Escalation {
         }
     }
 
-    /** A rule as Kubernetes prints it. */
+    /** Formats a rule as Kubernetes does. */
     private static String compact(JsonNode rule) {
         List<String> parts = new ArrayList<>();
         PRINTED.forEach((field, label) -> {

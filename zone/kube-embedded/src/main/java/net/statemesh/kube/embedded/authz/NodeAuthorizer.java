@@ -13,8 +13,9 @@ import net.statemesh.kube.embedded.store.ObjectStore;
 import net.statemesh.kube.embedded.store.StoredObject;
 
 /**
- * What a node may do: read the pods bound to it, services and nodes; write its own Node, its Lease, the status of pods; and read a Secret
- * or a ConfigMap, a claim, its volume and that volume's Secret only while a pod bound to it refers to it. Which of these objects it may write is {@link NodeRestriction}'s matter.
+ * Implements node authorization. A node may read its own pods, Services and Nodes, and write its Node, its Lease and
+ * pod status. It may read a Secret, ConfigMap, claim, the claim's volume or that volume's Secret only while one of its
+ * pods refers to it. {@link NodeRestriction} further limits its writes.
  */
 public final class NodeAuthorizer implements Authorizer {
     private static final Set<String> READ = Set.of("get", "list", "watch");
@@ -23,7 +24,7 @@ public final class NodeAuthorizer implements Authorizer {
     private final ObjectStore store;
     private final Authorizer next;
 
-    /** Asks {@code next} about everything that nodes are not allowed anyway. */
+    /** Delegates to {@code next} every request that the node rules do not allow. */
     public NodeAuthorizer(ObjectStore store, Authorizer next) {
         this.store = store;
         this.next = next;
@@ -62,7 +63,7 @@ public final class NodeAuthorizer implements Authorizer {
                                 node,
                                 volume -> Json.text(volume, "metadata", "name").equals(wanted.name()));
             case "/secrets", "/configmaps", "/persistentvolumeclaims" ->
-                // a request for one name in all namespaces would answer with everybody's
+                // Without a namespace, the request would match that name in every namespace.
                 READ.contains(verb)
                         && !wanted.name().isEmpty()
                         && !wanted.namespace().isEmpty()
@@ -98,7 +99,7 @@ public final class NodeAuthorizer implements Authorizer {
         };
     }
 
-    /** Whether the one pod that is wanted is bound to the node. */
+    /** Returns whether the requested pod is bound to the node. */
     private boolean runs(String node, Attributes wanted) {
         StoredObject pod = store.get(new ObjectKey("pods", wanted.namespace(), wanted.name()));
         return pod != null && Json.text(pod.tree(), "spec", "nodeName").equals(node);
@@ -112,7 +113,10 @@ public final class NodeAuthorizer implements Authorizer {
                                 && Json.text(secret, "name").equals(wanted.name()));
     }
 
-    /** By what the volume says of its claim: a claim may name any volume, and a later one may have the same name. */
+    /**
+     * Returns whether a pod on the node uses a matching volume. It trusts only the volume's claimRef and its UID,
+     * because a claim can name any volume and claim names can be reused.
+     */
     private boolean mounts(String node, Predicate<JsonNode> which) {
         return store.list("persistentvolumes", "").objects().stream()
                 .map(StoredObject::tree)

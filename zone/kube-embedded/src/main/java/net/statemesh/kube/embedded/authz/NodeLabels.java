@@ -4,10 +4,10 @@ package net.statemesh.kube.embedded.authz;
 import java.util.List;
 
 /**
- * Labels of a node that others rely on, so that the node itself may not change them.
+ * The labels that a node may not change on itself, because other components trust them.
  *
- * @param given by others, always
- * @param saidOnce by the node when it joins, and by others from then on
+ * @param given labels that the node may never change
+ * @param saidOnce labels that the node may set once, when it joins
  */
 public record NodeLabels(List<String> given, List<String> saidOnce) {
     public NodeLabels {

@@ -10,7 +10,7 @@ import net.statemesh.kube.embedded.request.ResourceCall;
 import net.statemesh.kube.embedded.status.ApiException;
 import org.jspecify.annotations.Nullable;
 
-/** Holds a node to its own objects: its Node, its Lease, the pods bound to it. */
+/** Restricts a node's writes to its own Node, Lease and pods. */
 public final class NodeRestriction {
     private static final List<String> POD_METADATA = List.of("labels", "finalizers", "ownerReferences");
 
@@ -20,7 +20,7 @@ public final class NodeRestriction {
         this.labels = labels;
     }
 
-    /** Refuses a node's write; {@code before} is null on creation, {@code after} on deletion. */
+    /** Rejects a forbidden write. {@code before} is null on creation, and {@code after} on deletion. */
     public void check(ResourceCall call, @Nullable JsonNode before, @Nullable JsonNode after) {
         User user = call.user();
         String node = user.node();
@@ -63,7 +63,7 @@ public final class NodeRestriction {
         }
     }
 
-    /** What others decide about a node, it may not: whether it takes pods, whose, and which addresses they get. */
+    /** A node may not change its own taints, cordon, assigned pod range or protected labels. */
     private void ownNode(ResourceCall call, String node, JsonNode before, JsonNode after) {
         unchanged(call, node, before, after, "spec", List.of("taints", "unschedulable"));
         JsonNode range = before.path("spec").path("podCIDR");

@@ -13,7 +13,7 @@ import net.statemesh.kube.embedded.store.ObjectStore;
 import net.statemesh.kube.embedded.store.StoredObject;
 import org.jspecify.annotations.Nullable;
 
-/** Role-based access control from the stored roles and bindings. */
+/** Authorizes requests with the stored RBAC roles and bindings. */
 public final class Rbac implements Authorizer {
     private static final String GROUP = ".rbac.authorization.k8s.io";
 
@@ -32,7 +32,7 @@ public final class Rbac implements Authorizer {
         return new Decision(allowed, "");
     }
 
-    /** All rules that hold for a user in a namespace. */
+    /** Returns all rules that apply to a user in a namespace. */
     public List<JsonNode> rules(User user, String namespace) {
         List<JsonNode> rules = new ArrayList<>();
         visit(user, namespace, (rule, why) -> {
@@ -42,7 +42,7 @@ public final class Rbac implements Authorizer {
         return rules;
     }
 
-    /** The rules of a role that a binding in a namespace refers to. */
+    /** Returns the rules of a referenced role, including aggregated ones. */
     List<JsonNode> rulesOf(JsonNode roleRef, String namespace) {
         StoredObject role = role(roleRef, namespace);
         List<JsonNode> rules = new ArrayList<>();
@@ -56,7 +56,6 @@ public final class Rbac implements Authorizer {
         return rules;
     }
 
-    /** The role that a binding in a namespace refers to; null when it does not exist. */
     @Nullable
     StoredObject role(JsonNode roleRef, String namespace) {
         String name = roleRef.path("name").asText();
@@ -105,7 +104,7 @@ public final class Rbac implements Authorizer {
                 case "User" -> user.name().equals(name);
                 case "Group" -> user.inGroup(name);
                 case "ServiceAccount" -> {
-                    // without a namespace, the subject is in the binding's own
+                    // The subject's namespace defaults to the binding's.
                     String named = Json.text(subject, "namespace");
                     yield user.name()
                             .equals("system:serviceaccount:" + (named.isEmpty() ? namespace : named) + ":" + name);

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import net.statemesh.kube.embedded.object.Json;
 
-/** One {@code PolicyRule}. */
+/** Evaluates RBAC {@code PolicyRule}s. */
 final class Rule {
     private Rule() {}
 
@@ -24,7 +24,7 @@ final class Rule {
                 && (names.isEmpty() || contains(names, attributes.name()));
     }
 
-    /** True when some of {@code held} together allow everything that {@code wanted} does. */
+    /** Returns whether the {@code held} rules together allow everything that {@code wanted} allows. */
     static boolean covers(List<JsonNode> held, JsonNode wanted) {
         return single(wanted).stream().allMatch(one -> held.stream().anyMatch(rule -> contains(rule, one)));
     }
@@ -38,7 +38,7 @@ final class Rule {
                 * (objects + rule.path("nonResourceURLs").size());
     }
 
-    /** A rule as rules of one verb on one thing each. */
+    /** Expands a rule into single permissions, each with one verb and one target. */
     private static List<ObjectNode> single(JsonNode rule) {
         List<ObjectNode> all = new ArrayList<>();
         for (JsonNode verb : rule.path("verbs")) {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** What a caller may do: role-based access control and node authorisation. */
+/** Authorization: RBAC and node authorization. */
 @NullMarked
 package net.statemesh.kube.embedded.authz;
 

@@ -12,7 +12,7 @@ import net.statemesh.kube.embedded.schema.Schema;
 import net.statemesh.kube.embedded.schema.SchemaValidation;
 import net.statemesh.kube.embedded.status.Cause;
 
-/** Validates custom resources against the schema and the CEL rules of their definition. */
+/** Validates custom resources against the schema and CEL rules of their CRD. */
 public final class CustomRules implements KindRules {
     private final ResourceType type;
 
@@ -23,7 +23,7 @@ public final class CustomRules implements KindRules {
     @Override
     public void validate(ObjectNode object, List<Cause> causes) {
         SchemaValidation.validate(object, type.schema(), "", causes);
-        // a definition may narrow the names of its objects, and nothing else of their metadata
+        // The name is the only metadata that a CRD may constrain.
         JsonNode custom = type.custom();
         JsonNode name = custom == null
                 ? Json.object()
@@ -44,7 +44,7 @@ public final class CustomRules implements KindRules {
         CelValidation.of(type).validate(next, () -> withDefaults(before), causes);
     }
 
-    /** A default that the definition got after the object was stored is not a change. */
+    /** Applies the current defaults, so that one added to the CRD later does not count as a change. */
     private JsonNode withDefaults(ObjectNode stored) {
         ObjectNode read = stored.deepCopy();
         Defaults.apply(read, type.schema());

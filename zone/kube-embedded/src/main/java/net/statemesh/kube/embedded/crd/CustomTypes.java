@@ -19,7 +19,7 @@ import net.statemesh.kube.embedded.store.Change;
 import net.statemesh.kube.embedded.store.ChangeListener;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps the registry in step with the stored CustomResourceDefinitions: a definition is served before its write is answered. */
+/** Keeps the registry in sync with the stored CRDs. A CRD's types are served before its write is acknowledged. */
 public final class CustomTypes implements ChangeListener {
     public static final String RESOURCE = "customresourcedefinitions.apiextensions.k8s.io";
 
@@ -36,7 +36,7 @@ public final class CustomTypes implements ChangeListener {
                 change.removed() ? List.of() : of(change.object().tree()));
     }
 
-    /** Serves a definition found at start. */
+    /** Registers a CRD found at startup. */
     public void present(ObjectNode definition) {
         registry.setCustom(Json.text(definition, "metadata", "name"), of(definition));
     }
@@ -87,7 +87,7 @@ public final class CustomTypes implements ChangeListener {
         return new WebhookConversion(spec.at("/conversion/webhook"), stored, Map.copyOf(schemas));
     }
 
-    /** The definition's schema with the metadata of every object put in. */
+    /** Returns the CRD's schema with apiVersion, kind and metadata added. */
     private Schema schema(JsonNode source) {
         ObjectNode whole = source.deepCopy();
         ObjectNode properties = Json.child(whole, "properties");

@@ -16,9 +16,9 @@ import net.statemesh.kube.embedded.rules.KindRules;
 import net.statemesh.kube.embedded.rules.Names;
 import net.statemesh.kube.embedded.status.Cause;
 
-/** CustomResourceDefinitions themselves. They are established as soon as they are stored. */
+/** Defaults and validates CRDs. A CRD is established as soon as it is stored. */
 public final class DefinitionRules implements KindRules {
-    /** Keeps a definition until the objects it defines are gone. */
+    /** The finalizer that keeps a CRD until its custom resources are deleted. */
     public static final String CLEANUP = "customresourcecleanup.apiextensions.k8s.io";
 
     private final InstantSource clock;

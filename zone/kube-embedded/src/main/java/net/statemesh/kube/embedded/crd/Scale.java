@@ -11,14 +11,13 @@ import net.statemesh.kube.embedded.selector.LabelSelector;
 import net.statemesh.kube.embedded.status.ApiException;
 import net.statemesh.kube.embedded.status.Cause;
 
-/** The scale subresource: replicas of a workload, or of a custom object at the paths its definition names. */
+/** Converts between an {@code autoscaling/v1 Scale} and a workload or custom resource. */
 public final class Scale {
     private static final JsonNode BUILTIN_PATHS =
             Json.object().put("specReplicasPath", ".spec.replicas").put("statusReplicasPath", ".status.replicas");
 
     private Scale() {}
 
-    /** {@code autoscaling/v1 Scale} of an object. */
     public static ObjectNode of(ResourceType type, ObjectNode object) {
         JsonNode paths = paths(type);
         ObjectNode scale = Json.object().put("kind", "Scale").put("apiVersion", "autoscaling/v1");
@@ -42,10 +41,10 @@ public final class Scale {
         return scale;
     }
 
-    /** Sets the replicas that a Scale asks for. */
+    /** Sets the Scale's replica count and resourceVersion on the object, in place. */
     public static ObjectNode apply(ResourceType type, ObjectNode object, JsonNode scale) {
         JsonNode replicas = scale.path("spec").path("replicas");
-        // Go clients leave out a number that is 0
+        // Go clients omit a count of 0.
         if (!replicas.isMissingNode() && (!replicas.isInt() || replicas.asInt() < 0)) {
             throw ApiException.invalid(
                     "autoscaling",

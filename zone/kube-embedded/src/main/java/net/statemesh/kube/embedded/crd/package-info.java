@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** CustomResourceDefinitions: checking them, serving what they define, validating its objects. */
+/** Validation and registration of CRDs, and validation of custom resources. */
 @NullMarked
 package net.statemesh.kube.embedded.crd;
 

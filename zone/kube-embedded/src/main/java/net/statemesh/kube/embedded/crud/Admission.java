@@ -19,8 +19,8 @@ import net.statemesh.kube.embedded.view.Versions;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The way of a write to the store, in Kubernetes' order: mutations, mutating webhooks, allocations, validation, validating webhooks,
- * bounds.
+ * The admission chain of a write, in Kubernetes' order: built-in mutations, mutating webhooks, allocations, validation,
+ * validating webhooks, and bounds such as quotas.
  */
 public final class Admission {
 
@@ -30,25 +30,28 @@ public final class Admission {
     private final Webhooks webhooks;
     private final List<Step> bounds;
 
-    /** Completes an object that is about to be created, or refuses it. A second call changes nothing. */
+    /** Modifies or rejects a new object. It must be idempotent. */
     @FunctionalInterface
     public interface Mutation {
         void mutate(ResourceCall call, ObjectNode tree);
     }
 
-    /** May complete or refuse what is created. It runs the rest of the write itself, so that it can hold something over it. */
+    /**
+     * Modifies or rejects a new object. The step calls {@code rest} to finish the write, so it can hold a lock or
+     * reservation meanwhile.
+     */
     @FunctionalInterface
     public interface Step {
         ObjectNode admit(ResourceCall call, ObjectNode tree, Supplier<ObjectNode> rest);
 
-        /** {@code before} is null on creation. */
+        /** Skips updates by default. {@code before} is null on creation. */
         default ObjectNode admit(
                 ResourceCall call, @Nullable ObjectNode before, ObjectNode tree, Supplier<ObjectNode> rest) {
             return before == null ? admit(call, tree, rest) : rest.get();
         }
     }
 
-    /** A step that has a say in changes, too. */
+    /** A step that also handles updates. */
     public interface WriteStep extends Step {
         @Override
         ObjectNode admit(ResourceCall call, @Nullable ObjectNode before, ObjectNode tree, Supplier<ObjectNode> rest);
@@ -59,14 +62,14 @@ public final class Admission {
         }
     }
 
-    /** Others who have a say. Both methods block, and refuse by throwing. */
+    /** The admission webhooks. Calls block, and reject a request by throwing. */
     public interface Webhooks {
 
         /**
-         * The proposal's object as they want it; empty when they leave it as it is.
+         * Returns the mutated object, or empty if it is unchanged.
          *
-         * @param decode checks what one of them has made of it and fills in defaults
-         * @param complete lets the server's own mutations see what they have added
+         * @param decode checks a webhook's result and applies defaults
+         * @param complete reruns the built-in mutations on the result
          */
         Optional<ObjectNode> mutate(Proposal proposal, Consumer<ObjectNode> decode, Consumer<ObjectNode> complete);
 
@@ -88,7 +91,7 @@ public final class Admission {
         public void validate(Proposal proposal) {}
     }
 
-    /** One that asks no webhooks, and takes its steps after the validation. */
+    /** Creates a chain without webhooks, whose steps run after validation. */
     public Admission(ObjectStore store, List<Step> steps) {
         this(store, List.of(), List.of(), new NoWebhooks(), steps);
     }
@@ -102,7 +105,7 @@ public final class Admission {
         this.bounds = List.copyOf(bounds);
     }
 
-    /** The same with further steps after the allocations. */
+    /** Returns a copy with more steps after the allocations. */
     public Admission withSteps(List<Step> more) {
         return new Admission(
                 store,
@@ -112,27 +115,27 @@ public final class Admission {
                 bounds);
     }
 
-    /** Asks webhooks about a call of a subresource that is no part of its object. */
+    /** Runs the webhooks for a subresource that is not part of its object, such as exec. */
     public void review(ResourceCall call) {
         Proposal.ofSubresource(call).ifPresent(this::review);
     }
 
-    /** For what can only be allowed or refused. */
+    /** Runs the webhooks and ignores their mutations. */
     void review(Proposal proposal) {
         webhooks.mutate(proposal, _ -> {}, _ -> {});
         webhooks.validate(proposal);
     }
 
-    /** What is to be created in the place of {@code tree}, which is handed over. */
+    /** Returns the mutated form of a new object. It may modify {@code tree}. */
     ObjectNode mutateNew(ResourceCall call, ObjectNode tree, Consumer<ObjectNode> decode) {
-        namespaceLives(call, tree);
+        requireActiveNamespace(call, tree);
         Consumer<ObjectNode> complete = object -> mutations.forEach(each -> each.mutate(call, object));
         complete.accept(tree);
         return webhooks.mutate(Proposal.write(call, null, tree), decode, complete)
                 .orElse(tree);
     }
 
-    /** Empty when {@code next} stays as it is. */
+    /** Returns the mutated form of an update, or empty if it is unchanged. */
     Optional<ObjectNode> mutateChange(
             ResourceCall call, ObjectNode before, ObjectNode next, Consumer<ObjectNode> decode) {
         Proposal proposal = proposal(call, before, next);
@@ -147,10 +150,10 @@ public final class Admission {
     }
 
     /**
-     * Answers what {@code write} answers.
+     * Runs the chain from the allocations on, and returns the result of {@code write}.
      *
-     * @param track notes in {@code tree} who has written what
-     * @param write is given {@code tree} in the version in which it is stored
+     * @param track updates the managedFields of {@code tree}
+     * @param write receives {@code tree} in its storage version
      */
     ObjectNode admit(
             ResourceCall call,
@@ -165,7 +168,7 @@ public final class Admission {
             track.run();
             ObjectNode stored = versions().stored(call, tree);
             if (before == null) {
-                namespaceLives(call, tree); // webhooks take their time
+                requireActiveNamespace(call, tree); // Check again, because webhooks can be slow.
             }
             return run(bounds, call, before, tree, () -> write.apply(stored));
         });
@@ -193,7 +196,7 @@ public final class Admission {
                         .admit(call, before, tree, () -> run(steps.subList(1, steps.size()), call, before, tree, last));
     }
 
-    private void namespaceLives(ResourceCall call, ObjectNode tree) {
+    private void requireActiveNamespace(ResourceCall call, ObjectNode tree) {
         if (!call.type().namespaced()) {
             return;
         }

@@ -17,18 +17,17 @@ import net.statemesh.kube.embedded.status.ApiException;
 import net.statemesh.kube.embedded.status.Cause;
 import net.statemesh.kube.embedded.store.ObjectKey;
 
-/** create. */
+/** Implements the create verb. */
 public final class Creator {
-    /** As Kubernetes: letters that make no words. */
+    /** Has no vowels, as in Kubernetes, so that suffixes form no words. */
     private static final String SUFFIX_LETTERS = "bcdfghjklmnpqrstvwxz2456789";
 
     private static final int SUFFIX_LENGTH = 5;
     private static final int MAX_GENERATED_BASE = 58;
-    /** Names tried for one generateName. */
     private static final int MAX_NAME_ATTEMPTS = 8;
 
     private final ObjectWriter writer;
-    private final Intake intake;
+    private final ObjectDecoder decoder;
     private final Validation validation;
     private final Admission admission;
     private final Guard guard;
@@ -36,12 +35,12 @@ public final class Creator {
 
     Creator(
             ObjectWriter writer,
-            Intake intake,
+            ObjectDecoder decoder,
             Validation validation,
             Admission admission,
             Guard guard,
             InstantSource clock) {
-        this.intake = intake;
+        this.decoder = decoder;
         this.writer = writer;
         this.validation = validation;
         this.admission = admission;
@@ -49,12 +48,12 @@ public final class Creator {
         this.clock = clock;
     }
 
-    /** Stores a tree that {@link Intake} accepted and answers it as stored; with dryRun as it would have been. */
+    /** Stores an object that {@link ObjectDecoder} accepted and returns the result. A dry run stores nothing. */
     ObjectNode create(ResourceCall call, ObjectNode tree) {
         return create(call, tree, true);
     }
 
-    /** Stores a tree made by a server-side apply, with the managed fields it has. */
+    /** Creates an object for server-side apply, keeping its managedFields. */
     ObjectNode createApplied(ResourceCall call, ObjectNode tree) {
         return create(call, tree, false);
     }
@@ -63,7 +62,7 @@ public final class Creator {
         place(call, Meta.of(sent));
         validation.fillIn(call.type(), sent);
         return admission.mutateNew(call, sent, patched -> {
-            intake.decode(call.type(), patched);
+            decoder.decode(call.type(), patched);
             validation.fillIn(call.type(), patched);
         });
     }
@@ -118,7 +117,7 @@ public final class Creator {
         });
     }
 
-    /** Kinds whose {@code generation} counts changes of the specification. */
+    /** Returns whether the kind's {@code generation} counts spec changes. */
     static boolean counts(ResourceType type) {
         return type.isCustom()
                 || List.of("networkpolicies", "customresourcedefinitions", "pods")
@@ -155,7 +154,7 @@ public final class Creator {
         }
     }
 
-    /** A name that begins with {@code base} and is probably free. */
+    /** Appends a random suffix to {@code base}, which is truncated if necessary. */
     public static String generate(String base) {
         StringBuilder name = new StringBuilder(base.substring(0, Math.min(base.length(), MAX_GENERATED_BASE)));
         for (int i = 0; i < SUFFIX_LENGTH; i++) {

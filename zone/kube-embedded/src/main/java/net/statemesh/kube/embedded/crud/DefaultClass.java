@@ -8,12 +8,12 @@ import net.statemesh.kube.embedded.object.Meta;
 import net.statemesh.kube.embedded.store.ObjectStore;
 import net.statemesh.kube.embedded.store.StoredObject;
 
-/** The class that objects have which name none. */
+/** Finds the default class, such as the default IngressClass. */
 public final class DefaultClass {
 
     private DefaultClass() {}
 
-    /** Name of the newest object of a resource on which the annotation is true. */
+    /** Returns the name of the newest object on which the annotation is true. */
     public static Optional<String> of(ObjectStore store, String resource, String annotation) {
         return store.list(resource, "").objects().stream()
                 .map(StoredObject::tree)

@@ -6,7 +6,7 @@ import net.statemesh.kube.embedded.object.Json;
 import net.statemesh.kube.embedded.request.ResourceCall;
 import net.statemesh.kube.embedded.store.ObjectStore;
 
-/** An Ingress that names no class gets the newest of those that are marked as the default. */
+/** Assigns the newest default IngressClass to an Ingress without a class. */
 public final class DefaultIngressClass implements Admission.Mutation {
 
     private static final String FIELD = "ingressClassName";

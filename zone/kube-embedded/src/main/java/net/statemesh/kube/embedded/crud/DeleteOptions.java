@@ -25,7 +25,7 @@ public final class DeleteOptions {
         FOREGROUND,
         BACKGROUND,
         ORPHAN,
-        /** Unless the object has the finalizer of a deletion in the foreground. */
+        /** Orphans the dependents unless the object has the foreground deletion finalizer. */
         ORPHAN_UNLESS_MARKED,
         UNSET
     }
@@ -36,7 +36,6 @@ public final class DeleteOptions {
         this.grace = grace;
     }
 
-    /** As a client has sent them. */
     public static DeleteOptions of(ApiRequest request) {
         return of(body(request), request);
     }
@@ -45,7 +44,9 @@ public final class DeleteOptions {
         return request.body().length == 0 ? Json.object() : Body.object(request);
     }
 
-    /** Of a client. As in Kubernetes, the pods of a Job or a ReplicationController stay unless it says otherwise. */
+    /**
+     * Parses a client's options. As in Kubernetes, deleting a Job or ReplicationController orphans its pods by default.
+     */
     static DeleteOptions of(ResourceCall call) {
         ApiRequest request = call.http();
         JsonNode body = body(request);
@@ -66,7 +67,7 @@ public final class DeleteOptions {
         return new DeleteOptions(body, Propagation.ORPHAN_UNLESS_MARKED, options.grace);
     }
 
-    /** Options of a deletion by this server itself, of exactly the object with this uid. */
+    /** Returns options for an internal deletion, with the UID as a precondition. */
     public static DeleteOptions ofSystem(String uid, boolean foreground) {
         ObjectNode body = Json.object();
         body.putObject("preconditions").put("uid", uid);
@@ -109,7 +110,7 @@ public final class DeleteOptions {
         return !body.path("dryRun").isEmpty();
     }
 
-    /** Refuses when the object is not the one the caller means. */
+    /** Fails with 409 if a precondition does not hold. */
     void check(ResourceType type, StoredObject seen) {
         String uid = Json.text(body, "preconditions", "uid");
         if (!uid.isEmpty() && !uid.equals(Meta.uid(seen.tree()))) {

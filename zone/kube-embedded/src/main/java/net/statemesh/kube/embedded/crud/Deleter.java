@@ -13,12 +13,12 @@ import net.statemesh.kube.embedded.status.ApiException;
 import net.statemesh.kube.embedded.store.ObjectKey;
 import net.statemesh.kube.embedded.store.StoredObject;
 
-/** delete: at once, after finalizers, or after a kubelet's grace period. */
+/** Implements the delete verb. An object with finalizers or a grace period is only marked for deletion. */
 public final class Deleter {
     public static final String FOREGROUND = "foregroundDeletion";
     public static final String ORPHAN = "orphan";
 
-    private static final Set<String> IMMORTAL = Set.of("default", "kube-system", "kube-public");
+    private static final Set<String> PROTECTED_NAMESPACES = Set.of("default", "kube-system", "kube-public");
 
     private final ObjectWriter writer;
     private final InstantSource clock;
@@ -29,13 +29,12 @@ public final class Deleter {
     }
 
     /**
-     * How a deletion went.
+     * The result of a deletion.
      *
-     * @param gone true when the object is no longer there, false when it waits for finalizers or a kubelet
+     * @param gone false while the object waits for finalizers or a kubelet
      */
     public record Outcome(ObjectNode object, boolean gone) {}
 
-    /** Deletes, or marks for deletion, an object that the options mean. */
     public Outcome delete(ResourceType type, ObjectKey key, DeleteOptions options, boolean dryRun) {
         if (dryRun || options.dryRun()) {
             StoredObject seen = writer.store().get(key);
@@ -45,7 +44,7 @@ public final class Deleter {
             options.check(type, seen);
             return new Outcome(seen.tree(), true);
         }
-        if (type.id().equals("namespaces") && IMMORTAL.contains(key.name())) {
+        if (type.id().equals("namespaces") && PROTECTED_NAMESPACES.contains(key.name())) {
             throw ApiException.forbidden("", "namespaces", key.name(), "this namespace may not be deleted");
         }
         for (int attempt = 0; attempt < ObjectWriter.MAX_ATTEMPTS; attempt++) {
@@ -95,7 +94,9 @@ public final class Deleter {
         return next;
     }
 
-    /** Only pods that a kubelet runs have a grace period: it ends when the kubelet deletes them with 0 seconds. */
+    /**
+     * Only scheduled, unfinished pods have a grace period. The kubelet completes it by deleting the pod with 0 seconds.
+     */
     private static long grace(ResourceType type, ObjectNode object, DeleteOptions options) {
         if (!type.id().equals("pods")) {
             return 0;

@@ -14,14 +14,20 @@ import net.statemesh.kube.embedded.store.DirtySet;
 import net.statemesh.kube.embedded.store.ObjectStore;
 import net.statemesh.machine.Parts;
 
-/** Looks at what has changed in the store, on a thread of its own: at each thing once, however often it changes meanwhile. */
+/**
+ * A controller's work queue. It maps store changes to keys and reconciles them on its own thread. Changes to a key that
+ * is already queued are coalesced.
+ */
 public final class Follower<T> implements AutoCloseable {
 
     private final ObjectStore store;
     private final DirtySet<T> dirty = new DirtySet<>();
     private final Parts parts = new Parts();
 
-    /** @param examine is called again, after a pause, with what it has failed on */
+    /**
+     * Starts the thread. If {@code examine} throws an {@link ApiException} other than 404, the key is retried after a
+     * pause.
+     */
     public Follower(String name, ObjectStore store, Consumer<T> examine) {
         this.store = store;
         parts.keep(Daemon.start(name, Set.of(ApiException.class), () -> {
@@ -29,7 +35,7 @@ public final class Follower<T> implements AutoCloseable {
             try {
                 examine.accept(next);
             } catch (ApiException e) {
-                // who has deleted it has made a change that brings it back here
+                // A 404 needs no retry, because the deletion itself queues the key again.
                 if (e.code() != 404) {
                     dirty.add(next);
                     throw e;
@@ -40,10 +46,10 @@ public final class Follower<T> implements AutoCloseable {
     }
 
     /**
-     * Says what it follows.
+     * Subscribes to a resource.
      *
-     * @param resource empty for all
-     * @param affected what a change is about; called while the store waits
+     * @param resource empty for all resources
+     * @param affected maps a change to a key; it runs while the store is blocked
      */
     public void follow(String resource, Function<Change, Optional<T>> affected) {
         ChangeListener listener = change -> affected.apply(change).ifPresent(dirty::add);
@@ -51,6 +57,7 @@ public final class Follower<T> implements AutoCloseable {
         parts.keep(() -> store.unsubscribe(resource, "", listener));
     }
 
+    /** Queues a key. */
     public void lookAt(T thing) {
         dirty.add(thing);
     }

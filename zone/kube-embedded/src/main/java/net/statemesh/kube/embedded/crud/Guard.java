@@ -5,9 +5,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import net.statemesh.kube.embedded.request.ResourceCall;
 import org.jspecify.annotations.Nullable;
 
-/** Refuses writes by what is in them, after the caller was authorised for the verb. */
+/** Checks the content of a write after its verb has been authorized. */
 @FunctionalInterface
 public interface Guard {
-    /** Throws to refuse; {@code before} is null on creation, {@code after} on deletion. */
+    /** Throws to reject the write. {@code before} is null on creation, and {@code after} on deletion. */
     void check(ResourceCall call, @Nullable ObjectNode before, @Nullable ObjectNode after);
 }

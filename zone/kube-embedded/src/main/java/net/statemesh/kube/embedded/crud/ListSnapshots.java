@@ -17,11 +17,11 @@ import net.statemesh.kube.embedded.store.ObjectStore;
 import net.statemesh.kube.embedded.store.StoredObject;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps paged lists as they were when their first page was read, for a while. */
+/** Caches the snapshots behind continue tokens, so that all pages of a list show the same revision. */
 final class ListSnapshots {
-    /** As long as etcd's default compaction in Kubernetes. */
+    /** Matches Kubernetes' default etcd compaction interval. */
     static final Duration KEPT = Duration.ofMinutes(5);
-    /** Paged lists kept at once; the oldest goes first. */
+    /** Beyond this limit, the oldest snapshot is evicted. */
     static final int MAX_SNAPSHOTS = 128;
 
     private final InstantSource clock;
@@ -30,10 +30,7 @@ final class ListSnapshots {
 
     private record Snapshot(long id, String query, long takenMillis, ObjectStore.Listing listing) {}
 
-    /**
-     * @param token continues the list, empty on the last page
-     * @param remaining objects after this page
-     */
+    /** One page. Its continue {@code token} is empty on the last page. */
     record Page(long revision, List<StoredObject> objects, String token, int remaining) {}
 
     ListSnapshots(InstantSource clock) {
@@ -97,7 +94,7 @@ final class ListSnapshots {
         }
     }
 
-    /** A token is good only for the list it came from: another caller's or another selection's is not. */
+    /** Binds a token to its resource, namespace, user and selectors. */
     private static String query(ResourceCall call) {
         return String.join(
                 "\n",

@@ -4,11 +4,11 @@ package net.statemesh.kube.embedded.crud;
 import net.statemesh.kube.embedded.http.ApiRequest;
 import net.statemesh.kube.embedded.status.ApiException;
 
-/** Numbers in query parameters. */
+/** Parses numeric query parameters. */
 final class Numbers {
     private Numbers() {}
 
-    /** The number in a parameter, 0 when absent; refuses anything but a non-negative whole number. */
+    /** Returns a non-negative integer, or 0 if the parameter is absent. Any other value fails with 400. */
     static long parameter(ApiRequest request, String name) {
         String text = request.parameter(name);
         if (text.isEmpty()) {

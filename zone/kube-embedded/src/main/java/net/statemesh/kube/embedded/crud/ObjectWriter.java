@@ -14,9 +14,9 @@ import net.statemesh.kube.embedded.store.StoredObject;
 import net.statemesh.kube.embedded.store.Write;
 import net.statemesh.kube.embedded.store.WriteResult;
 
-/** Puts trees into the store and waits until they are durable. */
+/** Writes objects to the store and blocks until they are durable. */
 public final class ObjectWriter {
-    /** Attempts of a write without a resourceVersion while others write the same object. */
+    /** The retry limit for a write that keeps losing to concurrent writes. */
     static final int MAX_ATTEMPTS = 100;
 
     private final ObjectStore store;
@@ -39,8 +39,8 @@ public final class ObjectWriter {
     }
 
     /**
-     * Replaces an object by what {@code change} makes of it. When the object changed meanwhile, {@code change} is asked again; it
-     * refuses by throwing (for example because the caller named a resourceVersion) and answers the same tree to write nothing.
+     * Replaces an object with the result of {@code change}, which is called again after a concurrent write. It throws
+     * to abort, and returns an equal tree to write nothing.
      */
     public StoredObject update(ResourceType type, ObjectKey key, Function<StoredObject, ObjectNode> change) {
         for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
@@ -56,7 +56,7 @@ public final class ObjectWriter {
         throw ApiException.modified(type.group(), type.plural(), key.name());
     }
 
-    /** Replaces an object that is still as it was seen; empty when it is not. */
+    /** Replaces an object, or returns empty if it has changed since {@code seen}. */
     public Optional<StoredObject> replace(StoredObject seen, ObjectNode next) {
         if (next.equals(seen.tree())) {
             return Optional.of(seen);
@@ -69,7 +69,7 @@ public final class ObjectWriter {
         };
     }
 
-    /** Removes an object that is still as it was seen. */
+    /** Removes an object, or returns false if it has changed since {@code seen}. */
     public boolean remove(StoredObject seen) {
         return switch (submit(Write.remove(seen))) {
             case WriteResult.Done done -> true;
@@ -79,7 +79,7 @@ public final class ObjectWriter {
         };
     }
 
-    /** An object being deleted leaves with its last finalizer, unless a kubelet still has its grace period to run. */
+    /** An object marked for deletion is removed with its last finalizer, unless it still has a grace period. */
     private static boolean done(ObjectNode next) {
         return Meta.deleting(next)
                 && Meta.finalizers(next).isEmpty()
@@ -108,6 +108,6 @@ public final class ObjectWriter {
                 507,
                 "InsufficientStorage",
                 "the write was not stored: " + refused.why()
-                        + "; nothing was changed, reads go on; free disk space and try again");
+                        + "; nothing was changed, reads still work; free disk space and try again");
     }
 }

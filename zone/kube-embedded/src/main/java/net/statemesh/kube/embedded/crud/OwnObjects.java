@@ -11,7 +11,7 @@ import net.statemesh.kube.embedded.resource.ResourceType;
 import net.statemesh.kube.embedded.status.ApiException;
 import net.statemesh.kube.embedded.store.ObjectKey;
 
-/** Writes the objects that the server makes itself. They pass neither validation nor admission. */
+/** Writes the server's own objects, bypassing validation and admission. */
 public final class OwnObjects {
 
     private final ObjectWriter writer;
@@ -22,7 +22,7 @@ public final class OwnObjects {
         this.clock = clock;
     }
 
-    /** The object comes without kind, name and uid, and is handed over. */
+    /** Creates the object if it is missing, filling in its kind, name and UID in place. */
     public void createUnlessThere(ResourceType type, ObjectKey key, ObjectNode object) {
         if (writer.store().get(key) != null) {
             return;
@@ -44,7 +44,7 @@ public final class OwnObjects {
         }
     }
 
-    /** The same, and an object that is there gets the fields and labels of this one; its other metadata stay. */
+    /** Creates the object, or overwrites its fields and labels. Other metadata is preserved. */
     public void keep(ResourceType type, ObjectKey key, ObjectNode wanted) {
         createUnlessThere(type, key, wanted.deepCopy());
         update(type, key, next -> {
@@ -55,7 +55,6 @@ public final class OwnObjects {
         });
     }
 
-    /** Writes nothing where {@code change} changes nothing. */
     public void update(ResourceType type, ObjectKey key, Consumer<ObjectNode> change) {
         writer.update(type, key, seen -> {
             ObjectNode next = seen.copy();

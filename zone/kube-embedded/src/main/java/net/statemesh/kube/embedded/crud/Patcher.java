@@ -16,7 +16,7 @@ import net.statemesh.kube.embedded.status.ApiException;
 import net.statemesh.kube.embedded.store.ObjectStore;
 import net.statemesh.kube.embedded.view.Presenter;
 
-/** patch: JSON, merge, strategic merge, and server-side apply. */
+/** Implements the patch verb: JSON Patch, merge patch, strategic merge patch and server-side apply. */
 final class Patcher {
     static final String JSON = "application/json-patch+json";
     static final String MERGE = "application/merge-patch+json";
@@ -24,19 +24,19 @@ final class Patcher {
     static final String APPLY = "application/apply-patch+yaml";
 
     private final ObjectStore store;
-    private final Intake intake;
+    private final ObjectDecoder decoder;
     private final Creator creator;
     private final Updater updater;
     private final BiFunction<ResourceCall, ObjectNode, ObjectNode> created;
 
     Patcher(
             ObjectStore store,
-            Intake intake,
+            ObjectDecoder decoder,
             Creator creator,
             Updater updater,
             BiFunction<ResourceCall, ObjectNode, ObjectNode> created) {
         this.store = store;
-        this.intake = intake;
+        this.decoder = decoder;
         this.creator = creator;
         this.updater = updater;
         this.created = created;
@@ -52,7 +52,7 @@ final class Patcher {
         call.exchange().json(200, presenter.present(updater.update(call, patch)));
     }
 
-    /** What a patch of any type but apply makes of an object. */
+    /** Returns a function that applies the request's patch. It does not handle server-side apply. */
     UnaryOperator<ObjectNode> operator(ResourceCall call, String mediaType) {
         boolean strategic = mediaType.equals(STRATEGIC) && !call.type().isCustom();
         if (!strategic && !mediaType.equals(JSON) && !mediaType.equals(MERGE)) {
@@ -70,7 +70,7 @@ final class Patcher {
                 default ->
                     StrategicMerge.apply(object, asObject(patch), call.type().schema());
             };
-            ObjectNode result = intake.accept(call, asObject(patched));
+            ObjectNode result = decoder.accept(call, asObject(patched));
             if (!Meta.name(result).equals(call.path().name())) {
                 throw ApiException.badRequest("the name of the object (" + Meta.name(result)
                         + ") does not match the name on the URL (" + call.path().name() + ")");
@@ -114,7 +114,7 @@ final class Patcher {
         call.exchange().json(200, presenter.present(result));
     }
 
-    /** Creates what is applied; false when somebody else was faster, so that there is something to apply to. */
+    /** Creates the applied object, or returns false if a concurrent request created it first. */
     private boolean created(ResourceCall call, Presenter presenter, ObjectNode config, boolean force) {
         try {
             create(call, presenter, config.deepCopy(), force);
@@ -150,7 +150,7 @@ final class Patcher {
             throw ApiException.badRequest("an applied configuration must have apiVersion and kind; expected "
                     + call.type().apiVersion() + " " + call.type().kind());
         }
-        ObjectNode accepted = intake.accept(call, config);
+        ObjectNode accepted = decoder.accept(call, config);
         ObjectNode metadata = Meta.of(accepted);
         String name = metadata.path("name").asText("");
         if (!name.isEmpty() && !name.equals(call.path().name())) {

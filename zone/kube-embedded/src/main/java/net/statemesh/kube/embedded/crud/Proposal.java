@@ -12,9 +12,9 @@ import net.statemesh.kube.embedded.request.ResourceCall;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a request is about to do, as webhooks are told.
+ * A pending operation, as it is presented to admission webhooks.
  *
- * @param before null where there is nothing yet
+ * @param before null if there is no old object
  * @param after null for a deletion
  */
 public record Proposal(
@@ -24,7 +24,6 @@ public record Proposal(
         @Nullable ObjectNode after,
         boolean dryRun) {
 
-    /** As the rules of webhooks name them. */
     public enum Operation {
         CREATE,
         UPDATE,
@@ -36,7 +35,10 @@ public record Proposal(
         return new Proposal(call, before == null ? Operation.CREATE : Operation.UPDATE, before, after, call.dryRun());
     }
 
-    /** Of a subresource that is no part of its object; empty for those that only read, or that update the object. */
+    /**
+     * Returns the proposal for a subresource such as exec or eviction, or empty for one that only reads or updates its
+     * object.
+     */
     static Optional<Proposal> ofSubresource(ResourceCall call) {
         return switch (call.type().plural().equals("bindings")
                 ? "binding"
@@ -61,7 +63,7 @@ public record Proposal(
         };
     }
 
-    /** The new object, or the old one where there is none. */
+    /** Returns the new object, or the old one for a deletion. */
     public ObjectNode subject() {
         return after == null ? Objects.requireNonNull(before) : after;
     }

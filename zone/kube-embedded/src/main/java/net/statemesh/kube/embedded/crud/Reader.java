@@ -14,7 +14,7 @@ import net.statemesh.kube.embedded.store.ObjectStore;
 import net.statemesh.kube.embedded.store.StoredObject;
 import net.statemesh.kube.embedded.view.Presenter;
 
-/** get and list. */
+/** Implements the get and list verbs. */
 final class Reader {
     private final ObjectStore store;
     private final ListSnapshots snapshots;
@@ -75,7 +75,7 @@ final class Reader {
         return snapshots.page(call, new ObjectStore.Listing(listing.revision(), selected), 0, limit);
     }
 
-    /** Exact revisions of the past are not kept: they are answered only when nothing was written since. */
+    /** Past revisions are not kept, so an exact match succeeds only for the current revision. */
     private void checkRevision(ResourceCall call) {
         String match = call.http().parameter("resourceVersionMatch");
         String wanted = call.http().parameter("resourceVersion");

@@ -25,19 +25,19 @@ import net.statemesh.kube.embedded.view.Presenter;
 import net.statemesh.kube.embedded.view.ViewWrites;
 import net.statemesh.kube.embedded.watch.Watches;
 
-/** Answers authorised requests on stored resources. */
+/** Serves authorized requests for stored resources. */
 public final class ResourceService {
     private static final Set<String> CONTENDED = Set.of(
             "leases.coordination.k8s.io",
             "endpointslices.discovery.k8s.io",
             "customresourcedefinitions.apiextensions.k8s.io");
 
-    /** Kinds that are made when somebody replaces what is not there. */
+    /** Kinds for which an update creates a missing object. */
     private static final Set<String> MADE_BY_UPDATE = Set.of("leases.coordination.k8s.io");
 
     private final ObjectStore store;
     private final Reader reader;
-    private final Intake intake;
+    private final ObjectDecoder decoder;
     private final Creator creator;
     private final Updater updater;
     private final Deleter deleter;
@@ -49,13 +49,12 @@ public final class ResourceService {
     private final Map<String, Subresource> subresources = new ConcurrentHashMap<>();
     private Consumer<ObjectNode> created = object -> {};
 
-    /** Answers requests on {@code .../NAME/SUBRESOURCE}. */
+    /** Serves {@code .../NAME/SUBRESOURCE}. */
     @FunctionalInterface
     public interface Subresource {
         void serve(ResourceCall call);
     }
 
-    /** Deletes the object that a call names. */
     @FunctionalInterface
     public interface Deletion {
         void delete(ResourceCall call, JsonNode options);
@@ -72,11 +71,11 @@ public final class ResourceService {
             InstantSource clock) {
         this.store = writer.store();
         this.reader = new Reader(store, new ListSnapshots(clock));
-        this.intake = new Intake(objectMeta);
-        this.creator = new Creator(writer, intake, validation, admission, guard, clock);
-        this.updater = new Updater(writer, intake, validation, admission, guard, clock);
+        this.decoder = new ObjectDecoder(objectMeta);
+        this.creator = new Creator(writer, decoder, validation, admission, guard, clock);
+        this.updater = new Updater(writer, decoder, validation, admission, guard, clock);
         this.admission = admission;
-        this.patcher = new Patcher(store, intake, creator, updater, this::stored);
+        this.patcher = new Patcher(store, decoder, creator, updater, this::stored);
         this.deleter = deleter;
         this.guard = guard;
         this.watches = watches;
@@ -89,13 +88,12 @@ public final class ResourceService {
         subresources.put(path, subresource);
     }
 
-    /** Deletes the object that a call names, with options from a body. */
     public void delete(ResourceCall call, JsonNode options) {
         guardDeletion(call, call.key());
         deleter.delete(call.type(), call.key(), DeleteOptions.of(options, call.http()), call.dryRun());
     }
 
-    /** Is told of every object that a client has created, before the client is. */
+    /** Sets a callback that runs after a client creates an object and before the response is sent. */
     public void afterCreate(Consumer<ObjectNode> action) {
         created = action;
     }
@@ -154,7 +152,7 @@ public final class ResourceService {
     }
 
     private void create(ResourceCall call, Presenter presenter) {
-        ObjectNode tree = intake.accept(call, Body.object(call.http()));
+        ObjectNode tree = decoder.accept(call, Body.object(call.http()));
         call.exchange().json(201, presenter.present(stored(call, creator.create(call, tree))));
     }
 
@@ -166,7 +164,7 @@ public final class ResourceService {
     }
 
     private void update(ResourceCall call, Presenter presenter) {
-        ObjectNode sent = intake.accept(call, Body.object(call.http()));
+        ObjectNode sent = decoder.accept(call, Body.object(call.http()));
         String name = Meta.name(sent);
         if (name.isEmpty()) {
             Meta.of(sent).put("name", call.path().name());
@@ -192,7 +190,7 @@ public final class ResourceService {
         call.exchange().json(200, presenter.present(updater.update(call, before -> sent.deepCopy())));
     }
 
-    /** Kinds that nobody replaces without saying which version was seen. */
+    /** Returns whether updates of the kind require a resourceVersion. */
     private static boolean versioned(ResourceType type) {
         return type.isCustom() || CONTENDED.contains(type.id());
     }

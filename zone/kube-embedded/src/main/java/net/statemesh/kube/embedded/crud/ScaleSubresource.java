@@ -13,7 +13,7 @@ import net.statemesh.kube.embedded.store.ObjectStore;
 import net.statemesh.kube.embedded.store.StoredObject;
 import net.statemesh.kube.embedded.view.Versions;
 
-/** {@code .../NAME/scale}. */
+/** Serves {@code .../NAME/scale}. */
 final class ScaleSubresource implements ResourceService.Subresource {
     private final ObjectStore store;
     private final Updater updater;

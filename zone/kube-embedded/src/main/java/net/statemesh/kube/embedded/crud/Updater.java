@@ -18,32 +18,34 @@ import net.statemesh.kube.embedded.store.ObjectKey;
 import net.statemesh.kube.embedded.store.StoredObject;
 import org.jspecify.annotations.Nullable;
 
-/** update and patch, of the object itself and of its status. */
+/**
+ * Writes updates and patches of an object or its status. After a concurrent write, it repeats the change and admission
+ * on the newer object.
+ */
 public final class Updater {
     private final ObjectWriter writer;
-    private final Intake intake;
+    private final ObjectDecoder decoder;
     private final Validation validation;
     private final Admission admission;
     private final Guard guard;
     private final InstantSource clock;
 
-    /** Somebody else was faster. */
-    private static final class Overtaken extends RuntimeException {
+    private static final class ConcurrentWrite extends RuntimeException {
         private static final long serialVersionUID = 1;
 
-        Overtaken() {
+        ConcurrentWrite() {
             super(null, null, false, false);
         }
     }
 
     Updater(
             ObjectWriter writer,
-            Intake intake,
+            ObjectDecoder decoder,
             Validation validation,
             Admission admission,
             Guard guard,
             InstantSource clock) {
-        this.intake = intake;
+        this.decoder = decoder;
         this.admission = admission;
         this.writer = writer;
         this.validation = validation;
@@ -51,21 +53,20 @@ public final class Updater {
         this.clock = clock;
     }
 
-    /** Who owns the fields that a call writes. */
     Ownership.Writer owner(ResourceCall call) {
         return new Ownership.Writer(
                 call.fieldManager(), call.type(), call.path().subresource(), Meta.time(clock.instant()));
     }
 
     /**
-     * Replaces an object by what {@code change} makes of a copy of it. The result's resourceVersion, when there is one, must be the
-     * object's.
+     * Applies {@code change} to a copy of the object and stores the result. If the result has a resourceVersion, it
+     * must be the current one.
      */
     ObjectNode update(ResourceCall call, UnaryOperator<ObjectNode> change) {
         return update(call, change, true);
     }
 
-    /** The same for a change that is a server-side apply and has settled the managed fields. */
+    /** Like {@link #update}, for a server-side apply that has already set the managedFields. */
     ObjectNode updateApplied(ResourceCall call, UnaryOperator<ObjectNode> change) {
         return update(call, change, false);
     }
@@ -96,9 +97,9 @@ public final class Updater {
                         stored -> call.dryRun()
                                 ? next
                                 : writer.replace(seen, stored)
-                                        .orElseThrow(Overtaken::new)
+                                        .orElseThrow(ConcurrentWrite::new)
                                         .tree());
-            } catch (Overtaken e) {
+            } catch (ConcurrentWrite e) {
                 if (attempt == ObjectWriter.MAX_ATTEMPTS) {
                     throw call.modified(key.name());
                 }
@@ -132,7 +133,7 @@ public final class Updater {
         prepare(call, next, before);
         return admission
                 .mutateChange(call, before, next, patched -> {
-                    intake.decode(type, patched);
+                    decoder.decode(type, patched);
                     validation.fillIn(type, patched);
                 })
                 .map(changed -> prepare(call, changed, before))
@@ -141,7 +142,7 @@ public final class Updater {
 
     private ObjectNode prepare(ResourceCall call, ObjectNode next, ObjectNode before) {
         keepIdentity(Meta.of(next), before.path("metadata"));
-        keepOtherHalf(call.type(), next, before, call.path().subresource().equals("status"));
+        keepSpecOrStatus(call.type(), next, before, call.path().subresource().equals("status"));
         validation.prepareUpdate(call.type(), next, before);
         generation(call.type(), next, before);
         return next;
@@ -151,7 +152,7 @@ public final class Updater {
         List<Cause> causes = new ArrayList<>();
         validation.validate(type, next, causes);
         if (!causes.isEmpty() && !type.isCustom()) {
-            // what was stored before a rule came does not hold up those who change something else
+            // Errors that the stored object already had do not block unrelated changes.
             List<Cause> old = new ArrayList<>();
             validation.validate(type, before, old);
             causes.removeAll(old);
@@ -162,7 +163,7 @@ public final class Updater {
         }
     }
 
-    /** An update that changes nothing but its own traces is no update. */
+    /** Updates the managedFields, unless the write changes nothing. */
     private void track(ResourceCall call, ObjectNode next, ObjectNode before) {
         JsonNode owned = before.path("metadata").get("managedFields");
         JsonNode sent = next.path("metadata").get("managedFields");
@@ -175,7 +176,7 @@ public final class Updater {
         }
     }
 
-    /** What a client may leave out and may not change. */
+    /** Restores the metadata that a client may omit but not change. */
     private static void keepIdentity(ObjectNode metadata, JsonNode before) {
         for (String field : List.of(
                 "resourceVersion",
@@ -199,8 +200,8 @@ public final class Updater {
         }
     }
 
-    /** The status subresource changes the status alone, the object itself everything else. */
-    private void keepOtherHalf(ResourceType type, ObjectNode next, ObjectNode before, boolean status) {
+    /** A write to the status subresource keeps the spec, and any other write keeps the status. */
+    private void keepSpecOrStatus(ResourceType type, ObjectNode next, ObjectNode before, boolean status) {
         if (!type.hasSubresource("status")) {
             return;
         }

@@ -15,7 +15,7 @@ import net.statemesh.kube.embedded.schema.Defaults;
 import net.statemesh.kube.embedded.schema.Fields;
 import net.statemesh.kube.embedded.status.Cause;
 
-/** Defaults and validation of one object: the schema's, the kind's, and those of all metadata. */
+/** Applies the defaults and validation rules of an object's schema, kind and metadata. */
 public final class Validation {
     private final Function<ResourceType, KindRules> rules;
     private final PodCheck pods;
@@ -24,7 +24,6 @@ public final class Validation {
         this(rules, PodCheck.NONE);
     }
 
-    /** The same with warnings about pods and pod templates that nodes would refuse. */
     public Validation(Function<ResourceType, KindRules> rules, PodCheck pods) {
         this.pods = pods;
         this.rules = rules;
@@ -81,7 +80,9 @@ public final class Validation {
         rules.apply(type).validateUpdate(next, asStoredToday(type, before, next), causes);
     }
 
-    /** A default that was added later, or a field that was removed later, is not a change by the current writer. */
+    /**
+     * Applies the current schema to the old object, so that newer defaults and removed fields do not count as changes.
+     */
     private ObjectNode asStoredToday(ResourceType type, ObjectNode before, ObjectNode next) {
         if (type.isCustom() || next.path("spec").equals(before.path("spec"))) {
             return before;

@@ -14,7 +14,7 @@ import net.statemesh.kube.embedded.resource.ResourceRegistry;
 import net.statemesh.kube.embedded.resource.ResourceType;
 import net.statemesh.kube.embedded.status.ApiException;
 
-/** {@code /api} and {@code /apis}: one document per group version, or all in one (aggregated discovery). */
+/** Builds the discovery documents under {@code /api} and {@code /apis}, per group version or aggregated. */
 public final class Discovery {
     private final ResourceRegistry registry;
 
@@ -22,7 +22,6 @@ public final class Discovery {
         this.registry = registry;
     }
 
-    /** {@code /api}. */
     public ObjectNode coreVersions() {
         ObjectNode versions = Json.object().put("kind", "APIVersions");
         versions.putArray("versions").add("v1");
@@ -30,7 +29,6 @@ public final class Discovery {
         return versions;
     }
 
-    /** {@code /apis}. */
     public ObjectNode groups() {
         ObjectNode list = Json.object().put("kind", "APIGroupList").put("apiVersion", "v1");
         ArrayNode groups = list.putArray("groups");
@@ -38,7 +36,6 @@ public final class Discovery {
         return list;
     }
 
-    /** {@code /apis/GROUP}. */
     public ObjectNode group(String group) {
         if (group.isEmpty() || !groupNames().contains(group)) {
             throw ApiException.noSuchPath();
@@ -47,7 +44,6 @@ public final class Discovery {
         return body.setAll(groupBody(group));
     }
 
-    /** {@code /api/v1} and {@code /apis/GROUP/VERSION}. */
     public ObjectNode resources(String group, String version) {
         ObjectNode list = Json.object()
                 .put("kind", "APIResourceList")
@@ -66,7 +62,7 @@ public final class Discovery {
         return list;
     }
 
-    /** All groups of {@code /api} (core) or {@code /apis} (the others) in one document. */
+    /** Returns the aggregated document of {@code /api} if {@code core} is set, or else of {@code /apis}. */
     public ObjectNode aggregated(boolean core, String version) {
         ObjectNode list =
                 Json.object().put("kind", "APIGroupDiscoveryList").put("apiVersion", "apidiscovery.k8s.io/" + version);
@@ -177,7 +173,7 @@ public final class Discovery {
         values.forEach(array::add);
     }
 
-    /** True when the client asks for aggregated discovery in a version this server speaks; the version, or empty. */
+    /** Returns the aggregated discovery version that an Accept header requests, or empty. */
     public static String aggregatedVersion(String accept) {
         for (String range : accept.split(",", -1)) {
             String wanted = range.strip().toLowerCase(Locale.ROOT);

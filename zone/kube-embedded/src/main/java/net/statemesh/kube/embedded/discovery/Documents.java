@@ -11,7 +11,7 @@ import net.statemesh.kube.embedded.http.Exchange;
 import net.statemesh.kube.embedded.object.Json;
 import net.statemesh.kube.embedded.status.ApiException;
 
-/** Paths that are no resources: health, figures, version, discovery, OpenAPI. */
+/** Serves the non-resource paths: health, metrics, version, discovery and OpenAPI. */
 public final class Documents {
     private static final Set<String> PUBLIC = Set.of("/livez", "/readyz", "/healthz", "/version");
 
@@ -20,7 +20,7 @@ public final class Documents {
     private final Health health;
     private final Metrics metrics;
 
-    /** What keeps the server from being ready; empty when it is. */
+    /** Lists the reasons why the server is not ready. */
     @FunctionalInterface
     public interface Health {
         List<String> problems();
@@ -33,7 +33,7 @@ public final class Documents {
         this.metrics = metrics;
     }
 
-    /** True for what anybody may read without saying who they are. */
+    /** Returns whether a path needs no authentication. */
     public boolean isPublic(String path) {
         return PUBLIC.contains(path);
     }

@@ -7,7 +7,7 @@ import java.util.Map;
 import net.statemesh.kube.embedded.request.ResourcePath;
 import net.statemesh.kube.embedded.resource.ResourceType;
 
-/** Which HTTP methods a path of a resource takes: what discovery says of its verbs, as the {@code Allow} header wants it. */
+/** Maps the verbs of a resource path to HTTP methods, as listed in the {@code Allow} header. */
 public final class Methods {
     private static final Map<String, String> OF_COLLECTION =
             Map.of("list", "GET", "create", "POST", "deletecollection", "DELETE");

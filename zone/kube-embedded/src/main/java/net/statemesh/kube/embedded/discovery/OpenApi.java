@@ -18,7 +18,7 @@ import net.statemesh.kube.embedded.resource.ResourceType;
 import net.statemesh.kube.embedded.schema.BuiltinTypes;
 import net.statemesh.kube.embedded.status.ApiException;
 
-/** OpenAPI documents: version 3 per group version, version 2 for everything at once. Made when asked for, which is seldom. */
+/** Builds OpenAPI documents on demand: v3 per group version, and v2 for the whole API. */
 public final class OpenApi {
     private static final String V3 = "#/components/schemas/";
     private static final String V2 = "#/definitions/";
@@ -32,8 +32,8 @@ public final class OpenApi {
     }
 
     /**
-     * {@code /openapi/v3}: where the documents are, with a hash that changes with their content. Kept, because each kubectl apply asks for
-     * it and it takes all documents to make it.
+     * Returns {@code /openapi/v3}, which lists each document with a content hash. It is cached, because every kubectl
+     * apply requests it and it requires building all documents.
      */
     public synchronized ObjectNode index() {
         List<ResourceType> types = registry.all();
@@ -48,7 +48,7 @@ public final class OpenApi {
         return index.deepCopy();
     }
 
-    /** {@code /openapi/v3/api/v1} and {@code /openapi/v3/apis/GROUP/VERSION}; {@code path} without the prefix. */
+    /** Returns the v3 document for a path such as {@code api/v1} or {@code apis/GROUP/VERSION}. */
     public ObjectNode document(String path) {
         List<ResourceType> types =
                 registry.all().stream().filter(type -> path(type).equals(path)).toList();
@@ -62,7 +62,7 @@ public final class OpenApi {
         return document;
     }
 
-    /** {@code /openapi/v2}. */
+    /** Returns {@code /openapi/v2}. */
     public ObjectNode everything() {
         ObjectNode document = head(Json.object().put("swagger", "2.0"));
         ObjectNode paths = document.putObject("paths");
@@ -123,7 +123,10 @@ public final class OpenApi {
         rewrite(schema, prefix, wanted);
     }
 
-    /** Points references at this document; a reference with anything beside it becomes an allOf, as OpenAPI 3 wants it. */
+    /**
+     * Rewrites references to point into this document. OpenAPI 3 requires a reference with siblings to be wrapped in
+     * allOf.
+     */
     private static void rewrite(JsonNode schema, String prefix, List<String> wanted) {
         for (JsonNode child : schema) {
             rewrite(child, prefix, wanted);
@@ -141,7 +144,10 @@ public final class OpenApi {
         }
     }
 
-    /** Name of a type's schema: Kubernetes' own for built-in kinds, the group backwards for custom ones. */
+    /**
+     * Returns a type's schema name: the upstream name for a built-in kind, or one from the reversed group for a custom
+     * kind.
+     */
     private String name(ResourceType type) {
         if (!type.isCustom()) {
             return "io.k8s." + registry.types().nameOf(type.group(), type.version(), type.kind());

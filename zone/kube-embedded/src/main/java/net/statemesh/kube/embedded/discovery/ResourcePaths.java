@@ -6,7 +6,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import net.statemesh.kube.embedded.resource.ResourceType;
 
-/** The paths of a resource as OpenAPI operations: enough for clients to find its kind and which parameters it takes. */
+/**
+ * Describes a resource's paths as OpenAPI operations, with just enough detail for clients to find its kind and
+ * parameters.
+ */
 final class ResourcePaths {
     private static final List<String> WRITE_PARAMETERS = List.of("dryRun", "fieldManager", "fieldValidation");
 

@@ -4,7 +4,7 @@ package net.statemesh.kube.embedded.discovery;
 import java.util.List;
 import net.statemesh.kube.embedded.resource.ResourceType;
 
-/** What discovery says about a subresource: the kind it takes and answers, and its verbs. */
+/** The kind and verbs that discovery lists for a subresource. */
 record SubresourceFacts(String group, String version, String kind, List<String> verbs) {
 
     static SubresourceFacts of(ResourceType type, String name) {

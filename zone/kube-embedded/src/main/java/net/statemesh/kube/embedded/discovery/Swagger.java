@@ -6,14 +6,17 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import net.statemesh.kube.embedded.object.Json;
 
-/** Schemas of custom resources in OpenAPI 2, which cannot say all that they say: what it cannot is left out, not misstated. */
+/** Converts CRD schemas to OpenAPI 2, dropping what that version cannot express. */
 final class Swagger {
     private static final List<String> NOT_THERE = List.of("oneOf", "anyOf", "allOf", "not", "nullable");
     private static final List<String> CONTENTS = List.of("properties", "items", "additionalProperties", "required");
 
     private Swagger() {}
 
-    /** The root of a kind. Clients take fields that are described for all there are, so that of an open kind none is. */
+    /**
+     * Converts a root schema. A kind that preserves unknown fields lists no fields, because clients treat the list as
+     * complete.
+     */
     static ObjectNode kind(ObjectNode schema) {
         if (preservesUnknown(schema)) {
             return Json.object().put("type", "object");

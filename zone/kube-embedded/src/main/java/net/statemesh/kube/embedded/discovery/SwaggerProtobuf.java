@@ -6,8 +6,8 @@ import java.util.Map;
 import net.statemesh.kube.embedded.protobuf.WireWriter;
 
 /**
- * An OpenAPI 2 document as the message {@code openapi.v2.Document}, the only form in which kubectl reads it. Field numbers are those of
- * OpenAPIv2.proto in github.com/google/gnostic.
+ * Encodes an OpenAPI 2 document as {@code openapi.v2.Document}, the only form that kubectl reads. Field numbers come
+ * from OpenAPIv2.proto in github.com/google/gnostic.
  */
 final class SwaggerProtobuf {
     static final String MEDIA_TYPE = "application/com.github.proto-openapi.spec.v2.v1.0+protobuf";
@@ -138,7 +138,7 @@ final class SwaggerProtobuf {
         }
     }
 
-    /** JSON is YAML, which is what this message carries. */
+    /** The message carries YAML, of which JSON is a subset. */
     private static WireWriter any(JsonNode value) {
         return new WireWriter().text(2, value.toString());
     }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Which resources exist and what their schemas are, for clients that ask. */
+/** API discovery and OpenAPI documents. */
 @NullMarked
 package net.statemesh.kube.embedded.discovery;
 

@@ -22,7 +22,7 @@ import net.statemesh.kube.embedded.store.StoredObject;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Keeps the EndpointSlices of Services that select pods, as every cluster does, and those of {@link PodGroups}. One thread. */
+/** Maintains the EndpointSlices of Services with a selector, and those of {@link PodGroups}, on one worker thread. */
 public final class EndpointController implements ChangeListener, AutoCloseable {
     private static final String SERVICES = "services";
     private static final String PODS = "pods";
@@ -31,18 +31,16 @@ public final class EndpointController implements ChangeListener, AutoCloseable {
     private final SliceWriter writer;
     private final PodGroups groups;
     private final DirtySet<ObjectKey> dirty = new DirtySet<>();
-    /** Which Services a pod was found for: they lose it when its labels change. Used by the worker alone. */
+    /** The Services that selected each pod, which need an update when its labels change. Only the worker uses it. */
     private final Map<ObjectKey, Set<ObjectKey>> servicesOfPods = new HashMap<>();
 
     private final Thread worker = Thread.ofPlatform().name("endpoints").daemon().unstarted(this::run);
 
-    /** @param slices the type EndpointSlice */
     public EndpointController(ObjectWriter writer, ResourceType slices, InstantSource clock) {
         this.writer = new SliceWriter(writer, slices, clock);
         this.groups = new PodGroups(this.writer);
     }
 
-    /** Looks at every Service, then follows changes. */
     public void start() {
         writer.store()
                 .listAndSubscribe(
@@ -72,7 +70,7 @@ public final class EndpointController implements ChangeListener, AutoCloseable {
         if (!object.key().resource().equals(writer.resource())) {
             dirty.add(object.key());
         } else if (change.removed()) {
-            // somebody may have removed it who should not have
+            // Recreate the slice if a client deleted it.
             String service =
                     Meta.labels(object.head()).path(Slices.SERVICE_NAME).asText();
             dirty.add(
@@ -97,7 +95,7 @@ public final class EndpointController implements ChangeListener, AutoCloseable {
                 examine(dirty.take());
             }
         } catch (InterruptedException e) {
-            LOG.debug("endpoints are not kept any more");
+            LOG.debug("endpoint controller stopped");
         }
     }
 
@@ -111,7 +109,7 @@ public final class EndpointController implements ChangeListener, AutoCloseable {
                 serviceChanged(key);
             }
         } catch (ApiException e) {
-            // who was faster has made a change that brings the object back here
+            // No retry is needed after a conflict, because the concurrent write queues the object again.
             LOG.warn("endpoints of {}: {}", key, e.getMessage());
         } catch (RuntimeException e) {
             LOG.error("endpoints of {} failed", key, e);
@@ -135,7 +133,7 @@ public final class EndpointController implements ChangeListener, AutoCloseable {
     private void serviceChanged(ObjectKey key) {
         StoredObject service = writer.store().get(key);
         if (service == null || Meta.deleting(service.head())) {
-            return; // the slices go with their owner
+            return; // Garbage collection deletes its slices.
         }
         List<StoredObject> pods = writer.store().list(PODS, key.namespace()).objects().stream()
                 .filter(pod -> selects(service.tree(), pod.head()))
@@ -148,7 +146,7 @@ public final class EndpointController implements ChangeListener, AutoCloseable {
                 Slices.of(service.tree(), pods.stream().map(StoredObject::tree).toList()));
     }
 
-    /** A Service without a selector has endpoints that somebody else writes. */
+    /** A Service without a selector selects no pods. */
     private static boolean selects(JsonNode service, JsonNode pod) {
         JsonNode selector = Json.at(service, "spec", "selector");
         return !selector.isEmpty()

@@ -21,12 +21,12 @@ import net.statemesh.kube.embedded.store.ObjectStore;
 import net.statemesh.kube.embedded.store.StoredObject;
 
 /**
- * Keeps Endpoints and EndpointSlices in step. Nodes read slices alone, while many charts and tools know only Endpoints: a Service with a
- * selector gets Endpoints from its slices, one without gets slices from the Endpoints that somebody wrote.
+ * Keeps Endpoints and EndpointSlices in sync, because nodes read only slices while many tools know only Endpoints. A
+ * Service with a selector gets Endpoints from its slices. One without a selector gets slices from its user-written
+ * Endpoints.
  */
 public final class EndpointsMirror implements AutoCloseable {
 
-    /** Subsets of one Endpoints that become slices. */
     private static final int MAX_SUBSETS = 100;
 
     private static final String MIRROR = "endpointslicemirroring-controller.k8s.io";
@@ -67,7 +67,7 @@ public final class EndpointsMirror implements AutoCloseable {
     private void examine(ObjectKey key) {
         StoredObject service = store.get(key);
         if (service == null || Meta.deleting(service.head())) {
-            return; // what was made for it goes with it
+            return; // Garbage collection deletes its dependents.
         }
         boolean selects = !service.tree().at("/spec/selector").isEmpty();
         StoredObject written = store.get(endpoints.key(key.namespace(), key.name()));

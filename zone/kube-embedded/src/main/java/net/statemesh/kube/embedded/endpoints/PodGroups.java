@@ -22,28 +22,27 @@ import net.statemesh.kube.embedded.store.ObjectKey;
 import net.statemesh.kube.embedded.store.StoredObject;
 
 /**
- * An EndpointSlice, of no Service, for each set of labels that pods of a namespace have: labels, named ports, addresses. Nodes that enforce
- * network policies need to know that of all pods, and may not read the pods of other nodes.
+ * Maintains one EndpointSlice, without a Service, for each group of pods with the same namespace, labels and named
+ * ports. Nodes need this data about all pods to enforce network policies, but may not read other nodes' pods.
  */
 final class PodGroups {
-    /** Value of {@link Slices#MANAGED_BY}, which the labels of the pods do not have. */
+    /** The {@link Slices#MANAGED_BY} value that marks these slices. */
     static final String MANAGER = "pod-groups";
 
     private static final String PREFIX = "pods-";
     private static final int DIGEST_BYTES = 8;
 
     private final SliceWriter writer;
-    /** In a fixed order: an unchanged group gives an unchanged slice. */
+    /** Sorted, so that an unchanged group produces an identical slice. */
     private final SortedMap<ObjectKey, Member> members = new TreeMap<>();
 
-    /** A pod as policies see it. */
     private record Member(ObjectKey group, JsonNode labels, ArrayNode ports, String address) {}
 
     PodGroups(SliceWriter writer) {
         this.writer = writer;
     }
 
-    /** With those that an earlier run has left, whose pods may be gone. */
+    /** Reconciles all groups, including stale ones from an earlier run. */
     void start() {
         writer.store()
                 .list("pods", "")
@@ -55,7 +54,6 @@ final class PodGroups {
         groups.forEach(this::write);
     }
 
-    /** Most changes of a pod are none for its group. */
     void podChanged(ObjectKey pod) {
         Optional<Member> now = Optional.ofNullable(writer.store().get(pod)).flatMap(this::member);
         Optional<Member> before =
@@ -69,7 +67,7 @@ final class PodGroups {
         }
     }
 
-    /** Brings the slice of a group to what its pods are now. */
+    /** Reconciles the slice of one group. */
     void write(ObjectKey group) {
         List<Member> all = members.values().stream()
                 .filter(member -> member.group().equals(group))

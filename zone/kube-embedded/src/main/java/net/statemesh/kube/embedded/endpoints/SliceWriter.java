@@ -14,7 +14,7 @@ import net.statemesh.kube.embedded.store.StoredObject;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Writes EndpointSlices, and leaves those alone that somebody else wrote. */
+/** Writes EndpointSlices without touching those of other managers. */
 final class SliceWriter {
     private static final Logger LOG = LoggerFactory.getLogger(SliceWriter.class);
 
@@ -46,7 +46,7 @@ final class SliceWriter {
                 .toList();
     }
 
-    /** @param slice without name and uid; handed over */
+    /** Creates or updates a slice. It fills in the name and UID, modifying {@code slice}. */
     void write(ObjectKey key, ObjectNode slice, String manager) {
         StoredObject present = store().get(key);
         if (present == null) {
@@ -74,7 +74,7 @@ final class SliceWriter {
         }
     }
 
-    /** Whether there was one of this manager. */
+    /** Returns whether a slice of this manager was removed. */
     boolean remove(ObjectKey key, String manager) {
         StoredObject present = store().get(key);
         return present != null && isOf(manager, present) && writer.remove(present);

@@ -12,14 +12,14 @@ import java.util.stream.Stream;
 import net.statemesh.kube.embedded.object.Json;
 import net.statemesh.kube.embedded.object.Meta;
 
-/** From a Service and the pods that it selects to the contents of its EndpointSlices. Pure. */
+/** Computes the EndpointSlices of a Service from its pods, without side effects. */
 final class Slices {
-    /** Of Kubernetes; a slice with more is refused there. */
+    /** Kubernetes' limit per slice. */
     static final int MAX_ENDPOINTS = 1000;
 
     static final String SERVICE_NAME = "kubernetes.io/service-name";
     static final String MANAGED_BY = "endpointslice.kubernetes.io/managed-by";
-    /** The same as in other clusters, so that tools know slices that nobody wrote by hand. */
+    /** The upstream value, by which tools recognize generated slices. */
     static final String CONTROLLER = "endpointslice-controller.k8s.io";
 
     private static final String HEADLESS = "service.kubernetes.io/headless";
@@ -27,12 +27,12 @@ final class Slices {
     private Slices() {}
 
     /**
-     * One tree for each slice, without name and uid.
+     * Returns the slices, without names and UIDs.
      *
-     * @param pods in a fixed order: an unchanged zone gives unchanged slices
+     * @param pods in a stable order, so that unchanged pods produce identical slices
      */
     static List<ObjectNode> of(JsonNode service, List<ObjectNode> pods) {
-        // pods whose named ports have other numbers need a slice of their own
+        // Pods whose named ports resolve differently need separate slices.
         Map<ArrayNode, List<ObjectNode>> byPorts = new LinkedHashMap<>();
         for (ObjectNode pod : pods) {
             if (isReachable(pod)) {
@@ -59,7 +59,7 @@ final class Slices {
         return slice;
     }
 
-    /** Gives an object a Service as its owner, and that one's labels; answers the labels. */
+    /** Makes the Service the object's owner and copies its labels. Returns the object's labels. */
     static ObjectNode belongsTo(ObjectNode object, JsonNode service) {
         ObjectNode metadata = Meta.of(object);
         ObjectNode labels = metadata.putObject("labels");
@@ -81,7 +81,7 @@ final class Slices {
         return labels;
     }
 
-    /** Whether it has an address and may still answer there. */
+    /** Returns whether the pod has an IP address and has not terminated. */
     static boolean isReachable(JsonNode pod) {
         String phase = Json.text(pod, "status", "phase");
         return !phase.equals("Succeeded")
@@ -114,7 +114,7 @@ final class Slices {
         return endpoint;
     }
 
-    /** Ports of the Service as they are in this pod; one whose name no container of the pod has is left out. */
+    /** Resolves the Service's target ports for a pod, omitting names that the pod does not define. */
     private static ArrayNode ports(JsonNode service, JsonNode pod) {
         ArrayNode ports = Json.array();
         for (JsonNode port : Json.at(service, "spec", "ports")) {

@@ -9,12 +9,12 @@ import java.util.stream.Stream;
 import net.statemesh.kube.embedded.object.Json;
 import net.statemesh.machine.Ipv4Range;
 
-/** Between EndpointSlices and the {@code subsets} of Endpoints, which say the same in an older form. Pure. */
+/** Converts between EndpointSlices and the {@code subsets} of Endpoints. */
 final class Subsets {
 
     private Subsets() {}
 
-    /** Pods that are on their way out are left out. */
+    /** Omits terminating pods that are not ready. */
     static ArrayNode of(List<ObjectNode> slices) {
         ArrayNode subsets = Json.array();
         for (ObjectNode slice : slices) {
@@ -38,7 +38,7 @@ final class Subsets {
         return subsets;
     }
 
-    /** The contents of a slice, without metadata. What is no IPv4 address or no port leads nowhere and is left out. */
+    /** Returns a slice without metadata, omitting invalid IPv4 addresses and ports. */
     static ObjectNode slice(JsonNode subset) {
         ObjectNode slice = Json.object().put("addressType", "IPv4");
         ArrayNode endpoints = slice.putArray("endpoints");

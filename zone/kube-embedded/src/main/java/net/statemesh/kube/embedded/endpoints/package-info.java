@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Where Services lead: their EndpointSlices. */
+/** The controllers of EndpointSlices and Endpoints. */
 @NullMarked
 package net.statemesh.kube.embedded.endpoints;
 

@@ -11,16 +11,15 @@ import java.util.List;
 import java.util.Map;
 import net.statemesh.kube.embedded.store.ObjectKey;
 
-/** When each Event was written last, the oldest first. Not safe for use by several threads. */
+/** Tracks when each Event was last written, oldest first. It is not thread-safe. */
 final class EventAges {
-    /** As kube-apiserver's {@code --event-ttl}. */
+    /** Matches kube-apiserver's default {@code --event-ttl}. */
     static final Duration KEPT = Duration.ofHours(1);
-    /** Events of one namespace: whoever writes more pushes out its own oldest, and nobody else's. */
+    /** A namespace over this limit loses only its own oldest Events. */
     static final int MAX_PER_NAMESPACE = 4000;
 
     private final Map<String, Map<ObjectKey, Instant>> namespaces = new HashMap<>();
 
-    /** An Event that is new or was changed. */
     void written(ObjectKey key, Instant at) {
         Map<ObjectKey, Instant> oldestFirst =
                 namespaces.computeIfAbsent(key.namespace(), namespace -> new LinkedHashMap<>());
@@ -38,12 +37,11 @@ final class EventAges {
         }
     }
 
-    /** Whether this namespace has more than it may. */
-    boolean isCrowded(String namespace) {
+    boolean isOverLimit(String namespace) {
         return namespaces.getOrDefault(namespace, Map.of()).size() > MAX_PER_NAMESPACE;
     }
 
-    /** What has had its time, and what is too much. They stay here until they are {@link #removed}. */
+    /** Returns the Events that have expired or exceed the limit. They stay tracked until {@link #removed} is called. */
     List<ObjectKey> due(Instant now) {
         List<ObjectKey> due = new ArrayList<>();
         for (Map<ObjectKey, Instant> oldestFirst : namespaces.values()) {

@@ -19,7 +19,10 @@ import net.statemesh.kube.embedded.store.StoredObject;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Removes Events an hour after they were written last, as Kubernetes does, and the oldest of a namespace that has too many. */
+/**
+ * Deletes Events an hour after their last write, as Kubernetes does, and the oldest Events of a namespace that has too
+ * many.
+ */
 public final class EventExpiry implements ChangeListener, AutoCloseable {
     private static final String EVENTS = "events";
     private static final long SWEEP_SECONDS = 60;
@@ -37,7 +40,6 @@ public final class EventExpiry implements ChangeListener, AutoCloseable {
         this.clock = clock;
     }
 
-    /** Takes note of the Events there are, then follows changes. */
     public void start() {
         writer.store()
                 .listAndSubscribe(
@@ -53,7 +55,7 @@ public final class EventExpiry implements ChangeListener, AutoCloseable {
         var _ = sweeper.scheduleWithFixedDelay(this::sweep, 0, SWEEP_SECONDS, TimeUnit.SECONDS);
     }
 
-    /** Nobody wrote down when an Event was changed last: after a start its creation counts. */
+    /** The time of the last write is not stored, so the creation time is used after a restart. */
     private static Instant created(StoredObject event) {
         return Instant.parse(Meta.of(event.head()).path("creationTimestamp").asText());
     }
@@ -74,7 +76,7 @@ public final class EventExpiry implements ChangeListener, AutoCloseable {
         boolean crowded;
         synchronized (ages) {
             ages.written(key, at);
-            crowded = ages.isCrowded(key.namespace());
+            crowded = ages.isOverLimit(key.namespace());
         }
         if (crowded && !sweeper.isShutdown() && sweepIsDue.compareAndSet(false, true)) {
             sweeper.execute(this::sweep);

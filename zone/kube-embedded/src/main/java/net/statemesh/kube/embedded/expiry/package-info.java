@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Objects that go by themselves: Events. */
+/** Expiry of Events. */
 @NullMarked
 package net.statemesh.kube.embedded.expiry;
 

@@ -31,8 +31,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finishes deletions: owned objects follow their owners (background, foreground, orphan), a namespace takes its contents along, a
- * definition its objects. One thread, woken by changes; what it has to look at is a set, so it is never longer than the store.
+ * The garbage collector. It cascades deletions along owner references (background, foreground or orphan), and empties
+ * namespaces and CRDs that are being deleted.
+ *
+ * <p>The store listener only updates the owner index and queues tasks. One worker thread performs all writes, and the
+ * queue is a set, so repeated changes do not grow it. An owner of an unknown kind counts as present.
  */
 public final class Collector implements ChangeListener, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Collector.class);
@@ -46,7 +49,7 @@ public final class Collector implements ChangeListener, AutoCloseable {
     private final DirtySet<Task> dirty = new DirtySet<>();
     private final Thread worker = Thread.ofPlatform().name("collector").daemon().unstarted(this::run);
 
-    /** An object to look at; {@code goneUid} is the uid of one that was removed. */
+    /** An object to examine. {@code goneUid} is its UID if it was removed, and otherwise empty. */
     private record Task(ObjectKey key, String goneUid) {}
 
     public Collector(
@@ -62,7 +65,6 @@ public final class Collector implements ChangeListener, AutoCloseable {
         this.contents = new Contents(registry, writer, deleter, clock);
     }
 
-    /** Takes note of everything stored, then follows changes. */
     public void start() {
         writer.store()
                 .listAndSubscribe(
@@ -94,7 +96,7 @@ public final class Collector implements ChangeListener, AutoCloseable {
     private void note(StoredObject object, boolean removed) {
         ObjectNode tree = object.head();
         if (removed) {
-            // an owner in foreground deletion may have waited for this one
+            // An owner in foreground deletion may be waiting for this object.
             Owners.references(tree).forEach(owner -> find(object.key(), owner, true));
         }
         if (removed || Meta.deleting(tree) || !Owners.references(tree).isEmpty()) {
@@ -142,7 +144,7 @@ public final class Collector implements ChangeListener, AutoCloseable {
                 foreground(object);
             }
             contents.empty(object);
-            // the last of its blocking dependents may be waited for
+            // Its owners may be waiting for it.
             for (JsonNode owner : Owners.references(tree)) {
                 find(object.key(), owner, true);
             }
@@ -151,7 +153,7 @@ public final class Collector implements ChangeListener, AutoCloseable {
         }
     }
 
-    /** Deletes an object none of whose owners is left, and forgets owners that are gone. */
+    /** Deletes an object whose owners are all gone, or drops its references to missing owners. */
     private void reconsider(ObjectKey key) {
         StoredObject object = writer.store().get(key);
         ResourceType type = object == null ? null : type(key);
@@ -215,7 +217,7 @@ public final class Collector implements ChangeListener, AutoCloseable {
         }
     }
 
-    /** One that is there, or of a kind that is unknown, and does not wait for its dependents to go. */
+    /** Returns whether an owner is of an unknown kind, or exists and is not in foreground deletion. */
     private boolean hasStayingOwner(StoredObject dependent) {
         return Owners.references(dependent.head()).valueStream().anyMatch(owner -> {
             StoredObject found = find(dependent.key(), owner, false);
@@ -235,8 +237,8 @@ public final class Collector implements ChangeListener, AutoCloseable {
     }
 
     /**
-     * Whether an object in foreground deletion waits, over whatever others, for this one: owners in a circle would wait for each other for
-     * ever.
+     * Returns whether one foreground deletion transitively waits for another object. This prevents deadlock in
+     * ownership cycles.
      */
     private boolean waitsFor(StoredObject waiting, ObjectKey awaited) {
         Set<ObjectKey> seen = new HashSet<>();
@@ -254,7 +256,7 @@ public final class Collector implements ChangeListener, AutoCloseable {
         return false;
     }
 
-    /** What an owner in foreground deletion has to outlive. */
+    /** Returns the dependents with {@code blockOwnerDeletion}. */
     private List<StoredObject> blocking(String ownerUid) {
         return owners.of(ownerUid).stream()
                 .map(writer.store()::get)
@@ -304,7 +306,7 @@ public final class Collector implements ChangeListener, AutoCloseable {
         return next;
     }
 
-    /** The owner a reference names, if it is there; with {@code wake} it is looked at again. */
+    /** Returns the referenced owner, or null. With {@code wake}, an owner in foreground deletion is queued again. */
     private @Nullable StoredObject find(ObjectKey dependent, JsonNode owner, boolean wake) {
         ResourceType type = registry.findKind(
                 owner.path("apiVersion").asText(), owner.path("kind").asText());

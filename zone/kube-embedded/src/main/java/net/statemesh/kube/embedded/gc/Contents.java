@@ -18,7 +18,7 @@ import net.statemesh.kube.embedded.status.ApiException;
 import net.statemesh.kube.embedded.store.ObjectKey;
 import net.statemesh.kube.embedded.store.StoredObject;
 
-/** Empties what is being deleted: a namespace of its objects, a definition of the objects it defines. */
+/** Deletes the objects of a namespace or CRD that is being deleted, and then removes its finalizer. */
 final class Contents {
     private static final String NAMESPACES = "namespaces";
 
@@ -42,7 +42,7 @@ final class Contents {
         }
     }
 
-    /** A container that is being deleted may be empty now. */
+    /** Rechecks the object's namespace and CRD, which may now be empty. */
     void afterRemovalIn(ObjectKey removed) {
         if (!removed.namespace().isEmpty()) {
             StoredObject namespace = writer.store().get(new ObjectKey(NAMESPACES, "", removed.namespace()));
@@ -96,7 +96,7 @@ final class Contents {
         });
     }
 
-    /** Deletes all objects of a type; true when some are left, waiting for finalizers or kubelets. */
+    /** Deletes all objects of a type. Returns true if some still wait for finalizers or kubelets. */
     private boolean delete(ResourceType type, String namespace) {
         List<StoredObject> objects = writer.store().list(type.id(), namespace).objects();
         for (StoredObject each : objects) {

@@ -14,11 +14,11 @@ import net.statemesh.kube.embedded.object.Json;
 import net.statemesh.kube.embedded.object.Meta;
 import net.statemesh.kube.embedded.store.StoredObject;
 
-/** What a namespace that is being deleted still waits for, as its conditions say it. */
+/** Writes the conditions that list what a terminating namespace still contains. */
 final class NamespaceConditions {
     private NamespaceConditions() {}
 
-    /** Writes the conditions; those that say the same as before keep their time. */
+    /** Unchanged conditions keep their transition time. */
     static void write(ObjectNode namespace, List<StoredObject> remaining, Instant now) {
         ArrayNode conditions = Json.array();
         ObjectNode status = Json.child(namespace, "status");

@@ -9,7 +9,7 @@ import net.statemesh.kube.embedded.store.ObjectKey;
 import net.statemesh.kube.embedded.store.StoredObject;
 import org.jspecify.annotations.Nullable;
 
-/** Which objects name which uid as their owner. */
+/** An index from an owner's UID to its dependents. */
 final class Owners {
     private final Map<String, Set<ObjectKey>> dependents = new ConcurrentHashMap<>();
 
@@ -17,7 +17,6 @@ final class Owners {
         return object.path("metadata").path("ownerReferences");
     }
 
-    /** Takes note of a change of one object; either side may be absent. */
     void changed(@Nullable StoredObject before, @Nullable StoredObject after) {
         if (before != null) {
             for (JsonNode owner : references(before.head())) {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** What follows a deletion: owned objects, the contents of a namespace. */
+/** Garbage collection of dependents and of the contents of namespaces and CRDs. */
 @NullMarked
 package net.statemesh.kube.embedded.gc;
 

@@ -8,14 +8,13 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * One request, complete.
+ * A buffered HTTP request.
  *
- * @param path decoded path without the query
- * @param target path and query as sent
- * @param query decoded parameters
- * @param peer client certificate chain, leaf first, not yet verified; empty when none was shown
+ * @param path the decoded path, without the query
+ * @param target the raw path and query
+ * @param peer the unverified client certificate chain, leaf first; may be empty
  */
-@SuppressWarnings("ArrayRecordComponent") // a body is read once and never compared
+@SuppressWarnings("ArrayRecordComponent") // The body is never compared.
 public record ApiRequest(
         HttpMethod method,
         String path,
@@ -26,7 +25,7 @@ public record ApiRequest(
         List<X509Certificate> peer,
         boolean http2) {
 
-    /** First value of a query parameter, empty when absent. */
+    /** Returns the first value of a query parameter, or empty. */
     public String parameter(String name) {
         List<String> values = query.getOrDefault(name, List.of());
         return values.isEmpty() ? "" : values.getFirst();

@@ -3,7 +3,7 @@ package net.statemesh.kube.embedded.http;
 
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Bounds the bytes of request bodies that are held in memory, from their first byte until their request has been served. */
+/** Limits the total memory of request bodies, from their first byte until the request is served. */
 final class BodyBudget {
     private final AtomicLong freeBytes;
 
@@ -15,13 +15,13 @@ final class BodyBudget {
         return new Share();
     }
 
-    /** What one request holds. */
+    /** The bytes reserved by one request. */
     final class Share implements AutoCloseable {
         private long heldBytes;
 
         private Share() {}
 
-        /** Takes more, or nothing and answers false when that much is not free. */
+        /** Reserves more bytes, or returns false and reserves nothing. */
         boolean take(int bytes) {
             if (freeBytes.addAndGet(-bytes) < 0) {
                 freeBytes.addAndGet(bytes);
@@ -33,7 +33,6 @@ final class BodyBudget {
             return true;
         }
 
-        /** Gives everything back. */
         @Override
         public synchronized void close() {
             freeBytes.addAndGet(heldBytes);

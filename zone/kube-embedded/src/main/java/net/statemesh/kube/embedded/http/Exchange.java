@@ -29,11 +29,11 @@ import net.statemesh.kube.embedded.object.Json;
 import net.statemesh.kube.embedded.status.ApiException;
 import org.jspecify.annotations.Nullable;
 
-/** Answers one request: either one whole response or the head of a stream. Safe from any thread. */
+/** Sends the response to one request, either whole or as a stream. Any thread may send it. */
 public final class Exchange {
     private static final int MAX_WARNING_CHARS = 1024;
 
-    /** A client of a watch has nothing to send but pings and its goodbye. */
+    /** A watch client sends only ping and close frames. */
     private static final int MAX_FRAME_BYTES = 64 << 10;
 
     private static final String BINARY = "binary.k8s.io";
@@ -44,7 +44,7 @@ public final class Exchange {
     private final boolean keepAlive;
     private final HttpServer server;
     private final Set<String> warnings = new LinkedHashSet<>();
-    private boolean isWorthRepeating = true;
+    private boolean isRetryable = true;
     private String allowed = "";
 
     Exchange(HttpServer server, Channel channel, Channel connection, boolean keepAlive) {
@@ -54,22 +54,22 @@ public final class Exchange {
         this.keepAlive = keepAlive;
     }
 
-    /** Says that the caller's credentials were accepted: the connection may stay. */
+    /** Marks the connection as authenticated, so that it may stay open. */
     public void clientIsKnown() {
         connection.attr(ExchangeHandler.KNOWN).set(true);
     }
 
-    /** Adds a {@code Warning} header (RFC 7234, code 299) to the answer. */
+    /** Adds a {@code Warning} header (RFC 7234, code 299) to the response. */
     public void warn(String text) {
-        // the text may quote the request, and a header can hold neither control characters nor much text
+        // The text may quote the request, so limit its length and remove control characters.
         String shown = text.length() > MAX_WARNING_CHARS ? text.substring(0, MAX_WARNING_CHARS) + "..." : text;
         warnings.add("299 - \""
                 + shown.replaceAll("\\p{Cntrl}", " ").replace("\\", "\\\\").replace("\"", "\\\"") + '"');
     }
 
     /**
-     * Waits for somebody outside the server. Meanwhile the request leaves its place to others, so that nobody who is slow stops the zone.
-     * Only for the thread that serves the request; refuses with 429 when too many wait.
+     * Runs a slow external call, such as a webhook, and frees the request's in-flight slot meanwhile so that it cannot
+     * stall the server. Only the request's thread may call this. Fails with 429 if too many requests are waiting.
      */
     public <T> T waitAside(ApiRequest request, Supplier<T> waiting) {
         return server.aside(request.body().length, waiting);
@@ -79,11 +79,11 @@ public final class Exchange {
         send(status, "application/json", Json.bytes(body));
     }
 
-    /** Answers with the Status of a refusal. */
+    /** Sends an error as a Status. */
     public void refuse(ApiException refusal) {
         allowed = String.join(", ", refusal.allowedMethods());
-        // clients repeat by themselves what has a Retry-After; a refusal with causes is for their users to see
-        isWorthRepeating = !refusal.details().has("causes") || refusal.details().has("retryAfterSeconds");
+        // Clients retry automatically on Retry-After, but an error with causes should reach the user.
+        isRetryable = !refusal.details().has("causes") || refusal.details().has("retryAfterSeconds");
         json(refusal.code(), refusal.status());
     }
 
@@ -99,7 +99,7 @@ public final class Exchange {
         finish(response);
     }
 
-    /** Sends a head whose body follows piece by piece through the channel. */
+    /** Sends the headers of a chunked response. */
     public Stream stream(int status, String contentType) {
         HttpResponse response = new DefaultHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.valueOf(status));
         head(response, contentType);
@@ -107,7 +107,7 @@ public final class Exchange {
         return begin(response);
     }
 
-    /** The same with headers of the caller's own; without a length among them, the body is chunked. */
+    /** Sends the given headers. The body is chunked unless they include a length. */
     public Stream stream(int status, HttpHeaders headers) {
         HttpResponse response =
                 new DefaultHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.valueOf(status), headers);
@@ -122,10 +122,10 @@ public final class Exchange {
     }
 
     /**
-     * Answers with a stream in the form that the request asks for: over a WebSocket (RFC 6455) every piece is one frame, else the body is
-     * chunked.
+     * Starts a WebSocket (RFC 6455) stream with one frame per write if the request asks for it, and otherwise a chunked
+     * response.
      *
-     * @param contentType text is sent in text frames, anything else in binary ones unless the client wants them as base64
+     * @param contentType JSON uses text frames; other types use binary frames, or base64 if the client asks
      */
     public Stream stream(ApiRequest request, String contentType) {
         if (request.http2() || !request.header("Upgrade").equalsIgnoreCase("websocket")) {
@@ -141,7 +141,7 @@ public final class Exchange {
                         : base64 ? WebSocketStream.Frames.BASE64 : WebSocketStream.Frames.BINARY);
     }
 
-    /** The first of the protocols offered that a stream of bytes can have; empty when none is. */
+    /** Returns the first offered binary subprotocol, or empty. */
     private static String firstProtocol(ApiRequest request) {
         return Arrays.stream(request.header("Sec-WebSocket-Protocol").split(",", -1))
                 .map(String::strip)
@@ -165,7 +165,7 @@ public final class Exchange {
             throw ApiException.badRequest(
                     "WebSocket version " + request.header("Sec-WebSocket-Version") + " is not supported; accepted: 13");
         }
-        // what is written before the handshake is through has to wait: let there be little of it
+        // Writes are queued until the handshake completes, so apply backpressure.
         writable(false);
         WebSocketStream framing = new WebSocketStream(frames);
         channel.pipeline().replace(ExchangeHandler.class, "websocket", framing);
@@ -179,8 +179,8 @@ public final class Exchange {
     }
 
     /**
-     * Ends HTTP on this connection: from here on its raw bytes belong to the caller. Only for HTTP/1.1, on the event loop, before
-     * anything was answered.
+     * Removes the HTTP handlers and returns the raw connection. It requires HTTP/1.1, the event loop, and that no
+     * response has been sent.
      */
     public Channel takeOver() {
         var pipeline = channel.pipeline();
@@ -209,12 +209,12 @@ public final class Exchange {
         if (!allowed.isEmpty()) {
             response.headers().set(HttpHeaderNames.ALLOW, allowed);
         }
-        if (response.status().code() == 429 && isWorthRepeating) {
+        if (response.status().code() == 429 && isRetryable) {
             response.headers().set(HttpHeaderNames.RETRY_AFTER, "1");
         }
     }
 
-    private void hangUp() {
+    private void closeChannel() {
         var _ = channel.close();
     }
 
@@ -225,9 +225,9 @@ public final class Exchange {
             sent.addListener(ChannelFutureListener.CLOSE);
         }
         if (response.content().readableBytes() > HttpServer.WRITE_HIGH_WATER_BYTES) {
-            // what a client does not read stays in memory: not for ever
+            // An unread response stays in memory, so set a deadline.
             var deadline =
-                    channel.eventLoop().schedule(this::hangUp, HttpLimits.REQUEST_TIMEOUT_SECONDS, TimeUnit.SECONDS);
+                    channel.eventLoop().schedule(this::closeChannel, HttpLimits.REQUEST_TIMEOUT_SECONDS, TimeUnit.SECONDS);
             sent.addListener(done -> deadline.cancel(false));
         }
     }

@@ -34,9 +34,9 @@ import net.statemesh.kube.embedded.object.Json;
 import net.statemesh.kube.embedded.status.ApiException;
 import org.jspecify.annotations.Nullable;
 
-/** Collects one request at a time from a connection (HTTP/1.1) or a stream (HTTP/2), bounded, and hands it on. */
+/** Buffers one request at a time from an HTTP/1.1 connection or HTTP/2 stream, within the limits, and dispatches it. */
 final class ExchangeHandler extends ChannelDuplexHandler {
-    /** Set on connections whose client has shown accepted credentials. */
+    /** Set on authenticated connections. */
     static final AttributeKey<Boolean> KNOWN = AttributeKey.valueOf(ExchangeHandler.class, "known");
 
     private static final Set<HttpMethod> BODILESS = Set.of(HttpMethod.GET, HttpMethod.HEAD);
@@ -91,7 +91,7 @@ final class ExchangeHandler extends ChannelDuplexHandler {
         if (!busy) {
             held.close();
         }
-        endDeadline();
+        cancelDeadline();
         super.channelInactive(context);
     }
 
@@ -132,7 +132,7 @@ final class ExchangeHandler extends ChannelDuplexHandler {
             return;
         }
         if (busy) {
-            // pipelined: the answer to the earlier request may still be a stream
+            // Pipelining is not supported, because the previous response may be a stream.
             refused = true;
             var _ = context.close();
             return;
@@ -155,7 +155,9 @@ final class ExchangeHandler extends ChannelDuplexHandler {
                 context.executor().schedule(() -> drop(context), HttpLimits.REQUEST_TIMEOUT_SECONDS, TimeUnit.SECONDS);
     }
 
-    /** Nobody's body is read before their credentials were: what anybody may have, comes without one. */
+    /**
+     * Authenticates a request before its body is read. GET and HEAD skip this, because they may be for a public path.
+     */
     private boolean isKnown(ChannelHandlerContext context, HttpRequest request) {
         if (BODILESS.contains(request.method())) {
             return true;
@@ -189,7 +191,7 @@ final class ExchangeHandler extends ChannelDuplexHandler {
             return;
         }
         if (!held.take(piece.readableBytes())) {
-            refuse(context, noRoom());
+            refuse(context, bodyBudgetExceeded());
             return;
         }
         try {
@@ -200,7 +202,7 @@ final class ExchangeHandler extends ChannelDuplexHandler {
         if (content instanceof LastHttpContent) {
             head = null;
             busy = true;
-            endDeadline();
+            cancelDeadline();
             server.dispatch(
                     request(context.channel(), request),
                     held,
@@ -209,7 +211,7 @@ final class ExchangeHandler extends ChannelDuplexHandler {
         }
     }
 
-    private void endDeadline() {
+    private void cancelDeadline() {
         Future<?> running = deadline;
         if (running != null) {
             running.cancel(false);
@@ -229,7 +231,9 @@ final class ExchangeHandler extends ChannelDuplexHandler {
                 http2);
     }
 
-    /** Answers before the body was read; the rest of it is thrown away, so that the client gets to read the answer. */
+    /**
+     * Sends an error early. The rest of the body is read and discarded, so that the client can receive the response.
+     */
     private void refuse(ChannelHandlerContext context, ApiException why) {
         refused = true;
         head = null;
@@ -242,30 +246,30 @@ final class ExchangeHandler extends ChannelDuplexHandler {
         HttpUtil.setContentLength(response, response.content().readableBytes());
         HttpUtil.setKeepAlive(response, false);
         var _ = context.writeAndFlush(response);
-        deadline = context.executor().schedule(() -> giveUp(context), HttpLimits.REFUSED_SECONDS, TimeUnit.SECONDS);
+        deadline = context.executor().schedule(() -> abort(context), HttpLimits.REFUSED_SECONDS, TimeUnit.SECONDS);
     }
 
     private void discard(ChannelHandlerContext context, HttpContent content) {
         discardedBytes += content.content().readableBytes();
         boolean last = content instanceof LastHttpContent;
         if (last) {
-            endDeadline();
+            cancelDeadline();
         }
         if (last ? !http2 : discardedBytes > HttpLimits.MAX_BODY_BYTES) {
-            giveUp(context);
+            abort(context);
         }
     }
 
-    private void giveUp(ChannelHandlerContext context) {
+    private void abort(ChannelHandlerContext context) {
         if (http2) {
-            // RFC 9113, 8.1: the answer is complete, the rest of the request is not wanted
+            // RFC 9113, 8.1: the response is complete, so stop the rest of the request.
             var _ = context.writeAndFlush(new DefaultHttp2ResetFrame(Http2Error.NO_ERROR));
         } else {
             var _ = context.close();
         }
     }
 
-    private static ApiException noRoom() {
+    private static ApiException bodyBudgetExceeded() {
         return ApiException.of(
                 429,
                 "TooManyRequests",

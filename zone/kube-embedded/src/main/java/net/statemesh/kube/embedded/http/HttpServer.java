@@ -32,9 +32,9 @@ import net.statemesh.kube.embedded.status.ApiException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Listens, and runs each request on a virtual thread. */
+/** The HTTPS server. It runs each request on a virtual thread, within {@link HttpLimits}. */
 public final class HttpServer implements AutoCloseable {
-    /** Bytes that may wait in one connection before its writer must pause. */
+    /** A connection's writer must pause above this many buffered bytes. */
     static final int WRITE_HIGH_WATER_BYTES = 256 << 10;
 
     private static final Logger LOG = LoggerFactory.getLogger(HttpServer.class);
@@ -53,12 +53,11 @@ public final class HttpServer implements AutoCloseable {
     private final RequestService service;
     private final SslContext tls;
 
-    /** One whose clients are no pods. */
     public HttpServer(SslContext tls, RequestService service) {
         this(tls, service, _ -> false);
     }
 
-    /** @param isPod whether a client is one, by its address */
+    /** Creates the server. {@code isPod} identifies the addresses to which the pod connection limits apply. */
     public HttpServer(SslContext tls, RequestService service, Predicate<InetAddress> isPod) {
         this.addresses = new ConnectionsByAddress(isPod);
         this.tls = tls;
@@ -67,7 +66,6 @@ public final class HttpServer implements AutoCloseable {
                 Math.clamp(Runtime.getRuntime().availableProcessors(), 2, 8), NioIoHandler.newFactory());
     }
 
-    /** Starts listening; throws when the address is taken. */
     public void listen(InetSocketAddress address) throws InterruptedException {
         ServerBootstrap bootstrap = new ServerBootstrap()
                 .group(loops)
@@ -88,17 +86,16 @@ public final class HttpServer implements AutoCloseable {
         listeners.add(bootstrap.bind(address).sync().channel());
     }
 
-    /** Port of the first address. */
     public int port() {
         return ((InetSocketAddress) listeners.getFirst().localAddress()).getPort();
     }
 
-    /** What becomes of requests. */
+    /** Returns the request metrics. */
     public RequestFigures figures() {
         return figures;
     }
 
-    /** Event loops, for outgoing connections of the same server. */
+    /** Returns the event loops, for outgoing connections. */
     public MultiThreadIoEventLoopGroup loops() {
         return loops;
     }
@@ -165,7 +162,7 @@ public final class HttpServer implements AutoCloseable {
         return bodies;
     }
 
-    /** Client certificates shown on a connection, leaf first. */
+    /** Returns the client's certificate chain, leaf first. */
     static List<X509Certificate> peer(Channel connection) {
         SslHandler handler = connection.pipeline().get(SslHandler.class);
         if (handler == null) {
@@ -179,7 +176,7 @@ public final class HttpServer implements AutoCloseable {
         }
     }
 
-    private static void endUnlessKnown(Channel channel) {
+    private static void closeUnlessAuthenticated(Channel channel) {
         if (!Boolean.TRUE.equals(channel.attr(ExchangeHandler.KNOWN).get())) {
             var _ = channel.close();
         }
@@ -198,7 +195,7 @@ public final class HttpServer implements AutoCloseable {
         }
         connections.add(channel);
         var _ = channel.eventLoop()
-                .schedule(() -> endUnlessKnown(channel), HttpLimits.UNKNOWN_CLIENT_SECONDS, TimeUnit.SECONDS);
+                .schedule(() -> closeUnlessAuthenticated(channel), HttpLimits.UNKNOWN_CLIENT_SECONDS, TimeUnit.SECONDS);
         channel.pipeline().addLast(tls.newHandler(channel.alloc())).addLast(new ProtocolChoice(this));
     }
 }

@@ -9,11 +9,10 @@ import net.statemesh.kube.embedded.status.ApiException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The body of an answer whose length nobody knows yet: a short one is sent whole at the end, a long one piece by piece, no faster than the
- * client reads. Blocks; for one thread.
+ * A response body of unknown length. A short body is sent whole, and a long one is streamed with backpressure. Calls
+ * block and must come from one thread.
  */
 public final class LongAnswer implements AutoCloseable {
-    /** Held before a piece is sent. */
     static final int MAX_HELD_BYTES = 1 << 20;
 
     private final Exchange exchange;
@@ -36,7 +35,7 @@ public final class LongAnswer implements AutoCloseable {
         }
     }
 
-    /** The answer is whole. */
+    /** Completes the response. */
     public void end() {
         ended = true;
         Stream begun = stream;
@@ -48,7 +47,7 @@ public final class LongAnswer implements AutoCloseable {
         }
     }
 
-    /** Without {@link #end} before it, an answer that has begun is cut off, so that nobody takes it for whole. */
+    /** Aborts a started response unless {@link #end} was called, so that it does not look complete. */
     @Override
     public void close() {
         Stream begun = stream;
@@ -69,13 +68,13 @@ public final class LongAnswer implements AutoCloseable {
     }
 
     private void send(Stream to) {
-        awaitRoom(to);
+        awaitWritable(to);
         to.write(Unpooled.wrappedBuffer(held.toByteArray()));
         to.flush();
         held.reset();
     }
 
-    private void awaitRoom(Stream to) {
+    private void awaitWritable(Stream to) {
         try {
             while (!to.channel().isWritable()) {
                 boolean inTime = changed.tryAcquire(deadlineNanos - System.nanoTime(), TimeUnit.NANOSECONDS);

@@ -18,9 +18,9 @@ import io.netty.handler.ssl.ApplicationProtocolNegotiationHandler;
 import io.netty.handler.timeout.IdleStateEvent;
 import io.netty.handler.timeout.IdleStateHandler;
 
-/** HTTP/2 or HTTP/1.1, as ALPN chose; behind both stands the same {@link ExchangeHandler}. */
+/** Configures the pipeline for HTTP/2 or HTTP/1.1, as negotiated by ALPN. */
 final class ProtocolChoice extends ApplicationProtocolNegotiationHandler {
-    /** Flushes of the streams of one connection that become one, at most. */
+    /** The most flushes that are consolidated into one. */
     private static final int FLUSHES_JOINED = 64;
 
     private final HttpServer server;
@@ -61,7 +61,7 @@ final class ProtocolChoice extends ApplicationProtocolNegotiationHandler {
                         .maxHeaderListSize(HttpLimits.MAX_HEADER_BYTES))
                 .build();
         context.pipeline()
-                // one change goes to many watches of a connection: they share TLS records and system calls
+                // One change can go to many watches on a connection, so let them share TLS records and system calls.
                 .addLast(new FlushConsolidationHandler(FLUSHES_JOINED, true))
                 .addLast(codec)
                 .addLast(new Http2MultiplexHandler(new ChannelInitializer<Channel>() {

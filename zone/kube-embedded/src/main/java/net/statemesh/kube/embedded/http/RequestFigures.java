@@ -9,7 +9,7 @@ import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** What becomes of requests, under the names that Kubernetes' own server has for it. */
+/** Request metrics, under the names that kube-apiserver uses. */
 public final class RequestFigures implements MeterBinder {
     private static final int CODES = 600;
 
@@ -40,7 +40,7 @@ public final class RequestFigures implements MeterBinder {
         }
     }
 
-    /** Each code has its line from its first answer on. */
+    /** Registers the counter of a status code on first use. */
     private synchronized void show(int code) {
         if (meters != null) {
             FunctionCounter.builder("apiserver.request", answers, all -> all.get(code))

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.kube.embedded.http;
 
-/** Answers requests. */
+/** Handles HTTP requests. */
 public interface RequestService {
-    /** Refuses, by an exception, a caller whose credentials are not accepted: asked on the event loop before a body is read. */
+    /** Throws if the credentials are invalid. It runs on the event loop, before the body is read. */
     void identify(ApiRequest head);
 
     /** Called on a thread that may block. */

@@ -20,18 +20,18 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.X509ExtendedTrustManager;
 
-/** TLS of the listening side. */
+/** Builds the server's TLS context. */
 public final class ServerTls {
     private ServerTls() {}
 
-    /** A context that offers h2 and http/1.1, and takes any client certificate: who it stands for is judged per request. */
+    /** Offers h2 and http/1.1, and accepts any client certificate, which is then verified per request. */
     public static SslContext context(Path certificate, Path key) throws SSLException {
         return SslContextBuilder.forServer(certificate.toFile(), key.toFile())
                 .sslProvider(OpenSsl.isAvailable() ? SslProvider.OPENSSL : SslProvider.JDK)
                 .protocols("TLSv1.3", "TLSv1.2")
                 .ciphers(Http2SecurityUtil.CIPHERS, SupportedCipherSuiteFilter.INSTANCE)
                 .clientAuth(ClientAuth.OPTIONAL)
-                .trustManager(new JudgedLater())
+                .trustManager(new DeferredTrustManager())
                 .applicationProtocolConfig(new ApplicationProtocolConfig(
                         Protocol.ALPN,
                         SelectorFailureBehavior.NO_ADVERTISE,
@@ -42,11 +42,11 @@ public final class ServerTls {
     }
 
     /**
-     * As in Kubernetes, a certificate that is not accepted is answered with 401 and a reason, not with a broken handshake:
-     * {@code authn.ClientCertificates} verifies the chain before anything else happens. The handshake has proven that the client
-     * holds the key.
+     * Accepts every client certificate. The handshake proves possession of the key, and
+     * {@code authn.ClientCertificates} verifies the certificate later. As in Kubernetes, a bad certificate thus gets a
+     * 401 with a reason instead of a handshake failure.
      */
-    private static final class JudgedLater extends X509ExtendedTrustManager {
+    private static final class DeferredTrustManager extends X509ExtendedTrustManager {
         @Override
         public void checkClientTrusted(X509Certificate[] chain, String type) {}
 

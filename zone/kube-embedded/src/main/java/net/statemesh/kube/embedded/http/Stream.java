@@ -9,7 +9,7 @@ import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.util.AttributeKey;
 import org.jspecify.annotations.Nullable;
 
-/** The body of a response that is sent piece by piece. */
+/** A streamed response body. */
 public final class Stream {
     static final AttributeKey<Runnable> WRITABLE = AttributeKey.valueOf(Stream.class, "writable");
 
@@ -22,12 +22,12 @@ public final class Stream {
         this.keepAlive = keepAlive;
     }
 
-    /** Where writes go and whose writability is the back-pressure. */
+    /** Returns the channel, whose writability signals backpressure. */
     public Channel channel() {
         return channel;
     }
 
-    /** Hands one piece over without flushing. */
+    /** Writes a chunk without flushing. */
     public void write(ByteBuf piece) {
         var _ = channel.write(new DefaultHttpContent(piece));
     }
@@ -36,7 +36,6 @@ public final class Stream {
         var _ = channel.flush();
     }
 
-    /** Ends the body. */
     public void end() {
         channel.attr(WRITABLE).set(null);
         ChannelFutureListener waiting = gone;
@@ -49,12 +48,12 @@ public final class Stream {
         }
     }
 
-    /** Calls back, on the event loop, when more may be written after the channel was full. */
+    /** Sets a callback that runs on the event loop when the channel becomes writable again. */
     public void onWritable(Runnable action) {
         channel.attr(WRITABLE).set(action);
     }
 
-    /** Calls back when the client is gone before {@link #end}. */
+    /** Sets a callback for a client that disconnects before {@link #end}. */
     public void onGone(Runnable action) {
         ChannelFutureListener listener = closed -> action.run();
         gone = listener;

@@ -20,15 +20,14 @@ import io.netty.util.ReferenceCountUtil;
 import java.util.ArrayDeque;
 import java.util.Queue;
 
-/** Lets a {@link Stream} speak WebSocket: every piece of the body becomes one frame. */
+/** Sends each chunk of a {@link Stream} as one WebSocket frame. */
 final class WebSocketStream extends ChannelDuplexHandler {
     private final Frames frames;
-    /** Pieces that were written before the handshake was through. */
+    /** Writes that wait for the handshake. */
     private final Queue<Runnable> early = new ArrayDeque<>();
 
     private boolean open;
 
-    /** How a piece stands in its frame. */
     enum Frames {
         TEXT,
         BINARY,
@@ -39,7 +38,7 @@ final class WebSocketStream extends ChannelDuplexHandler {
         this.frames = frames;
     }
 
-    /** The handshake is through. */
+    /** Called when the handshake completes. */
     void open() {
         open = true;
         early.forEach(Runnable::run);

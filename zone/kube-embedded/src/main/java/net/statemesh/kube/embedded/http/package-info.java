@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** HTTPS over Netty: HTTP/1.1 and HTTP/2, bounded in every direction. */
+/** The Netty HTTPS server for HTTP/1.1 and HTTP/2, with its resource limits. */
 @NullMarked
 package net.statemesh.kube.embedded.http;
 

@@ -19,17 +19,17 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
 
-/** JSON in this room, with bounds against hostile input. */
+/** JSON parsing and tree helpers, with limits against hostile input. */
 public final class Json {
-    /** Deeper documents are refused: recursion over trees stays far from the end of the stack. */
+    /** Keeps recursion over trees far from a stack overflow. */
     public static final int MAX_DEPTH = 200;
 
-    /** Names, values and brackets of one document: what takes three bytes of text may take a hundred of memory. */
+    /** Limits memory per document, since three bytes of text can take a hundred bytes as a tree. */
     public static final int MAX_TOKENS = 250_000;
 
     private static final ObjectMapper MAPPER = mapper(MAX_TOKENS);
 
-    /** For what was let in before: who owns which field has more names than the fields themselves. */
+    /** Has no token limit, because managedFields can push an accepted object over it. */
     private static final ObjectMapper STORED = mapper(Long.MAX_VALUE);
 
     /** Reads one value out of a longer text. */
@@ -51,7 +51,7 @@ public final class Json {
                 .build();
     }
 
-    /** Parses JSON that came from outside. */
+    /** Parses untrusted JSON. */
     public static JsonNode parse(byte[] json) throws IOException {
         return MAPPER.readTree(json);
     }
@@ -65,7 +65,7 @@ public final class Json {
         }
     }
 
-    /** Kind, apiVersion and the metadata without annotations and managed fields of an object, without a tree of the rest. */
+    /** Parses only the kind, apiVersion and metadata of an object, without annotations and managedFields. */
     public static ObjectNode head(byte[] json) {
         ObjectNode head = object();
         try (JsonParser parser = STORED.createParser(json)) {
@@ -94,7 +94,7 @@ public final class Json {
         }
     }
 
-    /** Makes single nodes: equal ones for equal values. */
+    /** Returns a factory that creates equal nodes for equal numbers. */
     public static JsonNodeFactory nodes() {
         return Nodes.INSTANCE;
     }
@@ -107,17 +107,16 @@ public final class Json {
         return Nodes.INSTANCE.arrayNode();
     }
 
-    /** The object at {@code field}, made when it is absent or not an object. */
+    /** Returns the object at {@code field}, creating it if the field is absent or not an object. */
     public static ObjectNode child(ObjectNode parent, String field) {
         return parent.get(field) instanceof ObjectNode existing ? existing : parent.putObject(field);
     }
 
-    /** Text at a path of field names, empty when any step is missing. */
+    /** Returns the text at a path, or empty if it is missing. */
     public static String text(JsonNode tree, String... path) {
         return at(tree, path).asText("");
     }
 
-    /** Node at a path of field names; a missing node when any step is missing. */
     public static JsonNode at(JsonNode tree, String... path) {
         JsonNode node = tree;
         for (String field : path) {

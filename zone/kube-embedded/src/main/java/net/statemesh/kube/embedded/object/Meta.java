@@ -75,7 +75,7 @@ public final class Meta {
         }
     }
 
-    /** Time in the form of {@code metav1.Time}: RFC 3339, whole seconds, UTC. */
+    /** Formats a {@code metav1.Time}: RFC 3339, whole seconds, UTC. */
     public static String time(Instant instant) {
         return instant.truncatedTo(ChronoUnit.SECONDS).toString();
     }

@@ -8,8 +8,8 @@ import java.math.BigDecimal;
 import java.math.BigInteger;
 
 /**
- * Makes one kind of node for one number, wherever it comes from: Jackson's nodes of different types are never equal, so that an object
- * that was sent as protobuf would differ from the same one read as JSON.
+ * Normalizes number nodes. Jackson nodes of different types are never equal, so an object decoded from protobuf would
+ * otherwise differ from its JSON form.
  */
 final class Nodes extends JsonNodeFactory {
     static final Nodes INSTANCE = new Nodes();

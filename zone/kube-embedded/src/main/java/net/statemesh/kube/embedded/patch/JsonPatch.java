@@ -9,26 +9,26 @@ import java.util.Comparator;
 import net.statemesh.kube.embedded.object.Json;
 import net.statemesh.kube.embedded.status.ApiException;
 
-/** JSON Patch (RFC 6902). Why no library does it: docs/adr/0024-json-patch-by-hand.md. */
+/** JSON Patch (RFC 6902). ADR 24 explains why no library is used. */
 public final class JsonPatch {
     /** As in Kubernetes. */
     static final int MAX_OPERATIONS = 10_000;
-    /** What the copies of one patch may add, written as JSON; as in Kubernetes. Each copy can double the object. */
+    /** Limits the JSON that copy operations may add, as in Kubernetes. Each copy can double the object. */
     static final int MAX_COPIED_CHARACTERS = 3 * 1024 * 1024;
 
-    /** For equality only: 1, 1.0 and 1e0 are one number. */
+    /** Tests equality only. 1, 1.0 and 1e0 are equal. */
     private static final Comparator<JsonNode> BY_VALUE = (one, other) -> sameScalar(one, other) ? 0 : 1;
 
     private JsonNode root;
     private long copiedCharacters;
-    /** Operation and path, for whoever has to find the one that failed. */
+    /** The current operation and path, for error messages. */
     private String current = "";
 
     private JsonPatch(JsonNode target) {
         this.root = target;
     }
 
-    /** Applies a patch to a tree of which this call may change everything, even if the patch fails. */
+    /** Applies a patch. It may modify {@code target}, even if it fails. */
     public static JsonNode apply(JsonNode target, JsonNode patch) {
         if (!patch.isArray()) {
             throw ApiException.badRequest("a JSON patch must be an array of operations");
@@ -74,7 +74,7 @@ public final class JsonPatch {
     }
 
     private void add(JsonPointer path, JsonNode value) {
-        // each operation could nest by as much as one request may
+        // Repeated operations could otherwise nest beyond the parser's limit.
         if (depth(path) + depth(value) > Json.MAX_DEPTH) {
             throw failed("the object would be nested deeper than " + Json.MAX_DEPTH + " levels");
         }

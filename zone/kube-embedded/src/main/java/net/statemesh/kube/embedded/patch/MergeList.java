@@ -18,7 +18,7 @@ final class MergeList {
         String key = property.patchMergeKey();
         ArrayNode before = have.deepCopy();
         ArrayNode result = key.isEmpty() ? scalars(have, patch) : objects(have, patch, property);
-        // where a client asks for no order, Kubernetes takes that of the patch: what is new comes first
+        // Without an explicit order, Kubernetes uses the order of the patch, so new items come first.
         return ordered(result, before, order.isArray() ? order : patch, key);
     }
 
@@ -87,9 +87,9 @@ final class MergeList {
         }
     }
 
-    /** Items in the wanted order; items that the order does not name stay where they were relative to the others. */
+    /** Sorts the items by {@code order}. Items that it does not name keep their relative position. */
     static ArrayNode ordered(ArrayNode list, ArrayNode before, JsonNode order, String key) {
-        // Keys may repeat, as the port of a name server does for TCP and UDP: each mention takes the next such item.
+        // Keys may repeat, such as a DNS port for TCP and UDP. Each mention takes the next matching item.
         List<JsonNode> wanted = new ArrayList<>();
         ArrayNode others = Json.array().addAll(list);
         for (JsonNode each : order) {

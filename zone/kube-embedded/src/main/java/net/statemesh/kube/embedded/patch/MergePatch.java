@@ -9,7 +9,7 @@ import net.statemesh.kube.embedded.object.Json;
 public final class MergePatch {
     private MergePatch() {}
 
-    /** Applies a patch to a tree of which this call may change everything. */
+    /** Applies a patch. It may modify {@code target}. */
     public static JsonNode apply(JsonNode target, JsonNode patch) {
         if (!(patch instanceof ObjectNode changes)) {
             return patch;

@@ -18,7 +18,7 @@ public final class StrategicMerge {
 
     private StrategicMerge() {}
 
-    /** Applies a patch to a tree of which this call may change everything. */
+    /** Applies a patch. It may modify {@code target}. */
     public static ObjectNode apply(ObjectNode target, ObjectNode patch, @Nullable Schema schema) {
         switch (patch.path(DIRECTIVE).asText("merge")) {
             case "merge" -> {}
@@ -72,7 +72,7 @@ public final class StrategicMerge {
         return change.deepCopy();
     }
 
-    /** Orders lists that the patch mentions only by their wanted order. */
+    /** Reorders the lists for which the patch has only a {@code $setElementOrder}. */
     private static void order(ObjectNode target, ObjectNode patch, @Nullable Schema schema) {
         for (var each : patch.properties()) {
             if (each.getKey().startsWith(ORDER)) {

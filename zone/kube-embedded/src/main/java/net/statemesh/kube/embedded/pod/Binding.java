@@ -16,7 +16,7 @@ import net.statemesh.kube.embedded.status.ApiException;
 import net.statemesh.kube.embedded.store.ObjectKey;
 import net.statemesh.kube.embedded.store.StoredObject;
 
-/** {@code pods/NAME/binding} and {@code bindings}: puts a pod on a node, once. */
+/** Serves {@code pods/NAME/binding} and {@code bindings}. A pod can be bound to a node only once. */
 public final class Binding implements ResourceService.Subresource {
     private final ObjectWriter writer;
     private final ResourceType pods;

@@ -13,10 +13,9 @@ import net.statemesh.kube.embedded.object.Meta;
 import net.statemesh.kube.embedded.request.ResourceCall;
 import net.statemesh.kube.embedded.store.StoredObject;
 
-/** The deletion of a pod that its PodDisruptionBudget may refuse. */
+/** Evicts a pod if its PodDisruptionBudget allows it. */
 final class BudgetedDeletion implements ResourceService.Deletion {
 
-    /** Decisions about a pod that keeps changing. */
     private static final int MAX_ATTEMPTS = 10;
 
     private static final String CONDITION = "DisruptionTarget";
@@ -37,20 +36,23 @@ final class BudgetedDeletion implements ResourceService.Deletion {
     @Override
     public void delete(ResourceCall call, JsonNode asked) {
         ObjectNode options = asked instanceof ObjectNode given ? given.deepCopy() : Json.object();
-        // what would keep the pod from being deleted must not cost the budget anything
+        // Do a dry run first, so that a deletion that would fail does not consume the budget.
         ObjectNode trial = options.deepCopy();
         trial.putArray("dryRun").add("All");
         deletion.delete(call, trial);
         if (call.dryRun() || !options.path("dryRun").isEmpty()) {
             budgets.take(pod(call), true);
         } else {
-            options.putObject("preconditions").put("uid", Meta.uid(condemn(call).tree()));
+            options.putObject("preconditions").put("uid", Meta.uid(chargeAndMark(call).tree()));
             deletion.delete(call, options);
         }
     }
 
-    /** A pod that has become ready since it was found to cost nothing is judged again. */
-    private StoredObject condemn(ResourceCall call) {
+    /**
+     * Charges the budget and marks the pod. An uncharged pod that changed meanwhile is checked again, since it may have
+     * become ready.
+     */
+    private StoredObject chargeAndMark(ResourceCall call) {
         for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
             StoredObject pod = pod(call);
             boolean isPaid = budgets.take(pod, false);
@@ -64,7 +66,7 @@ final class BudgetedDeletion implements ResourceService.Deletion {
         throw call.modified(call.path().name());
     }
 
-    /** With the reason of its end, by which Jobs tell an eviction from a failure. */
+    /** Adds the DisruptionTarget condition, by which Jobs tell an eviction from a failure. */
     private ObjectNode marked(ResourceCall call, StoredObject now, StoredObject judged) {
         if (!Meta.uid(now.head()).equals(Meta.uid(judged.head()))) {
             throw call.modified(call.path().name());

@@ -13,10 +13,13 @@ import net.statemesh.kube.embedded.selector.LabelSelector;
 import net.statemesh.kube.embedded.status.ApiException;
 import net.statemesh.kube.embedded.store.StoredObject;
 
-/** What PodDisruptionBudgets say to an eviction. Their controller works out how many they allow; each eviction takes one of these. */
+/**
+ * Checks evictions against PodDisruptionBudgets. Their controller computes the allowed disruptions, and each eviction
+ * consumes one.
+ */
 public final class DisruptionBudgets {
 
-    /** Evictions that the controller has not seen yet. */
+    /** The limit of evictions that the controller has not processed yet. */
     static final int MAX_DISRUPTED = 2_000;
 
     private static final String ALLOWED = "disruptionsAllowed";
@@ -31,7 +34,10 @@ public final class DisruptionBudgets {
         this.clock = clock;
     }
 
-    /** Refuses where the pod has to stay. Answers false where it may go only as it is now, because it costs the budget nothing. */
+    /**
+     * Charges the pod's budget, or throws if it forbids the eviction. Returns false if the pod is exempt only in its
+     * current state.
+     */
     boolean take(StoredObject pod, boolean dryRun) {
         ObjectNode tree = pod.tree();
         if (Meta.deleting(tree)
@@ -98,7 +104,7 @@ public final class DisruptionBudgets {
         return budget;
     }
 
-    /** An empty selector means all pods, an absent one none. */
+    /** An empty selector matches all pods, and an absent one matches none. */
     private static boolean selects(JsonNode budget, JsonNode pod) {
         JsonNode selector = budget.at("/spec/selector");
         return selector.isObject()

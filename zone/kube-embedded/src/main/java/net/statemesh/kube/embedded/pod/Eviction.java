@@ -9,12 +9,12 @@ import net.statemesh.kube.embedded.object.Json;
 import net.statemesh.kube.embedded.request.Body;
 import net.statemesh.kube.embedded.request.ResourceCall;
 
-/** {@code pods/NAME/eviction}. */
+/** Serves {@code pods/NAME/eviction}. */
 public final class Eviction implements ResourceService.Subresource {
 
     private final ResourceService.Deletion deletion;
 
-    /** One that asks no PodDisruptionBudget. */
+    /** Creates a handler that ignores PodDisruptionBudgets. */
     public Eviction(ResourceService.Deletion deletion) {
         this.deletion = deletion;
     }

@@ -14,7 +14,7 @@ import net.statemesh.kube.embedded.store.ObjectKey;
 import net.statemesh.kube.embedded.store.ObjectStore;
 import net.statemesh.kube.embedded.store.StoredObject;
 
-/** Gives a pod the priority of its PriorityClass, or of the one that is the default. */
+/** Sets a pod's priority from its PriorityClass or the default class. */
 public final class PodPriority implements Admission.Mutation {
 
     private static final String CLASSES = "priorityclasses.scheduling.k8s.io";

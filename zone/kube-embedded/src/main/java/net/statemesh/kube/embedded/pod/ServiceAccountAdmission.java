@@ -13,7 +13,10 @@ import net.statemesh.kube.embedded.store.ObjectKey;
 import net.statemesh.kube.embedded.store.ObjectStore;
 import net.statemesh.kube.embedded.store.StoredObject;
 
-/** Every pod runs as a service account that exists, {@code default} unless it names another, and pulls images with its secrets. */
+/**
+ * Requires a pod's service account, {@code default} if unset, to exist. A pod without image pull secrets gets the
+ * account's.
+ */
 public final class ServiceAccountAdmission implements Admission.Mutation, Admission.Step {
     private final ObjectStore store;
 

@@ -16,7 +16,7 @@ import net.statemesh.kube.embedded.store.ObjectKey;
 import net.statemesh.kube.embedded.store.ObjectStore;
 import net.statemesh.kube.embedded.store.StoredObject;
 
-/** Gives the containers of a pod the token of its account where Kubernetes' clients look for it, unless pod or account say no. */
+/** Mounts the service account token in a pod's containers, unless the pod or account opts out. */
 public final class TokenVolume implements Admission.Mutation {
 
     private static final String PREFIX = "kube-api-access-";
@@ -24,7 +24,7 @@ public final class TokenVolume implements Admission.Mutation {
     private static final String AUTOMOUNT = "automountServiceAccountToken";
     private static final int READABLE = 0644;
 
-    /** As in Kubernetes, whose tools know these volumes by it. */
+    /** The upstream value, by which Kubernetes tools recognize these volumes. */
     private static final int SECONDS = 3607;
 
     private final ObjectStore store;
@@ -51,7 +51,7 @@ public final class TokenVolume implements Admission.Mutation {
         if (without.isEmpty()) {
             return;
         }
-        // a copy of a running pod has the volume already
+        // A copy of an existing pod already has the volume.
         String name = spec.path("volumes")
                 .valueStream()
                 .map(volume -> volume.path("name").asText())

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** What only pods have: binding, eviction, service account admission. */
+/** Pod binding, eviction and admission. */
 @NullMarked
 package net.statemesh.kube.embedded.pod;
 

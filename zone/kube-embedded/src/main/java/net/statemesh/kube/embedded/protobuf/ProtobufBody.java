@@ -20,9 +20,9 @@ import net.statemesh.kube.embedded.status.ApiException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decodes {@code application/vnd.kubernetes.protobuf}, which stock clients prefer for built-in kinds when they write. Answers are always
- * JSON. Field numbers come from {@code builtin-protobuf.json} (derived by {@code src/schema/derive.py}); a number that is not
- * there is refused unless its value is empty.
+ * Decodes {@code application/vnd.kubernetes.protobuf}, which standard clients use to write built-in kinds. Responses
+ * are always JSON. Field numbers come from {@code builtin-protobuf.json}, which {@code src/schema/derive.py} generates.
+ * An unknown field is rejected unless it is empty.
  */
 public final class ProtobufBody {
     public static final String MEDIA_TYPE = "application/vnd.kubernetes.protobuf";
@@ -36,7 +36,7 @@ public final class ProtobufBody {
     private static final String DEFINITIONS = "apiextensions-apiserver.pkg.apis.apiextensions.v1.";
     private static final String INT_OR_STRING = "apimachinery.pkg.util.intstr.IntOrString";
 
-    /** Fields that say something when they are zero or false, though no pointer holds them in Kubernetes' types. */
+    /** Non-pointer fields whose zero value must be kept. */
     private static final Set<String> ZERO_COUNTS = Set.of("replicas", "allowed");
 
     private static final class Tables {
@@ -56,7 +56,7 @@ public final class ProtobufBody {
 
     private ProtobufBody() {}
 
-    /** The object in an envelope ({@code runtime.Unknown}). */
+    /** Decodes the object in a {@code runtime.Unknown} envelope. */
     public static ObjectNode parse(byte[] body) {
         if (body.length < MAGIC.length || !Arrays.equals(body, 0, MAGIC.length, MAGIC, 0, MAGIC.length)) {
             throw Wire.malformed();
@@ -129,7 +129,7 @@ public final class ProtobufBody {
                 default -> {
                     JsonNode value = value(wire, wireType, of);
                     boolean wasSet = shape.equals("pointer") || ZERO_COUNTS.contains(name);
-                    if (value != null && (wasSet || says(value))) {
+                    if (value != null && (wasSet || isNonZero(value))) {
                         into.set(name, value);
                     }
                 }
@@ -137,7 +137,7 @@ public final class ProtobufBody {
         }
     }
 
-    /** Clients of other releases always send the fields that they know, also those that say nothing. */
+    /** Clients of other Kubernetes versions send all fields that they know, even empty ones. */
     private static boolean skipsZero(Wire wire, int wireType) {
         return (wireType == Wire.VARINT || wireType == Wire.LENGTH) && wire.varint() == 0;
     }
@@ -219,8 +219,8 @@ public final class ProtobufBody {
         }
     }
 
-    /** False for the zero values that the wire format always carries. */
-    private static boolean says(JsonNode value) {
+    /** The wire format always carries zero values, so they count as unset. */
+    private static boolean isNonZero(JsonNode value) {
         return switch (value.getNodeType()) {
             case STRING -> !value.asText().isEmpty();
             case NUMBER -> value.asLong() != 0;

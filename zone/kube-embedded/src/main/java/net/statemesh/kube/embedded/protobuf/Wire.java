@@ -6,7 +6,7 @@ import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import net.statemesh.kube.embedded.status.ApiException;
 
-/** Reads the protobuf wire format (protobuf.dev/programming-guides/encoding), within the bounds of its bytes. */
+/** A bounds-checked reader of the protobuf wire format (protobuf.dev/programming-guides/encoding). */
 final class Wire {
     static final int VARINT = 0;
     static final int FIXED64 = 1;
@@ -55,7 +55,7 @@ final class Wire {
         return value;
     }
 
-    /** The content of a length-delimited field. */
+    /** Reads a length-delimited field. */
     Wire message() {
         long length = varint();
         if (length < 0 || length > end - at) {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Objects that stock clients send as protobuf. */
+/** Protobuf encoding and decoding. */
 @NullMarked
 package net.statemesh.kube.embedded.protobuf;
 

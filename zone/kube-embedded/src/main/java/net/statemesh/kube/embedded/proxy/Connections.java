@@ -11,14 +11,13 @@ import io.netty.channel.socket.nio.NioSocketChannel;
 import java.net.InetSocketAddress;
 import java.util.function.Consumer;
 
-/** Connections that the server opens itself. */
+/** Opens outgoing connections. */
 public final class Connections {
 
     private static final int CONNECT_TIMEOUT_MILLIS = 5_000;
 
     private Connections() {}
 
-    /** Connects; {@code prepare} fills the pipeline before. */
     public static ChannelFuture open(EventLoop loop, InetSocketAddress to, Consumer<Channel> prepare) {
         return new Bootstrap()
                 .group(loop)

@@ -13,14 +13,14 @@ import net.statemesh.kube.embedded.store.ObjectStore;
 import net.statemesh.kube.embedded.store.StoredObject;
 
 /**
- * The kubelet that runs a pod.
+ * The address of a kubelet.
  *
- * @param node its name, which its certificate must carry
+ * @param node the node's name, which its certificate must carry
  */
 record KubeletAddress(String node, InetSocketAddress address) {
     private static final List<String> CONTAINERS = List.of("containers", "initContainers", "ephemeralContainers");
 
-    /** Finds the kubelet of a call's pod, by the pod's node and that node's status. */
+    /** Finds the kubelet of the requested pod. */
     static KubeletAddress of(ObjectStore store, ResourceCall call) {
         String name = node(store, call);
         if (name.isEmpty()) {
@@ -33,7 +33,6 @@ record KubeletAddress(String node, InetSocketAddress address) {
         return of(node);
     }
 
-    /** The kubelet that a Node says it has. */
     static KubeletAddress of(StoredObject node) {
         String name = node.key().name();
         int port =
@@ -50,12 +49,12 @@ record KubeletAddress(String node, InetSocketAddress address) {
                 "node " + name + " has not reported an InternalIP and a kubelet port; it may not have joined yet");
     }
 
-    /** Name of the node of a call's pod; empty when it has none yet. */
+    /** Returns the node of the requested pod, or empty if it is unscheduled. */
     static String node(ObjectStore store, ResourceCall call) {
         return Json.text(pod(store, call), "spec", "nodeName");
     }
 
-    /** The container a call means: the one it names, or the only one. */
+    /** Returns the requested container's name, which defaults to the only container. */
     static String container(ObjectStore store, ResourceCall call) {
         JsonNode pod = pod(store, call);
         List<String> names = new ArrayList<>();

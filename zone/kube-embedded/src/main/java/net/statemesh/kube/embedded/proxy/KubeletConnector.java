@@ -16,13 +16,13 @@ import javax.naming.InvalidNameException;
 import javax.naming.ldap.LdapName;
 import javax.net.ssl.SSLException;
 
-/** Opens mutually authenticated connections to kubelets, and makes sure that the one who answers is the node that was meant. */
+/** Opens mutual TLS connections to kubelets and verifies that each peer is the intended node. */
 public final class KubeletConnector {
 
     private final SslContext tls;
 
     public KubeletConnector(Path certificate, Path key, Path authorities) throws SSLException {
-        // the name in the certificate is the node's, not its address: Identified checks it
+        // The certificate names the node, not its address. NodeNameVerifier checks it.
         this.tls = SslContextBuilder.forClient()
                 .keyManager(certificate.toFile(), key.toFile())
                 .trustManager(authorities.toFile())
@@ -30,7 +30,7 @@ public final class KubeletConnector {
                 .build();
     }
 
-    /** What becomes of an attempt; called on the event loop. */
+    /** Receives the result of a connection attempt, on the event loop. */
     interface Outcome {
         void connected(Channel kubelet);
 
@@ -43,7 +43,7 @@ public final class KubeletConnector {
                         to.address(),
                         channel -> channel.pipeline()
                                 .addLast("tls", tls.newHandler(channel.alloc()))
-                                .addLast("identified", new Identified(to.node(), outcome)))
+                                .addLast("identified", new NodeNameVerifier(to.node(), outcome)))
                 .addListener(connected -> {
                     if (!connected.isSuccess()) {
                         outcome.failed("node " + to.node() + " at " + to.address() + " is not reachable: "
@@ -53,11 +53,11 @@ public final class KubeletConnector {
     }
 
     /** Waits for the handshake and compares the certificate's name with the node's. */
-    private static final class Identified extends ChannelInboundHandlerAdapter {
+    private static final class NodeNameVerifier extends ChannelInboundHandlerAdapter {
         private final String node;
         private final Outcome outcome;
 
-        Identified(String node, Outcome outcome) {
+        NodeNameVerifier(String node, Outcome outcome) {
             this.node = node;
             this.outcome = outcome;
         }
@@ -66,7 +66,7 @@ public final class KubeletConnector {
         public void userEventTriggered(ChannelHandlerContext context, Object event) throws Exception {
             if (event instanceof SslHandshakeCompletionEvent handshake) {
                 String problem = handshake.isSuccess()
-                        ? impostor(context.channel())
+                        ? nameMismatch(context.channel())
                         : String.valueOf(handshake.cause().getMessage());
                 if (problem.isEmpty()) {
                     context.pipeline().remove(this);
@@ -84,7 +84,7 @@ public final class KubeletConnector {
             var _ = context.close();
         }
 
-        private String impostor(Channel channel) throws SSLException, InvalidNameException {
+        private String nameMismatch(Channel channel) throws SSLException, InvalidNameException {
             var session = channel.pipeline().get(SslHandler.class).engine().getSession();
             X509Certificate leaf = (X509Certificate) session.getPeerCertificates()[0];
             String wanted = "system:node:" + node;
@@ -98,7 +98,6 @@ public final class KubeletConnector {
         }
     }
 
-    /** An outcome from two lambdas. */
     static Outcome outcome(Consumer<Channel> connected, Consumer<String> failed) {
         return new Outcome() {
             @Override

@@ -21,22 +21,17 @@ import java.util.concurrent.TimeUnit;
 import net.statemesh.kube.embedded.object.Json;
 import net.statemesh.kube.embedded.status.ApiException;
 
-/** Reads one document from a kubelet. */
+/** Fetches one document from a kubelet. */
 final class KubeletDocument extends SimpleChannelInboundHandler<FullHttpResponse> {
-    /** About a kilobyte for each container of a node. */
+    /** A node reports about 1 KB per container. */
     static final int MAX_BYTES = 8 << 20;
 
     static final int TIMEOUT_SECONDS = 5;
 
     private final CompletableFuture<Page> result;
 
-    /**
-     * What a kubelet answered.
-     *
-     * @param status of HTTP
-     * @param type of the content
-     */
-    @SuppressWarnings("ArrayRecordComponent") // passed on once, never compared
+    /** A kubelet's HTTP status, content type and body. */
+    @SuppressWarnings("ArrayRecordComponent") // The body is never compared.
     record Page(int status, String type, byte[] body) {
         JsonNode json() {
             if (status != 200) {
@@ -54,7 +49,7 @@ final class KubeletDocument extends SimpleChannelInboundHandler<FullHttpResponse
         this.result = result;
     }
 
-    /** Ends with the document, or with an {@link IOException} that says what is wrong. */
+    /** The future completes with the document or fails with an {@link IOException}. */
     static CompletableFuture<Page> get(
             KubeletConnector connector, KubeletAddress kubelet, String target, EventLoop loop) {
         CompletableFuture<Page> result = new CompletableFuture<>();
@@ -62,7 +57,7 @@ final class KubeletDocument extends SimpleChannelInboundHandler<FullHttpResponse
                 kubelet,
                 loop,
                 KubeletConnector.outcome(
-                        connected -> ask(connected, kubelet, target, result),
+                        connected -> sendRequest(connected, kubelet, target, result),
                         why -> result.completeExceptionally(new IOException(why))));
         var deadline = loop.schedule(
                 () -> result.completeExceptionally(
@@ -73,7 +68,7 @@ final class KubeletDocument extends SimpleChannelInboundHandler<FullHttpResponse
         return result;
     }
 
-    private static void ask(Channel connected, KubeletAddress kubelet, String target, CompletableFuture<Page> result) {
+    private static void sendRequest(Channel connected, KubeletAddress kubelet, String target, CompletableFuture<Page> result) {
         connected
                 .pipeline()
                 .addLast(new HttpClientCodec())
@@ -83,11 +78,11 @@ final class KubeletDocument extends SimpleChannelInboundHandler<FullHttpResponse
         request.headers().set(HttpHeaderNames.HOST, kubelet.address().getHostString());
         request.headers().set(HttpHeaderNames.CONNECTION, "close");
         var _ = connected.writeAndFlush(request);
-        // whoever asked has given up by then
-        var _ = result.whenComplete((document, failure) -> hangUp(connected));
+        // This also closes the connection after a timeout.
+        var _ = result.whenComplete((document, failure) -> disconnect(connected));
     }
 
-    private static void hangUp(Channel kubelet) {
+    private static void disconnect(Channel kubelet) {
         var _ = kubelet.close();
     }
 

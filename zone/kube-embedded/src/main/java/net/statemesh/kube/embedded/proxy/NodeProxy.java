@@ -8,7 +8,7 @@ import net.statemesh.kube.embedded.status.ApiException;
 import net.statemesh.kube.embedded.store.ObjectStore;
 import net.statemesh.kube.embedded.store.StoredObject;
 
-/** {@code nodes/NAME/proxy/PATH}: what a kubelet says about itself, such as its metrics, to whoever may ask. */
+/** Serves {@code nodes/NAME/proxy/PATH} by fetching the path, such as metrics, from the kubelet. */
 public final class NodeProxy implements ResourceService.Subresource {
     private final ObjectStore store;
     private final KubeletConnector connector;

@@ -25,7 +25,7 @@ import net.statemesh.kube.embedded.status.ApiException;
 import net.statemesh.kube.embedded.store.ObjectStore;
 import org.jspecify.annotations.Nullable;
 
-/** {@code pods/NAME/log}: streams what the kubelet answers, no faster than the client reads. */
+/** Serves {@code pods/NAME/log} by streaming from the kubelet, with backpressure. */
 public final class PodLogs implements ResourceService.Subresource {
     private static final List<String> PASSED_ON =
             List.of("follow", "previous", "sinceSeconds", "sinceTime", "timestamps", "tailLines", "limitBytes");
@@ -43,7 +43,7 @@ public final class PodLogs implements ResourceService.Subresource {
     public void serve(ResourceCall call) {
         String container = KubeletAddress.container(store, call);
         if (KubeletAddress.node(store, call).isEmpty()) {
-            call.exchange().send(204, "text/plain", new byte[0]); // nothing has run yet, so nothing was said
+            call.exchange().send(204, "text/plain", new byte[0]); // An unscheduled pod has no logs.
             return;
         }
         KubeletAddress kubelet = KubeletAddress.of(store, call);
@@ -60,27 +60,26 @@ public final class PodLogs implements ResourceService.Subresource {
                 kubelet,
                 exchange.channel().eventLoop(),
                 KubeletConnector.outcome(
-                        connected -> ask(connected, call, kubelet, target.toString()),
+                        connected -> sendRequest(connected, call, kubelet, target.toString()),
                         why -> exchange.refuse(ApiException.of(502, "BadGateway", why))));
     }
 
-    private static void ask(Channel connected, ResourceCall call, KubeletAddress kubelet, String target) {
-        connected.pipeline().addLast(new HttpClientCodec()).addLast(new Answer(call));
+    private static void sendRequest(Channel connected, ResourceCall call, KubeletAddress kubelet, String target) {
+        connected.pipeline().addLast(new HttpClientCodec()).addLast(new LogForwarder(call));
         DefaultFullHttpRequest request = new DefaultFullHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.GET, target);
         request.headers().set(HttpHeaderNames.HOST, kubelet.address().getHostString());
         request.headers().set(HttpHeaderNames.CONNECTION, "close");
         var _ = connected.writeAndFlush(request);
     }
 
-    /** Passes the kubelet's answer on. */
-    private static final class Answer extends ChannelInboundHandlerAdapter {
+    private static final class LogForwarder extends ChannelInboundHandlerAdapter {
         private final ResourceCall call;
         private final StringBuilder error = new StringBuilder();
         private @Nullable Stream stream;
         private int status;
         private boolean done;
 
-        Answer(ResourceCall call) {
+        LogForwarder(ResourceCall call) {
             this.call = call;
         }
 
@@ -119,12 +118,12 @@ public final class PodLogs implements ResourceService.Subresource {
             if (status == 200) {
                 Stream to = call.exchange().stream(call.http(), "text/plain");
                 to.onWritable(() -> context.channel().config().setAutoRead(true));
-                to.onGone(() -> hangUp(context));
+                to.onGone(() -> disconnect(context));
                 stream = to;
             }
         }
 
-        private static void hangUp(ChannelHandlerContext context) {
+        private static void disconnect(ChannelHandlerContext context) {
             var _ = context.close();
         }
 

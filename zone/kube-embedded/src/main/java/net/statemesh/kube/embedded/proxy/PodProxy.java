@@ -25,10 +25,13 @@ import net.statemesh.kube.embedded.http.ApiRequest;
 import net.statemesh.kube.embedded.request.ResourceCall;
 import net.statemesh.kube.embedded.status.ApiException;
 
-/** {@code pods/NAME/proxy} and {@code services/NAME/proxy}: one request to a pod, without the credentials of the caller. */
+/**
+ * Serves {@code pods/NAME/proxy} and {@code services/NAME/proxy}. It forwards a request to a pod without the caller's
+ * credentials.
+ */
 public final class PodProxy implements ResourceService.Subresource {
 
-    /** Requests that are being passed on. */
+    /** The limit of concurrent proxied requests. */
     static final int MAX_OPEN = 512;
 
     private static final String PROTOCOLS = "Sec-WebSocket-Protocol";
@@ -39,8 +42,8 @@ public final class PodProxy implements ResourceService.Subresource {
 
     public PodProxy(PodTargets targets) throws SSLException {
         this.targets = targets;
-        // as in Kubernetes: nobody has said which authority a pod's certificate is of, and nothing of the server's is
-        // sent there
+        // As in Kubernetes, the pod's certificate is not verified: its CA is unknown, and no server credentials are
+        // sent.
         this.tls = SslContextBuilder.forClient()
                 .trustManager(InsecureTrustManagerFactory.INSTANCE)
                 .endpointIdentificationAlgorithm("")
@@ -55,8 +58,8 @@ public final class PodProxy implements ResourceService.Subresource {
                 : targets.ofService(call.namespace(), path.name(), path.port());
         boolean reads =
                 List.of(HttpMethod.GET, HttpMethod.HEAD).contains(call.http().method());
-        if (path.path().isEmpty() && reads && !ProxyAnswer.upgrades(call.http())) {
-            // else browsers would look for what a page links to beside the proxy
+        if (path.path().isEmpty() && reads && !ProxyResponseHandler.upgrades(call.http())) {
+            // Without the trailing slash, browsers would resolve relative links outside the proxy path.
             call.exchange().stream(
                             301,
                             new DefaultHttpHeaders().set(HttpHeaderNames.LOCATION, path.prefix() + "/" + path.query()))
@@ -67,9 +70,9 @@ public final class PodProxy implements ResourceService.Subresource {
         FullHttpRequest request = request(call.http(), path, host);
         if (!open.tryAcquire()) {
             throw ApiException.of(
-                    429, "TooManyRequests", MAX_OPEN + " requests are being passed on to pods, please try again later");
+                    429, "TooManyRequests", MAX_OPEN + " requests are already being proxied to pods, please try again later");
         }
-        ProxyAnswer answer = new ProxyAnswer(call, path, host);
+        ProxyResponseHandler answer = new ProxyResponseHandler(call, path, host);
         ChannelFuture connecting = Connections.open(call.exchange().channel().eventLoop(), pod, channel -> {
             if (path.isTls()) {
                 channel.pipeline().addLast(tls.newHandler(channel.alloc()));
@@ -89,7 +92,7 @@ public final class PodProxy implements ResourceService.Subresource {
     private static FullHttpRequest request(ApiRequest sent, ProxyPath path, String host) {
         FullHttpRequest request = new DefaultFullHttpRequest(
                 HttpVersion.HTTP_1_1, sent.method(), path.beyond(), Unpooled.wrappedBuffer(sent.body()));
-        HttpHeaders headers = request.headers().set(ProxyAnswer.endToEnd(sent.headers()));
+        HttpHeaders headers = request.headers().set(ProxyResponseHandler.endToEnd(sent.headers()));
         List.copyOf(headers.names()).stream()
                 .filter(name -> name.toLowerCase(Locale.ROOT).startsWith("impersonate-"))
                 .forEach(headers::remove);
@@ -105,7 +108,7 @@ public final class PodProxy implements ResourceService.Subresource {
                 .set("X-Forwarded-Uri", path.prefix() + path.path())
                 .set("X-Forwarded-Proto", "https")
                 .set(HttpHeaderNames.CONTENT_LENGTH, sent.body().length);
-        if (ProxyAnswer.upgrades(sent)) {
+        if (ProxyResponseHandler.upgrades(sent)) {
             headers.set(HttpHeaderNames.CONNECTION, "Upgrade").set(HttpHeaderNames.UPGRADE, sent.header("Upgrade"));
         } else {
             headers.set(HttpHeaderNames.CONNECTION, "close");

@@ -16,9 +16,12 @@ import net.statemesh.kube.embedded.request.ResourceCall;
 import net.statemesh.kube.embedded.status.ApiException;
 import net.statemesh.kube.embedded.store.ObjectStore;
 
-/** exec, attach and port-forward: the upgrade request goes to the kubelet as it is, then the two connections are one. */
+/**
+ * Serves exec, attach and port-forward. It forwards the upgrade request to the kubelet and then relays bytes in both
+ * directions.
+ */
 public final class PodStreams implements ResourceService.Subresource {
-    /** What the streaming server of containerd speaks over WebSocket. */
+    /** The WebSocket subprotocols that containerd's streaming server supports. */
     private static final Set<String> WEBSOCKET = Set.of(
             "",
             "channel.k8s.io",
@@ -126,7 +129,7 @@ public final class PodStreams implements ResourceService.Subresource {
         return head.append("\r\n").toString().getBytes(StandardCharsets.ISO_8859_1);
     }
 
-    /** The WebSocket protocols a client offers that a kubelet may see and knows; its credentials stay here. */
+    /** Returns the offered subprotocols that kubelets support, without the one that carries a bearer token. */
     private static List<String> protocols(ResourceCall call) {
         return Arrays.stream(call.http().header(PROTOCOLS).split(",", -1))
                 .map(String::strip)

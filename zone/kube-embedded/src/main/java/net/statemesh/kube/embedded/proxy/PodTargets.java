@@ -19,8 +19,9 @@ import net.statemesh.kube.embedded.store.StoredObject;
 import net.statemesh.machine.Ipv4Range;
 
 /**
- * Where the server connects for a pod or a Service: to a pod, and nowhere else. The server is inside every wall, while addresses in a
- * status or an EndpointSlice are whatever their writer liked; so an address counts only where it lies in the range of the pod's node.
+ * Resolves a pod or Service to a pod address that the server may connect to. Network policies do not restrict the
+ * server, and clients can write any address into a status or EndpointSlice. An address is therefore accepted only
+ * within the pod range of the pod's node.
  */
 public final class PodTargets {
 
@@ -30,13 +31,13 @@ public final class PodTargets {
     private final ObjectStore store;
     private final Predicate<InetAddress> mayBePod;
 
-    /** Of what nodes say that their ranges are, only that counts which {@code mayBePod}. */
+    /** Creates the resolver. Nodes report their own ranges, so an address must also pass {@code mayBePod}. */
     public PodTargets(ObjectStore store, Predicate<InetAddress> mayBePod) {
         this.store = store;
         this.mayBePod = mayBePod;
     }
 
-    /** @param port number or name; empty for the first that the pod has */
+    /** Resolves a pod. {@code port} is a number, a name, or empty for the first port. */
     InetSocketAddress ofPod(String namespace, String name, String port) {
         StoredObject pod = store.get(new ObjectKey("pods", namespace, name));
         if (pod == null) {
@@ -47,14 +48,14 @@ public final class PodTargets {
                 address(pod)
                         .orElseThrow(() -> ApiException.badRequest("address not allowed: pod " + name
                                 + " has the address \"" + Json.text(pod.tree(), "status", "podIP")
-                                + "\"; accepted: one that its node has given it, while it runs")),
+                                + "\"; the pod must be running with an address from its node's pod range")),
                 number);
     }
 
     /**
-     * One of the pods that are ready behind a Service.
+     * Picks a random ready pod of a Service.
      *
-     * @param port number or name of a port of the Service; empty for the one without a name, or the only one
+     * @param port a Service port's number or name; empty for the unnamed or only port
      */
     public InetSocketAddress ofService(String namespace, String name, String port) {
         StoredObject service = store.get(new ObjectKey("services", namespace, name));
@@ -137,7 +138,7 @@ public final class PodTargets {
         Optional<Ipv4Range> range = Ipv4Range.parse(node == null ? "" : Json.text(node.tree(), "spec", "podCIDR"));
         return Ipv4Range.parse(text)
                 .filter(one -> one.prefix() == Integer.SIZE && has(pod, one.toString()))
-                // the first address behind that of the range is the node's own
+                // The first host address of the range belongs to the node.
                 .filter(one -> range.filter(all -> all.contains(one) && one.first() - all.first() > 1)
                         .isPresent())
                 .filter(_ -> store.list("pods", "").objects().stream()
@@ -147,7 +148,7 @@ public final class PodTargets {
                 .filter(mayBePod);
     }
 
-    /** The address of a pod that has ended may be another's by now. */
+    /** Ignores terminated pods, whose address may have been reused. */
     private static boolean has(StoredObject pod, String address) {
         JsonNode status = pod.tree().path("status");
         return status.path("podIP").asText().equals(address)

@@ -8,12 +8,12 @@ import java.util.regex.Pattern;
 import net.statemesh.kube.embedded.status.ApiException;
 
 /**
- * {@code /api/v1/namespaces/NAMESPACE/RESOURCE/[SCHEME:]NAME[:PORT]/proxy/PATH?QUERY}, taken apart. Pure.
+ * The parts of {@code /api/v1/namespaces/NAMESPACE/RESOURCE/[SCHEME:]NAME[:PORT]/proxy/PATH?QUERY}. Absent parts are
+ * empty.
  *
- * @param port empty when none is named
- * @param prefix all up to and with {@code /proxy}, as it was sent
- * @param path what follows, as it was sent; may be empty
- * @param query with its question mark; may be empty
+ * @param prefix the raw path up to and including {@code /proxy}
+ * @param path the raw remainder
+ * @param query includes the question mark
  */
 record ProxyPath(boolean isTls, String name, String port, String prefix, String path, String query) {
 
@@ -22,7 +22,7 @@ record ProxyPath(boolean isTls, String name, String port, String prefix, String 
     private static final Pattern LINK =
             Pattern.compile("(?i)(<[a-z]+\\s[^<>]{0,1000}?\\b(?:href|src|action)=[\"']?)(/[^\\s\"'<>]*)");
 
-    /** @param named the name in the path, decoded */
+    /** Parses a request target. {@code named} is its decoded name segment. */
     static ProxyPath of(String target, String named) {
         Matcher parts = TARGET.matcher(target);
         List<String> words = List.of(named.split(":", -1));
@@ -40,19 +40,19 @@ record ProxyPath(boolean isTls, String name, String port, String prefix, String 
                 Objects.requireNonNullElse(parts.group(3), ""));
     }
 
-    /** What the pod is asked for. */
+    /** Returns the request target for the pod. */
     String beyond() {
         return (path.isEmpty() ? "/" : path) + query;
     }
 
-    /** A link of the pod to itself, as clients can follow it; any other as it is. */
+    /** Rewrites a pod's link to itself so that it goes through the proxy. Other links are unchanged. */
     String outside(String link, String host) {
         String origin = (isTls ? "https://" : "http://") + host;
         String own = link.startsWith(origin + "/") ? link.substring(origin.length()) : link;
         return own.startsWith("/") && !own.startsWith("//") && !own.startsWith(prefix + "/") ? prefix + own : own;
     }
 
-    /** The same for the links of a page that begin at the root. */
+    /** Rewrites the root-relative links of an HTML page. */
     String page(String html) {
         return LINK.matcher(html)
                 .replaceAll(link -> Matcher.quoteReplacement(link.group(1) + outside(link.group(2), "")));

@@ -7,7 +7,7 @@ import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 
-/** Copies bytes from its channel to another, no faster than the other takes them; one that ends ends the other. */
+/** Copies bytes to another channel with backpressure, and closes it when its own channel closes. */
 final class Relay extends ChannelInboundHandlerAdapter {
     private final Channel other;
 
@@ -15,7 +15,6 @@ final class Relay extends ChannelInboundHandlerAdapter {
         this.other = other;
     }
 
-    /** Joins two channels, both ways. */
     static void join(Channel left, Channel right) {
         left.pipeline().addLast("relay", new Relay(right));
         right.pipeline().addLast("relay", new Relay(left));

@@ -24,9 +24,9 @@ import net.statemesh.kube.embedded.store.ObjectKey;
 import net.statemesh.kube.embedded.store.ObjectStore;
 import net.statemesh.kube.embedded.store.StoredObject;
 
-/** {@code metrics.k8s.io}: what nodes and pods use now, for {@code kubectl top} and whoever else asks a metrics-server. */
+/** Serves {@code metrics.k8s.io}, the current usage of nodes and pods, in place of metrics-server. */
 public final class ResourceUsage implements ResourceService.Subresource {
-    /** Over how long a kubelet measures at least, in the form of {@code metav1.Duration}. */
+    /** A kubelet's minimum measurement window, as a {@code metav1.Duration}. */
     private static final String WINDOW = "1s";
 
     private static final int BYTES_PER_KIB = 1024;
@@ -102,7 +102,7 @@ public final class ResourceUsage implements ResourceService.Subresource {
                 reference.path("name").asText());
         return metrics(call, key, pod).map(metrics -> {
             if (pod.hasNonNull("network")) {
-                metrics.set("network", pod.get("network")); // a metrics-server leaves it out
+                metrics.set("network", pod.get("network")); // metrics-server omits this field.
             }
             ArrayNode containers = metrics.putArray("containers");
             for (JsonNode container : pod.path("containers")) {
@@ -131,7 +131,7 @@ public final class ResourceUsage implements ResourceService.Subresource {
                 .toList();
     }
 
-    /** All but the amounts; empty when the object has gone meanwhile. */
+    /** Returns a metrics object without the usage, or empty if the object was deleted. */
     private Optional<ObjectNode> metrics(ResourceCall call, ObjectKey of, JsonNode measured) {
         StoredObject object = store.get(of);
         if (object == null) {

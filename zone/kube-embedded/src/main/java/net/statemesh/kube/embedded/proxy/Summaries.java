@@ -19,12 +19,8 @@ import net.statemesh.kube.embedded.store.StoredObject;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * What nodes and their pods use, as their kubelets tell it: each node is asked once for all who want to know within a few seconds, and not
- * at all while nobody does.
- */
+/** Fetches the kubelets' usage summaries on demand. Requests within a few seconds share one fetch per node. */
 final class Summaries {
-    /** How long an answer is good for. */
     static final Duration KEPT = Duration.ofSeconds(5);
 
     private static final Logger LOG = LoggerFactory.getLogger(Summaries.class);
@@ -32,9 +28,9 @@ final class Summaries {
     private final ObjectStore store;
     private final KubeletConnector connector;
     private final InstantSource clock;
-    private final Map<String, Asked> byNode = new HashMap<>();
+    private final Map<String, CachedSummary> byNode = new HashMap<>();
 
-    private record Asked(Instant at, CompletableFuture<JsonNode> answer) {}
+    private record CachedSummary(Instant at, CompletableFuture<JsonNode> answer) {}
 
     Summaries(ObjectStore store, KubeletConnector connector, InstantSource clock) {
         this.store = store;
@@ -42,7 +38,7 @@ final class Summaries {
         this.clock = clock;
     }
 
-    /** Blocks; nodes that do not answer are left out. */
+    /** Blocks for the summaries, omitting nodes that do not respond. */
     List<JsonNode> of(List<StoredObject> nodes, EventLoop loop) {
         List<CompletableFuture<JsonNode>> asked =
                 nodes.stream().map(node -> ask(node, loop)).toList();
@@ -62,7 +58,7 @@ final class Summaries {
         byNode.entrySet()
                 .removeIf(each -> each.getValue().at().plus(KEPT).isBefore(now)
                         || store.get(new ObjectKey("nodes", "", each.getKey())) == null);
-        return byNode.computeIfAbsent(node.key().name(), name -> new Asked(now, fetch(node, loop)))
+        return byNode.computeIfAbsent(node.key().name(), name -> new CachedSummary(now, fetch(node, loop)))
                 .answer();
     }
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** The way to a pod's kubelet: logs, exec, attach, port-forward. */
+/** Requests that are forwarded to kubelets and pods: logs, exec, attach, port-forward, proxies and usage. */
 @NullMarked
 package net.statemesh.kube.embedded.proxy;
 

@@ -18,7 +18,7 @@ import net.statemesh.kube.embedded.status.ApiException;
 import net.statemesh.kube.embedded.store.ObjectStore;
 import org.jspecify.annotations.Nullable;
 
-/** Gives containers the defaults of their namespace's LimitRanges, and holds pods and claims within the bounds. */
+/** Applies LimitRange defaults to containers, and enforces the bounds on pods and claims. */
 public final class LimitRanges implements Admission.Mutation, Admission.WriteStep {
 
     private static final String CONTAINER = "Container";
@@ -61,7 +61,7 @@ public final class LimitRanges implements Admission.Mutation, Admission.WriteSte
                             .forEach(container -> check(limit, container.path("resources"), wrong)));
             limits(call, "Pod").forEach(limit -> check(limit, ofPod(tree), wrong));
         }
-        // a claim that was there before the range may still change in everything but its size
+        // A claim that predates the LimitRange is checked only when its size changes.
         if (call.type().id().equals(QuotaNames.CLAIMS)
                 && (before == null || !before.at("/spec/resources").equals(tree.at("/spec/resources")))) {
             limits(call, "PersistentVolumeClaim").forEach(limit -> check(limit, tree.at("/spec/resources"), wrong));
@@ -90,7 +90,7 @@ public final class LimitRanges implements Admission.Mutation, Admission.WriteSte
         });
     }
 
-    /** In the form of a container's. A pod has a limit only where each of its containers has one. */
+    /** Sums a pod's resources. A pod has a limit only if every container has one. */
     private static JsonNode ofPod(JsonNode pod) {
         ObjectNode resources = Json.object();
         for (String kind : List.of(REQUESTS, LIMITS)) {
@@ -112,7 +112,7 @@ public final class LimitRanges implements Admission.Mutation, Admission.WriteSte
 
     private static void check(JsonNode limit, JsonNode resources, List<String> wrong) {
         String type = limit.path("type").asText();
-        // claims have requests alone
+        // Claims have only requests.
         String upper = type.equals("PersistentVolumeClaim") ? REQUESTS : LIMITS;
         limit.path("min")
                 .properties()
@@ -134,7 +134,7 @@ public final class LimitRanges implements Admission.Mutation, Admission.WriteSte
         });
     }
 
-    /** Validation has seen to it that no request is above its limit: one of them is enough to look at. */
+    /** Checking one of request and limit is enough, because validation ensures that no request exceeds its limit. */
     private static Optional<String> bound(
             String word, Map.Entry<String, JsonNode> bound, String type, JsonNode resources, String kind) {
         String amount = Json.text(resources, kind, bound.getKey());

@@ -22,19 +22,15 @@ import net.statemesh.kube.embedded.store.ObjectStore;
 import net.statemesh.kube.embedded.store.StoredObject;
 import org.jspecify.annotations.Nullable;
 
-/** Holds a namespace within its ResourceQuotas. It counts the objects themselves: a status may be late, or written by anybody. */
+/** Enforces ResourceQuotas. It counts the stored objects, because a quota's status may be stale or client-written. */
 public final class QuotaAdmission implements Admission.WriteStep {
 
-    /**
-     * The names that the first versions held.
-     *
-     * @deprecated every name that Kubernetes knows is held
-     */
+    /** A subset of the enforced quota names. @deprecated all names that Kubernetes knows are enforced */
     @Deprecated(forRemoval = false)
     public static final Set<String> ENFORCED = Set.of(
             "pods", "count/pods", "cpu", "memory", "requests.cpu", "requests.memory", "limits.cpu", "limits.memory");
 
-    /** Namespaces share that many locks. */
+    /** The number of lock stripes for namespaces. */
     private static final int LOCKS = 64;
 
     private final ObjectStore store;
@@ -46,13 +42,13 @@ public final class QuotaAdmission implements Admission.WriteStep {
         this.count = status.count();
     }
 
-    /** One without a {@link QuotaStatus}: after a deletion somebody has to call {@link #recount}. */
+    /** Creates a step without a {@link QuotaStatus}. The caller must call {@link #recount} after deletions. */
     public QuotaAdmission(ObjectWriter writer, ResourceType quotas) {
         this.store = writer.store();
         this.count = new QuotaCount(writer);
     }
 
-    /** Writes what is used into the status of a namespace's quotas. */
+    /** Updates the status of a namespace's quotas. */
     public void recount(String namespace) {
         count.recount(namespace);
     }
@@ -61,7 +57,7 @@ public final class QuotaAdmission implements Admission.WriteStep {
     public ObjectNode admit(
             ResourceCall call, @Nullable ObjectNode before, ObjectNode tree, Supplier<ObjectNode> rest) {
         String resource = call.type().id();
-        // what a pod is said to do by now, it does whatever a quota says
+        // A status update only reports facts, so a quota never blocks it.
         if (call.namespace().isEmpty() || call.path().subresource().equals("status")) {
             return rest.get();
         }
@@ -71,7 +67,7 @@ public final class QuotaAdmission implements Admission.WriteStep {
         if (quotas.isEmpty()) {
             return rest.get();
         }
-        // between counting and writing nobody else may write in this namespace
+        // The lock makes counting and writing atomic within the namespace.
         synchronized (locks.get(Math.floorMod(call.namespace().hashCode(), LOCKS))) {
             quotas.forEach(quota -> check(call.type(), quota, before, tree));
             ObjectNode written = rest.get();
@@ -88,7 +84,7 @@ public final class QuotaAdmission implements Admission.WriteStep {
         }
         Map<String, String> hard = hard(quota, type.id());
         List<String> missing = hard.keySet().stream()
-                .filter(name -> before == null && of(more, name).signum() == 0 && !Usage.everyContainerSays(tree, name))
+                .filter(name -> before == null && of(more, name).signum() == 0 && !Usage.everyContainerSpecifies(tree, name))
                 .toList();
         if (!missing.isEmpty()) {
             throw refused(
@@ -112,7 +108,7 @@ public final class QuotaAdmission implements Admission.WriteStep {
         }
     }
 
-    /** The limits of a quota that are about one resource. */
+    /** Returns the quota's limits for one resource. */
     private static Map<String, String> hard(StoredObject quota, String resource) {
         Map<String, String> limits = new TreeMap<>();
         quota.tree()

@@ -12,12 +12,12 @@ import net.statemesh.kube.embedded.crud.ObjectWriter;
 import net.statemesh.kube.embedded.object.Json;
 import net.statemesh.kube.embedded.store.StoredObject;
 
-/** Counts what the objects of a namespace use of its ResourceQuotas. */
+/** Computes a namespace's usage of its ResourceQuotas. */
 final class QuotaCount {
 
     static final String QUOTAS = "resourcequotas";
 
-    /** Of all others, a change is none for a quota. */
+    /** The only resources whose updates can affect a quota's status. */
     static final Set<String> CHANGING = Set.of(QUOTAS, QuotaNames.PODS, QuotaNames.CLAIMS, "services");
 
     private static final String CLASS = "storageClassName";
@@ -28,7 +28,6 @@ final class QuotaCount {
         this.writer = writer;
     }
 
-    /** Writes the status of a namespace's quotas now. */
     void recount(String namespace) {
         for (StoredObject quota : writer.store().list(QUOTAS, namespace).objects()) {
             ObjectNode next = quota.copy();
@@ -42,12 +41,12 @@ final class QuotaCount {
                         byResource.computeIfAbsent(QuotaNames.resource(name), resource -> used(quota, resource));
                 amounts.put(name, QuotaNames.text(name, used.getOrDefault(QuotaNames.plain(name), BigInteger.ZERO)));
             });
-            // who has changed the quota meanwhile has brought it back here
+            // No retry is needed, because a concurrent write to the quota triggers another recount.
             writer.replace(quota, next);
         }
     }
 
-    /** What those objects of one resource use together that a quota counts. */
+    /** Sums the usage of a resource's objects within the quota's scopes. */
     Map<String, BigInteger> used(StoredObject quota, String resource) {
         Map<String, BigInteger> sum = new HashMap<>();
         for (StoredObject each :
@@ -60,7 +59,7 @@ final class QuotaCount {
         return sum;
     }
 
-    /** A claim that names no class counts for the one that it is going to get. */
+    /** A claim without a storage class counts toward the default class. */
     Map<String, BigInteger> usage(String resource, ObjectNode object) {
         if (!resource.equals(QuotaNames.CLAIMS) || object.path("spec").has(CLASS)) {
             return Usage.of(resource, object);

@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import net.statemesh.kube.embedded.rules.Quantity;
 
-/** The names in a quota's {@code spec.hard}: whose objects each is about. Pure. */
+/** Interprets the names in a quota's {@code spec.hard}. */
 final class QuotaNames {
 
     static final String PODS = "pods";
@@ -15,7 +15,7 @@ final class QuotaNames {
     static final String COUNT = "count/";
     static final String OF_CLASS = ".storageclass.storage.k8s.io/";
 
-    /** For those who wrote another. */
+    /** The supported names, for error messages. */
     static final List<String> EXAMPLES = List.of(
             "configmaps",
             "count/RESOURCE.GROUP",
@@ -48,7 +48,7 @@ final class QuotaNames {
 
     private QuotaNames() {}
 
-    /** Id of the resource; empty for a name that means nothing. */
+    /** Returns the ID of the limited resource, or empty for an unknown name. */
     static String resource(String name) {
         if (name.startsWith(COUNT)) {
             return name.substring(COUNT.length());
@@ -64,12 +64,11 @@ final class QuotaNames {
         return COUNTED.contains(name) ? name : OF_CONTAINERS.matcher(name).matches() ? PODS : "";
     }
 
-    /** Requests are also named without their prefix. */
+    /** Normalizes a name such as {@code cpu} to {@code requests.cpu}. */
     static String plain(String name) {
         return OF_CONTAINERS.matcher(name).matches() && !name.contains(".") ? "requests." + name : name;
     }
 
-    /** Whether it is a number of things. */
     static boolean isCount(String name) {
         return name.startsWith(COUNT)
                 || COUNTED.contains(name)
@@ -77,7 +76,7 @@ final class QuotaNames {
                 || name.endsWith(OF_CLASS + CLAIMS);
     }
 
-    /** An amount in thousandths, as people write it. */
+    /** Formats an amount in thousandths as a quantity. */
     static String text(String name, BigInteger milli) {
         boolean bytes =
                 !isCount(name) && (name.endsWith("memory") || name.endsWith("storage") || name.contains("hugepages-"));

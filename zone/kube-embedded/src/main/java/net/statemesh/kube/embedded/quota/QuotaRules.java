@@ -9,7 +9,7 @@ import net.statemesh.kube.embedded.rules.Quantity;
 import net.statemesh.kube.embedded.status.ApiException;
 import net.statemesh.kube.embedded.status.Cause;
 
-/** ResourceQuotas: only what is enforced may be promised. */
+/** Validates ResourceQuotas, accepting only limits that the server enforces. */
 public final class QuotaRules implements KindRules {
     private static final BigInteger THOUSAND = BigInteger.valueOf(1000);
 

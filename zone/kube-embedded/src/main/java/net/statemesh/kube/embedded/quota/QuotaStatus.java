@@ -6,7 +6,7 @@ import net.statemesh.kube.embedded.crud.Follower;
 import net.statemesh.kube.embedded.crud.ObjectWriter;
 import net.statemesh.kube.embedded.store.ObjectKey;
 
-/** Keeps what the objects of a namespace use in the status of its ResourceQuotas. */
+/** Keeps the usage in the status of ResourceQuotas up to date. */
 public final class QuotaStatus implements AutoCloseable {
 
     private final QuotaCount count;
@@ -29,7 +29,7 @@ public final class QuotaStatus implements AutoCloseable {
                 .forEach(quota -> follower.lookAt(quota.key().namespace()));
     }
 
-    /** Writes the status of a namespace's quotas now. */
+    /** Updates the status of a namespace's quotas synchronously. */
     public void recount(String namespace) {
         count.recount(namespace);
     }

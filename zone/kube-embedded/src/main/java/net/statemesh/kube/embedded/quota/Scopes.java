@@ -9,7 +9,10 @@ import net.statemesh.kube.embedded.object.Json;
 import net.statemesh.kube.embedded.rules.Qos;
 import net.statemesh.kube.embedded.status.Cause;
 
-/** Which pods a ResourceQuota counts: {@code spec.scopes} and {@code spec.scopeSelector}, all of which must hold. */
+/**
+ * Evaluates a ResourceQuota's {@code spec.scopes} and {@code spec.scopeSelector}. A pod counts only if it matches all
+ * of them.
+ */
 final class Scopes {
     private static final List<String> KNOWN = List.of(
             "BestEffort",
@@ -19,7 +22,7 @@ final class Scopes {
             "PriorityClass",
             "Terminating");
     private static final List<String> OPERATORS = List.of("DoesNotExist", "Exists", "In", "NotIn");
-    /** What a pod that requests nothing can be counted by. */
+    /** The only limits that apply to BestEffort pods. */
     private static final Set<String> OF_BEST_EFFORT = Set.of("pods", "count/pods");
 
     private Scopes() {}
@@ -113,7 +116,7 @@ final class Scopes {
         }
     }
 
-    /** Scopes that no pod can have at once, and amounts that the pods of a scope never have. */
+    /** Rejects conflicting scopes, and limits that do not apply to a scope. */
     private static void together(List<String> scopes, JsonNode hard, String at, List<Cause> causes) {
         for (String scope : List.of("BestEffort", "Terminating")) {
             if (scopes.contains(scope) && scopes.contains("Not" + scope)) {

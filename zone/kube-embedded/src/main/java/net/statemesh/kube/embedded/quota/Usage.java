@@ -10,13 +10,13 @@ import java.util.stream.Stream;
 import net.statemesh.kube.embedded.object.Json;
 import net.statemesh.kube.embedded.rules.Quantity;
 
-/** What one object counts for, in thousandths, as Kubernetes' scheduler and quotas have it. */
+/** Computes one object's quota usage, in thousandths, by Kubernetes' rules. */
 final class Usage {
     private static final BigInteger ONE = BigInteger.valueOf(1000);
 
     private Usage() {}
 
-    /** By the {@link QuotaNames#plain} names of quotas. */
+    /** Returns the usage by {@link QuotaNames#plain} name. */
     static Map<String, BigInteger> of(String resource, JsonNode object) {
         Map<String, BigInteger> usage = new TreeMap<>(Map.of(QuotaNames.COUNT + resource, ONE, resource, ONE));
         switch (resource) {
@@ -28,7 +28,7 @@ final class Usage {
         return usage;
     }
 
-    /** One that has ended is an object, and nothing else. */
+    /** A terminated pod counts only toward {@code count/pods}. */
     private static void pod(JsonNode pod, Map<String, BigInteger> usage) {
         if (List.of("Succeeded", "Failed").contains(Json.text(pod, "status", "phase"))) {
             usage.remove(QuotaNames.PODS);
@@ -70,8 +70,8 @@ final class Usage {
     }
 
     /**
-     * Containers and sidecars run together; an init container runs beside the sidecars that stand before it, alone otherwise; the pod itself
-     * costs its overhead.
+     * Returns the larger of the running total (containers and sidecars) and the startup peak (an init container and the
+     * sidecars before it), plus the pod overhead.
      */
     static BigInteger sum(JsonNode spec, String kind, String resource) {
         BigInteger sidecars = BigInteger.ZERO;
@@ -94,8 +94,11 @@ final class Usage {
                 : most.add(Quantity.milli(spec.path("overhead").path(resource).asText("0")));
     }
 
-    /** Only processor and memory are used whether a container asks for them or not. */
-    static boolean everyContainerSays(JsonNode pod, String name) {
+    /**
+     * Returns whether every container specifies the amount. Only CPU and memory require this, because containers use
+     * them even without a request.
+     */
+    static boolean everyContainerSpecifies(JsonNode pod, String name) {
         String[] parts = QuotaNames.plain(name).split("\\.", 2);
         if (parts.length < 2 || !List.of("cpu", "memory").contains(parts[1])) {
             return true;

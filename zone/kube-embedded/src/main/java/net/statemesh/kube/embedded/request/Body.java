@@ -11,11 +11,10 @@ import net.statemesh.kube.embedded.object.Json;
 import net.statemesh.kube.embedded.protobuf.ProtobufBody;
 import net.statemesh.kube.embedded.status.ApiException;
 
-/** Reads request bodies: JSON and YAML. */
+/** Parses request bodies in JSON, YAML or protobuf. */
 public final class Body {
     private Body() {}
 
-    /** The body as an object; the content type decides between JSON and YAML. */
     public static ObjectNode object(ApiRequest request) {
         if (tree(request) instanceof ObjectNode object) {
             return object;
@@ -41,14 +40,14 @@ public final class Body {
         };
     }
 
-    /** Content type without its parameters, lower case. */
+    /** Returns the lowercase content type without parameters. */
     public static String mediaType(ApiRequest request) {
         String type = request.header("Content-Type");
         int parameters = type.indexOf(';');
         return (parameters < 0 ? type : type.substring(0, parameters)).strip().toLowerCase(Locale.ROOT);
     }
 
-    /** A body that may be YAML or, as its subset, JSON. */
+    /** Parses YAML or JSON. */
     public static JsonNode yaml(byte[] body) {
         for (byte each : body) {
             if (!Character.isWhitespace(each)) {

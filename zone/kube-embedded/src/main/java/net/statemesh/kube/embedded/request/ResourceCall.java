@@ -18,7 +18,7 @@ public record ResourceCall(
         return type.key(path.namespace(), path.name());
     }
 
-    /** Namespace of the objects meant: empty for all namespaces and for cluster-scoped kinds. */
+    /** Returns the namespace, or empty for all namespaces and for cluster-scoped kinds. */
     public String namespace() {
         return type.namespaced() ? path.namespace() : "";
     }
@@ -37,7 +37,7 @@ public record ResourceCall(
         return !values.isEmpty();
     }
 
-    /** Who the managed fields belong to: the parameter, else the program part of the user agent. */
+    /** Returns the {@code fieldManager} parameter, or else the program name from the User-Agent. */
     public String fieldManager() {
         String named = http.parameter("fieldManager");
         if (named.length() > 128) {

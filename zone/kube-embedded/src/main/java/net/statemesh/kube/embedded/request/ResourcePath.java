@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 public record ResourcePath(
         String group, String version, String namespace, String resource, String name, String subresource) {
 
-    /** Reads a path; null when it names no resource. */
+    /** Parses a path, or returns null if it names no resource. */
     public static @Nullable ResourcePath parse(String path) {
         List<String> parts = new ArrayList<>();
         for (String part : path.split("/", -1)) {
@@ -46,13 +46,13 @@ public record ResourcePath(
             case 1 -> new ResourcePath(group, version, namespace, parts.getFirst(), "", "");
             case 2 -> named(group, version, namespace, parts, "");
             case 3 -> named(group, version, namespace, parts, parts.get(2));
-            // what comes behind a proxy is somebody else's path
+            // The segments after "proxy" belong to the proxy's target.
             default -> parts.get(2).equals("proxy") ? named(group, version, namespace, parts, parts.get(2)) : null;
         };
     }
 
     private static ResourcePath named(String group, String version, String namespace, List<String> parts, String sub) {
-        // as in Kubernetes, the namespace of a request on a namespace is the namespace itself
+        // As in Kubernetes, a request for a Namespace is scoped to that namespace.
         boolean isNamespace = group.isEmpty() && parts.getFirst().equals("namespaces");
         return new ResourcePath(
                 group, version, isNamespace ? parts.get(1) : namespace, parts.getFirst(), parts.get(1), sub);

@@ -16,7 +16,7 @@ public enum Verb {
     DELETE,
     DELETECOLLECTION;
 
-    /** The verb of a request on a resource; null for methods that no resource takes. */
+    /** Returns the request's verb, or null for an unsupported method. */
     public static @Nullable Verb of(ApiRequest request, ResourcePath path) {
         boolean named = !path.name().isEmpty();
         return switch (request.method().name()) {
@@ -30,7 +30,7 @@ public enum Verb {
         };
     }
 
-    /** The kind whose fields are the parameters of such a request. */
+    /** Returns the options kind that defines the verb's parameters. */
     String optionsKind() {
         return switch (this) {
             case GET, LIST, WATCH -> "ListOptions";

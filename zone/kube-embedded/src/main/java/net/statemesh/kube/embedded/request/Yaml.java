@@ -19,9 +19,9 @@ import org.snakeyaml.engine.v2.events.CollectionStartEvent;
 import org.snakeyaml.engine.v2.events.Event;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 
-/** YAML 1.2 documents as JSON trees; aliases are bounded. */
+/** Parses YAML 1.2 into JSON trees, with limits on aliases, depth and size. */
 final class Yaml {
-    /** Aliases to collections in one document: more smell of an expansion bomb. */
+    /** Limits aliases to collections, against expansion bombs. */
     static final int MAX_ALIASES = 50;
 
     private static final LoadSettings SETTINGS = LoadSettings.builder()
@@ -41,7 +41,7 @@ final class Yaml {
         }
     }
 
-    /** Looks at the events alone, which takes no recursion. */
+    /** Checks depth and size on the event stream, which needs no recursion. */
     private static void refuseBombs(String document) {
         int depth = 0;
         int events = 0;

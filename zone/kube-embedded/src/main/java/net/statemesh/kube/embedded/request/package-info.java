@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** What a request asks for: verb, resource, options, bodies. */
+/** Parsing of a request's verb, path, options and body. */
 @NullMarked
 package net.statemesh.kube.embedded.request;
 

@@ -7,7 +7,7 @@ import java.util.Locale;
 import java.util.Set;
 import net.statemesh.kube.embedded.schema.BuiltinTypes;
 
-/** The kinds of Kubernetes that this server has. */
+/** The built-in kinds that this server supports. */
 final class BuiltinResources {
     private static final List<String> NONE = List.of();
     private static final List<String> ALL = List.of("all");
@@ -64,7 +64,7 @@ final class BuiltinResources {
                 List.of("pvc"),
                 NONE,
                 Set.of("status"));
-        answered("", "Binding", core, "bindings", true);
+        createOnly("", "Binding", core, "bindings", true);
     }
 
     private void workloads() {
@@ -182,12 +182,12 @@ final class BuiltinResources {
     private void reviews() {
         String authn = "authentication.k8s.io";
         String authz = "authorization.k8s.io";
-        answered(authn, "TokenReview", "api.authentication.v1.", "tokenreviews", false);
-        answered(authn, "SelfSubjectReview", "api.authentication.v1.", "selfsubjectreviews", false);
-        answered(authz, "SelfSubjectAccessReview", "api.authorization.v1.", "selfsubjectaccessreviews", false);
-        answered(authz, "SelfSubjectRulesReview", "api.authorization.v1.", "selfsubjectrulesreviews", false);
-        answered(authz, "SubjectAccessReview", "api.authorization.v1.", "subjectaccessreviews", false);
-        answered(authz, "LocalSubjectAccessReview", "api.authorization.v1.", "localsubjectaccessreviews", true);
+        createOnly(authn, "TokenReview", "api.authentication.v1.", "tokenreviews", false);
+        createOnly(authn, "SelfSubjectReview", "api.authentication.v1.", "selfsubjectreviews", false);
+        createOnly(authz, "SelfSubjectAccessReview", "api.authorization.v1.", "selfsubjectaccessreviews", false);
+        createOnly(authz, "SelfSubjectRulesReview", "api.authorization.v1.", "selfsubjectrulesreviews", false);
+        createOnly(authz, "SubjectAccessReview", "api.authorization.v1.", "subjectaccessreviews", false);
+        createOnly(authz, "LocalSubjectAccessReview", "api.authorization.v1.", "localsubjectaccessreviews", true);
     }
 
     private void view(String id, String group, String definitions) {
@@ -208,7 +208,7 @@ final class BuiltinResources {
         add(group, kind, definitions, plural, namespaced, shortNames, categories, subresources, ResourceType.STORED);
     }
 
-    private void answered(String group, String kind, String definitions, String plural, boolean namespaced) {
+    private void createOnly(String group, String kind, String definitions, String plural, boolean namespaced) {
         add(group, kind, definitions, plural, namespaced, NONE, NONE, Set.of(), List.of("create"));
     }
 

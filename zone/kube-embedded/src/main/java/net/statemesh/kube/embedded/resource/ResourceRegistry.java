@@ -8,7 +8,10 @@ import java.util.Map;
 import net.statemesh.kube.embedded.schema.BuiltinTypes;
 import org.jspecify.annotations.Nullable;
 
-/** Every resource the server answers for. Readers see one consistent state; custom resources come and go. */
+/**
+ * The served resources, built-in and custom. A CRD change swaps the whole index, so readers see a consistent state
+ * without locking.
+ */
 public final class ResourceRegistry {
     private final BuiltinTypes types = BuiltinTypes.load();
     private final List<ResourceType> builtin = BuiltinResources.of(types);
@@ -19,12 +22,11 @@ public final class ResourceRegistry {
         return types;
     }
 
-    /** The resource at {@code /apis/GROUP/VERSION/PLURAL}; null when there is none. */
     public @Nullable ResourceType find(String group, String version, String plural) {
         return byPath.get(group + "/" + version + "/" + plural);
     }
 
-    /** Any version of a resource. */
+    /** Returns any version of a resource. */
     public @Nullable ResourceType find(String group, String plural) {
         return byPath.values().stream()
                 .filter(each -> each.group().equals(group) && each.plural().equals(plural))
@@ -32,7 +34,7 @@ public final class ResourceRegistry {
                 .orElse(null);
     }
 
-    /** Any version of a resource by its id, {@code plural} or {@code plural.group}. */
+    /** Returns any version of a stored resource, by {@link ResourceType#id}. */
     public @Nullable ResourceType byId(String id) {
         return byPath.values().stream()
                 .filter(each -> each.stored() && each.id().equals(id))
@@ -40,7 +42,6 @@ public final class ResourceRegistry {
                 .orElse(null);
     }
 
-    /** The resource of an {@code apiVersion} and {@code kind}, as ownerReferences name it. */
     public @Nullable ResourceType findKind(String apiVersion, String kind) {
         return byPath.values().stream()
                 .filter(each ->
@@ -49,7 +50,6 @@ public final class ResourceRegistry {
                 .orElse(null);
     }
 
-    /** A built-in resource that must exist. */
     public ResourceType builtin(String group, String plural) {
         ResourceType found = find(group, plural);
         if (found == null) {
@@ -58,19 +58,19 @@ public final class ResourceRegistry {
         return found;
     }
 
-    /** All resources, built-in ones first. */
+    /** Returns all resources, built-in ones first. */
     public List<ResourceType> all() {
         return List.copyOf(byPath.values());
     }
 
-    /** Stored resources, one version of each. */
+    /** Returns one version of each stored resource. */
     public List<ResourceType> storedOnce() {
         Map<String, ResourceType> once = new LinkedHashMap<>();
         byPath.values().stream().filter(ResourceType::stored).forEach(each -> once.putIfAbsent(each.id(), each));
         return List.copyOf(once.values());
     }
 
-    /** Serves the versions of one CustomResourceDefinition; an empty list takes it out of service. */
+    /** Replaces the served versions of a CRD. An empty list removes it. */
     public synchronized void setCustom(String definition, List<ResourceType> versions) {
         if (versions.isEmpty()) {
             custom.remove(definition);

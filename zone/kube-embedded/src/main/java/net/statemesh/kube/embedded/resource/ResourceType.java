@@ -9,13 +9,11 @@ import net.statemesh.kube.embedded.store.ObjectKey;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One resource in one version.
+ * One version of an API resource.
  *
- * @param subresources names after the object's name, for example {@code status}
- * @param verbs what can be done with it and its collection
- * @param custom the version of a CustomResourceDefinition this comes from; null for built-in kinds
- * @param viewOf the resource whose objects this one shows in another form; null for all that keep their own
- * @param conversion null where versions differ in their names only
+ * @param custom the CRD's version entry, or null for a built-in kind
+ * @param viewOf the resource whose stored objects this one presents in another form, or null
+ * @param conversion null unless a webhook converts between versions
  */
 public record ResourceType(
         String group,
@@ -33,7 +31,7 @@ public record ResourceType(
         @Nullable ResourceType viewOf,
         @Nullable WebhookConversion conversion) {
 
-    /** What every kind can do whose objects are kept. */
+    /** The verbs of every stored kind. */
     public static final List<String> STORED =
             List.of("create", "delete", "deletecollection", "get", "list", "patch", "update", "watch");
 
@@ -67,7 +65,7 @@ public record ResourceType(
                 null);
     }
 
-    /** The same objects under another group and version. */
+    /** Returns a view of the same objects under another group and version. */
     ResourceType viewedAs(String otherGroup, String otherVersion, Schema otherSchema) {
         return new ResourceType(
                 otherGroup,
@@ -86,7 +84,7 @@ public record ResourceType(
                 null);
     }
 
-    /** False for kinds that are only answered: reviews, bindings, metrics. */
+    /** Returns false for reviews, bindings and metrics. */
     public boolean stored() {
         return verbs.equals(STORED);
     }
@@ -95,7 +93,7 @@ public record ResourceType(
         return group.isEmpty() ? version : group + "/" + version;
     }
 
-    /** {@code plural} or {@code plural.group}: the same for every version and view. */
+    /** Returns {@code plural} or {@code plural.group}, which is the same for all versions and views. */
     public String id() {
         if (viewOf != null) {
             return viewOf.id();
@@ -111,7 +109,7 @@ public record ResourceType(
         return custom != null;
     }
 
-    /** In which what is written in this version is stored. */
+    /** Returns the version in which writes to this version are stored. */
     public String storedApiVersion() {
         return conversion == null ? apiVersion() : conversion.storedApiVersion();
     }

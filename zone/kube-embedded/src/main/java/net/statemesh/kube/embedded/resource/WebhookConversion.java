@@ -6,9 +6,9 @@ import java.util.Map;
 import net.statemesh.kube.embedded.schema.Schema;
 
 /**
- * Of a custom kind whose versions differ in more than their names.
+ * The conversion settings of a CRD.
  *
- * @param webhook {@code spec.conversion.webhook} of its definition
- * @param schemas by {@code group/version}, also of versions that are not served
+ * @param webhook its {@code spec.conversion.webhook}
+ * @param schemas by {@code group/version}, including unserved versions
  */
 public record WebhookConversion(JsonNode webhook, String storedApiVersion, Map<String, Schema> schemas) {}

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Which resources the server knows, built in or by CustomResourceDefinition. */
+/** The registry of built-in and custom resources. */
 @NullMarked
 package net.statemesh.kube.embedded.resource;
 

@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import net.statemesh.kube.embedded.object.Json;
 import net.statemesh.kube.embedded.status.Cause;
 
-/** HorizontalPodAutoscalers. */
+/** Defaults and validates HorizontalPodAutoscalers. */
 final class AutoscalerRules extends SpecRules {
     private static final int CPU_PERCENT = 80;
     private static final int PERIOD_SECONDS = 15;

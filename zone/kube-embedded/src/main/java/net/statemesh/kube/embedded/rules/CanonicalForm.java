@@ -7,9 +7,9 @@ import net.statemesh.kube.embedded.schema.BuiltinTypes;
 import net.statemesh.kube.embedded.schema.Schema;
 
 /**
- * Gives values the one form in which Kubernetes' Go types write them: {@code paused: false} and {@code args: []} are left out, a missing
- * {@code strategy} is {@code {}}, {@code 1000m} is {@code "1"}. Otherwise a Go client that reads an object and writes it back would seem to
- * have changed it.
+ * Normalizes values to the form that Kubernetes' Go types write: {@code paused: false} and {@code args: []} are
+ * omitted, a missing {@code strategy} becomes {@code {}}, and {@code 1000m} becomes {@code "1"}. Otherwise a Go client
+ * that writes an object back unmodified would appear to change it.
  */
 final class CanonicalForm {
     private CanonicalForm() {}

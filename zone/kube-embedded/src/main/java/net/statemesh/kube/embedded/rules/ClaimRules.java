@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import net.statemesh.kube.embedded.object.Json;
 import net.statemesh.kube.embedded.status.Cause;
 
-/** PersistentVolumeClaims. */
+/** Defaults and validates PersistentVolumeClaims. */
 final class ClaimRules implements KindRules {
     private static final List<String> MODES =
             List.of("ReadOnlyMany", "ReadWriteMany", "ReadWriteOnce", "ReadWriteOncePod");

@@ -8,11 +8,10 @@ import java.util.Base64;
 import java.util.List;
 import net.statemesh.kube.embedded.status.Cause;
 
-/** How a webhook is reached and spoken to, be it for admission or for conversion. */
+/** Validates the {@code clientConfig} and review versions of admission and conversion webhooks. */
 public final class ClientConfigs {
     private ClientConfigs() {}
 
-    /** {@code versionsField} is the field of the webhook that lists the versions of its review. */
     public static void check(JsonNode webhook, String at, String versionsField, List<Cause> causes) {
         if (webhook.path(versionsField)
                 .valueStream()

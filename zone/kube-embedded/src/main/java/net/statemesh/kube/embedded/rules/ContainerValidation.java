@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import net.statemesh.kube.embedded.status.Cause;
 
-/** Checks one container of a pod. */
+/** Validates the containers of one pod, including that names and host ports are unique. */
 final class ContainerValidation {
     private static final Pattern ENV_NAME = Pattern.compile("[-._a-zA-Z][-._a-zA-Z0-9]*");
     private static final List<String> PROBES = List.of("livenessProbe", "readinessProbe", "startupProbe");
@@ -22,7 +22,6 @@ final class ContainerValidation {
     private final Set<String> names = new HashSet<>();
     private final Set<String> hostPorts = new HashSet<>();
 
-    /** @param volumes names of the pod's volumes */
     ContainerValidation(FieldChecks fields, Set<String> volumes) {
         this.fields = fields;
         this.handlers = new HandlerValidation(fields);
@@ -47,13 +46,13 @@ final class ContainerValidation {
         env(container.path("env"), at + ".env");
         envFrom(container.path("envFrom"), at + ".envFrom");
         resources(container.path("resources"), at + ".resources");
-        asked(container, at, init);
+        probesAndHooks(container, at, init);
         mounts(container.path("volumeMounts"), at + ".volumeMounts");
         security(container.path("securityContext"), at + ".securityContext");
     }
 
-    /** Probes and hooks; what runs once before the others is not asked for its health. */
-    private void asked(JsonNode container, String at, boolean init) {
+    /** Only regular containers and sidecars may have probes and hooks. */
+    private void probesAndHooks(JsonNode container, String at, boolean init) {
         boolean sidecar = container.path("restartPolicy").asText("").equals("Always");
         if (!init && container.has("restartPolicy")) {
             fields.add(Cause.forbidden(at + ".restartPolicy", "may not be set for non-init containers"));
@@ -205,7 +204,7 @@ final class ContainerValidation {
                     fields.add(Cause.invalidText(here + ".mountPath", path, "must not contain ':'"));
                 }
             }
-            // Kubernetes leaves the number out
+            // Kubernetes omits the mount's index from these error paths.
             fields.pathBelow(mount, at, "subPath");
             fields.pathBelow(mount, at, "subPathExpr");
             if (mount.has("subPath") && mount.has("subPathExpr")) {

@@ -7,9 +7,9 @@ import java.util.List;
 import net.statemesh.cron.Cron;
 import net.statemesh.kube.embedded.status.Cause;
 
-/** CronJobs. */
+/** Defaults and validates CronJobs. */
 final class CronJobRules extends SpecRules {
-    /** The name of each job has 11 characters more, and is the value of a label. */
+    /** A Job's name adds 11 characters and must fit in a label value. */
     private static final int MAX_NAME = 52;
 
     private static final String JOB = "spec.jobTemplate.spec";

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import net.statemesh.kube.embedded.status.Cause;
 
-/** DaemonSets. */
+/** Defaults and validates DaemonSets. */
 final class DaemonSetRules extends WorkloadRules {
     @Override
     public void fillIn(ObjectNode set) {

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import net.statemesh.kube.embedded.status.Cause;
 
-/** Deployments. */
+/** Defaults and validates Deployments. */
 final class DeploymentRules extends WorkloadRules {
     private static final JsonNode QUARTER = TextNode.valueOf("25%");
 
@@ -23,7 +23,7 @@ final class DeploymentRules extends WorkloadRules {
                 || !next.at("/metadata/annotations").equals(before.at("/metadata/annotations"));
     }
 
-    /** As on Kubernetes, for this kind alone. */
+    /** Kubernetes makes this exception only for Deployments. */
     @Override
     public boolean statusChangesLabels() {
         return false;

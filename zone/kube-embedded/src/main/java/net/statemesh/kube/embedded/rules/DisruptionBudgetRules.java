@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import net.statemesh.kube.embedded.status.Cause;
 
-/** PodDisruptionBudgets. */
+/** Validates PodDisruptionBudgets. */
 final class DisruptionBudgetRules extends SpecRules {
     @Override
     void check(ObjectNode budget, FieldChecks fields) {

@@ -7,9 +7,9 @@ import java.util.Set;
 import net.statemesh.kube.embedded.object.Meta;
 import net.statemesh.kube.embedded.status.Cause;
 
-/** Events: each is kept in the namespace of what it is about. */
+/** Requires an Event to be in the namespace of its involved object. */
 final class EventRules implements KindRules {
-    /** Where events about cluster-scoped objects are kept. */
+    /** The namespaces allowed for Events about cluster-scoped objects. */
     private static final Set<String> OF_THE_CLUSTER = Set.of("default", "kube-system");
 
     @Override

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 import net.statemesh.kube.embedded.object.Meta;
 import net.statemesh.kube.embedded.status.Cause;
 
-/** Checks of single fields that kinds have in common, in Kubernetes' words. */
+/** Common field checks. Each failure adds a {@link Cause} with Kubernetes' wording. */
 final class FieldChecks {
     static final int MAX_PORT = 65_535;
     static final long MAX_INT = Integer.MAX_VALUE;
@@ -35,12 +35,11 @@ final class FieldChecks {
         cause.ifPresent(causes::add);
     }
 
-    /** All that was found so far, for checks that add to it themselves. */
+    /** Returns the mutable list of causes. */
     List<Cause> causes() {
         return causes;
     }
 
-    /** Checks each item of a list, with its path. */
     void each(JsonNode object, String at, String field, BiConsumer<JsonNode, String> check) {
         JsonNode list = object.path(field);
         for (int i = 0; i < list.size(); i++) {
@@ -64,7 +63,7 @@ final class FieldChecks {
         }
     }
 
-    /** A number of pods or a percentage of them: the number in either, or -1 if it is missing or refused. */
+    /** Validates a count or percentage and returns its number, or -1 if it is missing or malformed. */
     long countOrPercent(JsonNode object, String at, String field, boolean atMostAll) {
         JsonNode value = object.path(field);
         if (!value.isTextual()) {
@@ -102,7 +101,7 @@ final class FieldChecks {
         return at.isEmpty() ? field : at + "." + field;
     }
 
-    /** Whether the field says something; complains when it does not. */
+    /** Returns whether the field is non-empty, and adds a cause if not. */
     boolean required(JsonNode object, String at, String field) {
         boolean there = !object.path(field).asText("").isEmpty()
                 || (object.path(field).isContainerNode() && !object.path(field).isEmpty());
@@ -137,7 +136,7 @@ final class FieldChecks {
         }
     }
 
-    /** Permissions of a file. */
+    /** Validates a file mode. */
     void mode(JsonNode object, String at, String field) {
         JsonNode value = object.path(field);
         if (value.isNumber() && (value.asLong() < 0 || value.asLong() > MAX_MODE)) {
@@ -146,7 +145,7 @@ final class FieldChecks {
         }
     }
 
-    /** A port by its number or by the name that a container gives it. */
+    /** Validates a port number or name. */
     void portReference(JsonNode port, String at) {
         if (port.isTextual()) {
             portName(port.asText(), at);
@@ -167,7 +166,7 @@ final class FieldChecks {
         }
     }
 
-    /** A path below a volume or container's folder. */
+    /** Requires a relative path without {@code ..}. */
     void pathBelow(JsonNode object, String at, String field) {
         String path = object.path(field).asText("");
         if (path.startsWith("/")) {
@@ -178,7 +177,6 @@ final class FieldChecks {
         }
     }
 
-    /** Exactly one of the fields that say where a value comes from. */
     void exactlyOne(JsonNode object, String at, List<String> fields) {
         long there = fields.stream().filter(object::has).count();
         if (there == 0) {

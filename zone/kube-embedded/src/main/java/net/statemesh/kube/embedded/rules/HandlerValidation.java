@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import net.statemesh.kube.embedded.status.Cause;
 
-/** Checks what a container is asked by: its probes and its hooks. */
+/** Validates a container's probes and lifecycle hooks. */
 final class HandlerValidation {
     private static final List<String> OF_PROBES = List.of("exec", "httpGet", "tcpSocket", "grpc");
     private static final List<String> OF_HOOKS = List.of("exec", "httpGet", "tcpSocket", "sleep");

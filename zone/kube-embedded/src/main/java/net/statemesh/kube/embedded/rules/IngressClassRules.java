@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import net.statemesh.kube.embedded.status.Cause;
 
-/** IngressClasses. */
+/** Validates IngressClasses. */
 final class IngressClassRules extends SpecRules {
     @Override
     void check(ObjectNode ingressClass, FieldChecks fields) {

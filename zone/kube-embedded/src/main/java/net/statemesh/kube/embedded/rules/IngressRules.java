@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import net.statemesh.kube.embedded.status.Cause;
 
-/** Ingresses. */
+/** Validates Ingresses. */
 final class IngressRules extends SpecRules {
     private static final Pattern ADDRESS = Pattern.compile("[0-9]{1,3}(\\.[0-9]{1,3}){3}");
     private static final List<String> NEVER_INSIDE = List.of("//", "/./", "/../", "%2f", "%2F");

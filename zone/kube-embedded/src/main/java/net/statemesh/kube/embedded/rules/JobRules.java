@@ -10,16 +10,16 @@ import net.statemesh.kube.embedded.object.Json;
 import net.statemesh.kube.embedded.object.Meta;
 import net.statemesh.kube.embedded.status.Cause;
 
-/** Jobs. */
+/** Defaults and validates Jobs. */
 final class JobRules extends SpecRules {
     private static final List<String> LABEL_PREFIXES = List.of("", "batch.kubernetes.io/");
     private static final String UID_LABEL = "batch.kubernetes.io/controller-uid";
     private static final int RETRIES = 6;
 
-    /** What a queue may change in the template of a job that is suspended and has not started. */
+    /** Template fields that a queueing system may change while a Job is suspended and has not started. */
     private static final List<String> PLACEMENT = List.of("nodeSelector", "tolerations", "schedulingGates");
 
-    /** Unless it chooses its selector itself, a job selects the pods that carry its uid. */
+    /** Generates a selector and labels from the Job's UID, unless {@code manualSelector} is set. */
     @Override
     public void prepareCreate(ObjectNode job) {
         super.prepareCreate(job);

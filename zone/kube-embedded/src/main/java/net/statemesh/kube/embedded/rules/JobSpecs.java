@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 import net.statemesh.kube.embedded.object.Json;
 import net.statemesh.kube.embedded.status.Cause;
 
-/** Checks the specification of a job, in a Job or in a CronJob. */
+/** Validates the job spec of a Job or CronJob. */
 final class JobSpecs {
     private static final int MAX_INDEXED_PARALLELISM = 100_000;
     private static final int MAX_POLICY_RULES = 20;
@@ -138,7 +138,7 @@ final class JobSpecs {
             fields.add(Cause.invalidText(
                     at + ".succeededIndexes",
                     indexes,
-                    "must be rising indexes below " + completions + ", like 1,3-5,7"));
+                    "must be increasing indexes below " + completions + ", like 1,3-5,7"));
         }
     }
 

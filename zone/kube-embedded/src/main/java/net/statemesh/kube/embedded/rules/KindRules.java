@@ -6,9 +6,9 @@ import java.util.List;
 import net.statemesh.kube.embedded.schema.Schema;
 import net.statemesh.kube.embedded.status.Cause;
 
-/** What is special about a kind. Every method works on a private tree. */
+/** The defaulting and validation hooks of one kind. The new object is a private copy that hooks may modify. */
 public interface KindRules {
-    /** Brings what a client sent into the form in which it is stored, before any default is filled in. */
+    /** Converts a client's object to its canonical form, before defaulting. */
     default void normalize(ObjectNode object, Schema schema) {}
 
     /** Whether {@code metadata.generation} counts the changes that {@link #isNewGeneration} sees. */
@@ -20,13 +20,13 @@ public interface KindRules {
         return !next.path("spec").equals(before.path("spec"));
     }
 
-    /** Fields that Kubernetes fills in beyond the constant defaults of the schema; called on create and on update. */
+    /** Applies the defaults that the schema cannot express, on create and update. */
     default void fillIn(ObjectNode object) {}
 
-    /** Resets what a creator may not set. */
+    /** Resets the fields that a client may not set on creation. */
     default void prepareCreate(ObjectNode object) {}
 
-    /** Carries over what an update may not touch. */
+    /** Carries over the fields that an update may not change. */
     default void prepareUpdate(ObjectNode next, ObjectNode before) {}
 
     /** Whether a write of the status subresource may change labels too. */
@@ -34,7 +34,7 @@ public interface KindRules {
         return true;
     }
 
-    /** What whoever writes the object should know, though it is accepted. */
+    /** Returns warnings for the client about an accepted object. */
     default List<String> warnings(ObjectNode object) {
         return List.of();
     }

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import net.statemesh.kube.embedded.status.Cause;
 
-/** Leases. */
+/** Validates Leases. */
 final class LeaseRules implements KindRules {
     @Override
     public void validate(ObjectNode lease, List<Cause> causes) {

@@ -10,9 +10,9 @@ import java.util.stream.Stream;
 import net.statemesh.kube.embedded.object.Json;
 import net.statemesh.kube.embedded.status.Cause;
 
-/** LimitRanges. */
+/** Defaults and validates LimitRanges. */
 final class LimitRangeRules extends SpecRules {
-    /** Of each resource, none may be greater than one that comes after it. */
+    /** A resource's values must not decrease in this order. */
     private static final List<String> RISING = List.of("min", "defaultRequest", "default", "max");
 
     private static final String RATIO = "maxLimitRequestRatio";

@@ -10,7 +10,7 @@ import net.statemesh.kube.embedded.object.Meta;
 import net.statemesh.kube.embedded.resource.ResourceType;
 import net.statemesh.kube.embedded.status.Cause;
 
-/** What holds for the metadata of every kind. */
+/** Validates the metadata of every kind. */
 public final class MetadataRules {
     private static final int MAX_ANNOTATIONS_BYTES = 256 << 10;
 

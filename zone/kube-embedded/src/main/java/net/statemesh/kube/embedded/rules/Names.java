@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 import net.statemesh.kube.embedded.resource.ResourceType;
 import net.statemesh.kube.embedded.status.Cause;
 
-/** Forms of names and labels (RFC 1123, RFC 1035, Kubernetes' qualified names). */
+/** Validates names and labels (RFC 1123, RFC 1035 and Kubernetes' qualified names). */
 public final class Names {
     private static final Pattern LABEL = Pattern.compile("[a-z0-9]([-a-z0-9]*[a-z0-9])?");
     private static final Pattern SUBDOMAIN =
@@ -21,7 +21,6 @@ public final class Names {
 
     private Names() {}
 
-    /** What is wrong with an object's name, if anything. */
     static Optional<Cause> objectName(ResourceType type, String name) {
         return switch (type.id()) {
             case "namespaces", "statefulsets.apps" -> label("metadata.name", name);

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import net.statemesh.kube.embedded.object.Json;
 import net.statemesh.kube.embedded.object.Meta;
 
-/** Namespaces carry their name as a label and go only when their contents are gone. */
+/** Gives a Namespace its name label, and the finalizer that keeps it until it is empty. */
 final class NamespaceRules implements KindRules {
     static final String NAME_LABEL = "kubernetes.io/metadata.name";
 

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import net.statemesh.kube.embedded.object.Json;
 
-/** A policy without policyTypes is for ingress, and for egress when it has egress rules. */
+/** Defaults a NetworkPolicy's policyTypes to Ingress, plus Egress if it has egress rules. */
 final class NetworkPolicyRules implements KindRules {
     @Override
     public void fillIn(ObjectNode object) {

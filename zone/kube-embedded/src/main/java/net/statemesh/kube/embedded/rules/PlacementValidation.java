@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Set;
 import net.statemesh.kube.embedded.status.Cause;
 
-/** Checks what a pod says about the nodes that it may run on. */
+/** Validates a pod's scheduling constraints. */
 final class PlacementValidation {
     private final FieldChecks fields;
     private final List<Cause> causes;

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import net.statemesh.kube.embedded.object.Json;
 
-/** Fields of a pod that depend on others: the constant defaults stand in the schema. */
+/** Applies the pod defaults that depend on other fields. Constant defaults are in the schema. */
 final class PodDefaults {
     static final List<String> CONTAINER_LISTS = List.of("initContainers", "containers", "ephemeralContainers");
 
@@ -22,7 +22,9 @@ final class PodDefaults {
         }
     }
 
-    /** A template is left without what follows from other fields of it, which would stay behind when those change. */
+    /**
+     * Defaults a template. It omits derived requests and host ports, which would go stale when the template changes.
+     */
     static void fillInTemplate(ObjectNode template) {
         ObjectNode spec = Json.child(template, "spec");
         for (String list : CONTAINER_LISTS) {
@@ -66,7 +68,7 @@ final class PodDefaults {
         }
     }
 
-    /** True for images whose tag is latest, given or meant. */
+    /** Returns whether the tag is {@code latest}, explicitly or by default. */
     static boolean isLatest(String image) {
         if (image.contains("@")) {
             return false;

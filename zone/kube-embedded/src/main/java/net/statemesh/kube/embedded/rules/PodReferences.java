@@ -4,11 +4,11 @@ package net.statemesh.kube.embedded.rules;
 import com.fasterxml.jackson.databind.JsonNode;
 import net.statemesh.kube.embedded.object.Json;
 
-/** Which Secrets, ConfigMaps and service accounts a pod refers to. */
+/** Finds a pod's references to Secrets, ConfigMaps, claims and service accounts. */
 public final class PodReferences {
     private PodReferences() {}
 
-    /** True when the pod refers to the object of this resource and name in its own namespace. */
+    /** Returns whether the pod refers to the named object in its own namespace. */
     public static boolean to(JsonNode pod, String resource, String name) {
         JsonNode spec = pod.path("spec");
         return switch (resource) {

@@ -12,7 +12,7 @@ import net.statemesh.kube.embedded.object.Json;
 import net.statemesh.kube.embedded.schema.Schema;
 import net.statemesh.kube.embedded.status.Cause;
 
-/** Pods. */
+/** Defaults and validates Pods. */
 final class PodRules implements KindRules {
     private static final Set<String> NO_EXECUTE =
             Set.of("node.kubernetes.io/not-ready", "node.kubernetes.io/unreachable");
@@ -132,7 +132,7 @@ final class PodRules implements KindRules {
         }
     }
 
-    /** As Kubernetes' DefaultTolerationSeconds: a pod outlives five minutes of its node's absence. */
+    /** Tolerates an unready or unreachable node for five minutes, like Kubernetes' DefaultTolerationSeconds. */
     private static void tolerate(ObjectNode spec) {
         ArrayNode tolerations = spec.get("tolerations") instanceof ArrayNode have ? have : spec.putArray("tolerations");
         for (String key : NO_EXECUTE.stream().sorted().toList()) {

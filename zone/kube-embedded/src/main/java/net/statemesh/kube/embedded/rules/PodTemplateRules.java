@@ -3,7 +3,7 @@ package net.statemesh.kube.embedded.rules;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
-/** PodTemplates. */
+/** Defaults and validates PodTemplates. */
 final class PodTemplateRules extends SpecRules {
     @Override
     public void fillIn(ObjectNode object) {

@@ -7,7 +7,7 @@ import java.util.Objects;
 import net.statemesh.kube.embedded.object.Meta;
 import net.statemesh.kube.embedded.status.Cause;
 
-/** PriorityClasses. */
+/** Validates PriorityClasses. */
 final class PriorityClassRules extends SpecRules {
     private static final int HIGHEST_OF_USERS = 1_000_000_000;
     private static final Map<String, Integer> OF_THE_SYSTEM =

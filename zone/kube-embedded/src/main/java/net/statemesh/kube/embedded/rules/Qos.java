@@ -4,7 +4,7 @@ package net.statemesh.kube.embedded.rules;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 
-/** Kubernetes' quality-of-service classes. */
+/** Computes a pod's QoS class. */
 public final class Qos {
     private Qos() {}
 

@@ -39,7 +39,7 @@ public final class Quantity {
         return FORM.matcher(text).matches();
     }
 
-    /** The quantity in thousandths, rounded up; 0 for text that is no quantity. */
+    /** Returns the value in thousandths, rounded up, or 0 for invalid text. */
     public static BigInteger milli(String text) {
         return value(text).movePointRight(3).setScale(0, RoundingMode.CEILING).toBigInteger();
     }
@@ -60,8 +60,8 @@ public final class Quantity {
     }
 
     /**
-     * The form that Kubernetes stores: a whole number with the largest suffix, binary where the text was binary, else decimal; text that
-     * is no quantity, or one with an exponent, as it is.
+     * Returns the form that Kubernetes stores: an integer with the largest suffix, binary only if the input was.
+     * Invalid text and exponent notation are returned unchanged.
      */
     public static String canonical(String text) {
         Matcher form = FORM.matcher(text);
@@ -80,13 +80,13 @@ public final class Quantity {
         return text;
     }
 
-    /** A number of thousandths in Kubernetes' canonical decimal form. */
+    /** Formats thousandths as a decimal quantity. */
     public static String ofMilli(BigInteger milli) {
         BigInteger[] whole = milli.divideAndRemainder(BigInteger.valueOf(1000));
         return whole[1].signum() == 0 ? whole[0].toString() : milli + "m";
     }
 
-    /** A number of bytes in the largest binary unit that divides it. */
+    /** Formats bytes in the largest binary unit that divides them. */
     public static String ofBytes(BigInteger bytes) {
         BigInteger value = bytes;
         String unit = "";

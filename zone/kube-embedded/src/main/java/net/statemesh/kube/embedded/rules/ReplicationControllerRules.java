@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import net.statemesh.kube.embedded.object.Json;
 import net.statemesh.kube.embedded.object.Meta;
 
-/** ReplicationControllers: their selector is a map of labels, may be left out, and may change. */
+/** Defaults and validates ReplicationControllers, whose selector is an optional, mutable map of labels. */
 final class ReplicationControllerRules extends SpecRules {
     @Override
     public void fillIn(ObjectNode controller) {

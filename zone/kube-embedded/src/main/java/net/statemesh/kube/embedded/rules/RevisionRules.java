@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import net.statemesh.kube.embedded.status.Cause;
 
-/** ControllerRevisions: what one has recorded stays as it is. */
+/** Validates ControllerRevisions, whose data is immutable. */
 final class RevisionRules implements KindRules {
     @Override
     public void fillIn(ObjectNode revision) {

@@ -7,7 +7,7 @@ import java.util.List;
 import net.statemesh.kube.embedded.object.Json;
 import net.statemesh.kube.embedded.status.Cause;
 
-/** Roles and their bindings. */
+/** Defaults and validates RBAC roles and bindings. */
 final class RoleRules implements KindRules {
     private static final String RBAC = "rbac.authorization.k8s.io";
 

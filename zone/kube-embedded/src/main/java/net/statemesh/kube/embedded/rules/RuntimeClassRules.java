@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import net.statemesh.kube.embedded.status.Cause;
 
-/** RuntimeClasses. */
+/** Validates RuntimeClasses. */
 final class RuntimeClassRules implements KindRules {
     @Override
     public void validate(ObjectNode runtime, List<Cause> causes) {

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 import net.statemesh.kube.embedded.object.Json;
 import net.statemesh.kube.embedded.status.Cause;
 
-/** Secrets and ConfigMaps: keys, sizes, immutability, and the data each type of Secret must have. */
+/** Validates Secrets and ConfigMaps: keys, size, immutability, and the keys that each Secret type requires. */
 final class SecretRules implements KindRules {
     /** As in Kubernetes. */
     static final int MAX_BYTES = 1 << 20;
@@ -86,7 +86,7 @@ final class SecretRules implements KindRules {
         }
     }
 
-    /** How much a value holds: what is sent as base64 counts as what it stands for. */
+    /** Returns a value's decoded size. */
     private static int bytes(String text, boolean base64, String at, List<Cause> causes) {
         if (!base64) {
             return text.getBytes(StandardCharsets.UTF_8).length;

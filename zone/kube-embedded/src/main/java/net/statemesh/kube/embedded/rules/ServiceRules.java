@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import net.statemesh.kube.embedded.object.Json;
 import net.statemesh.kube.embedded.status.Cause;
 
-/** Services. Where they have no addresses of their own, all of them are headless: their names lead to the pods. */
+/** Defaults and validates Services. Without a cluster IP range, Services default to headless. */
 public final class ServiceRules implements KindRules {
     private static final List<String> TYPES = List.of("ClusterIP", "ExternalName", "LoadBalancer", "NodePort");
     private static final List<String> AFFINITIES = List.of("ClientIP", "None");
@@ -28,7 +28,6 @@ public final class ServiceRules implements KindRules {
         this.haveAddresses = haveAddresses;
     }
 
-    /** Whether the nodes listen for a Service with this specification. */
     public static boolean hasNodePorts(JsonNode spec) {
         return List.of("NodePort", "LoadBalancer").contains(spec.path("type").asText());
     }
@@ -71,11 +70,11 @@ public final class ServiceRules implements KindRules {
                 && spec.path("ports")
                         .valueStream()
                         .anyMatch(port -> !port.path("protocol").asText("TCP").equals("TCP"))) {
-            warnings.add("spec.ports: nodes pass on TCP alone; other protocols work at the Service's clusterIP");
+            warnings.add("spec.ports: node ports forward only TCP; other protocols work at the Service's clusterIP");
         }
         if (!spec.path("externalIPs").isEmpty()) {
             warnings.add(
-                    "spec.externalIPs: nothing leads from these addresses to the Service; use an Ingress, or the type NodePort");
+                    "spec.externalIPs: these addresses are not routed to the Service; use an Ingress, or the type NodePort");
         }
         return warnings;
     }
@@ -158,10 +157,10 @@ public final class ServiceRules implements KindRules {
             return;
         }
         if (spec.path("clusterIP").asText("").isEmpty()) {
-            spec.remove("clusterIP"); // charts write an empty one, and again with each upgrade
+            spec.remove("clusterIP"); // Helm charts often send an empty clusterIP on every upgrade.
         }
         if (!wasExternal && !before.path("spec").has("clusterIP") && !spec.has("clusterIP")) {
-            spec.put("clusterIP", NONE); // it was created without an address
+            spec.put("clusterIP", NONE); // The Service was created without a cluster IP.
         }
         for (String field : List.of("clusterIP", "clusterIPs")) {
             if (!spec.has(field) && before.path("spec").has(field)) {
@@ -170,7 +169,7 @@ public final class ServiceRules implements KindRules {
         }
     }
 
-    /** Who does not name the ports that the Service was given keeps them, and loses them with its type. */
+    /** Keeps allocated node ports that an update omits, and drops them if the new type has none. */
     private static void keepNodePorts(JsonNode spec, JsonNode before) {
         Set<JsonNode> named = spec.path("ports")
                 .valueStream()

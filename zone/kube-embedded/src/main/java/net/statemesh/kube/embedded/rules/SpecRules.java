@@ -6,7 +6,10 @@ import java.util.List;
 import net.statemesh.kube.embedded.schema.Schema;
 import net.statemesh.kube.embedded.status.Cause;
 
-/** Kinds that say what is wanted: their generations are counted, and only who acts on them says how it goes. */
+/**
+ * The base rules of declarative kinds: objects are stored in canonical form, count generations, and are created without
+ * a status.
+ */
 abstract class SpecRules implements KindRules {
     @Override
     public final void normalize(ObjectNode object, Schema schema) {

@@ -10,7 +10,7 @@ import net.statemesh.kube.embedded.object.Json;
 import net.statemesh.kube.embedded.object.Meta;
 import net.statemesh.kube.embedded.status.Cause;
 
-/** StatefulSets. */
+/** Defaults and validates StatefulSets. */
 final class StatefulSetRules extends WorkloadRules {
     private static final List<String> MUTABLE = List.of(
             "replicas",
@@ -71,7 +71,7 @@ final class StatefulSetRules extends WorkloadRules {
         }
     }
 
-    /** As its pods will be: each claim template gives a volume, which takes the place of one with its name. */
+    /** Returns a copy with a volume for each claim template, replacing any volume of the same name. */
     private static JsonNode withClaimedVolumes(JsonNode spec) {
         ObjectNode copy = spec.deepCopy();
         ArrayNode volumes = copy.withArray("/template/spec/volumes");

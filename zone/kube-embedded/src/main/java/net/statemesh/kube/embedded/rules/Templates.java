@@ -7,11 +7,10 @@ import net.statemesh.kube.embedded.object.Meta;
 import net.statemesh.kube.embedded.selector.LabelSelector;
 import net.statemesh.kube.embedded.status.Cause;
 
-/** Pod templates and the selectors that must find their pods. */
+/** Defaults and validates pod templates and their selectors. */
 final class Templates {
     private Templates() {}
 
-    /** Fills in the template of a specification. */
     static void fillIn(ObjectNode spec) {
         if (spec.get("template") instanceof ObjectNode template) {
             PodDefaults.fillInTemplate(template);
@@ -27,7 +26,7 @@ final class Templates {
         }
     }
 
-    /** Selector, template and counts of a workload whose pods run until they are replaced. */
+    /** Validates the selector, template and counts of a workload whose pods run until replaced. */
     static void checkLongRunning(JsonNode spec, JsonNode selector, FieldChecks fields) {
         fields.notNegative(spec, "spec", "replicas", "minReadySeconds", "revisionHistoryLimit");
         JsonNode pod = spec.at("/template/spec");
@@ -57,7 +56,7 @@ final class Templates {
         }
     }
 
-    /** Whether a selector is well formed; complains when it is not. */
+    /** Returns whether a selector is well formed, and adds causes if not. */
     static boolean checkSelector(JsonNode selector, String at, FieldChecks fields) {
         int found = fields.causes().size();
         selector.path("matchLabels")

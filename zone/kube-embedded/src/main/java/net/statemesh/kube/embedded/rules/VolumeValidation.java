@@ -11,7 +11,7 @@ import net.statemesh.kube.embedded.status.Cause;
 
 /** Checks the volumes of a pod. */
 final class VolumeValidation {
-    /** What a source cannot do without. */
+    /** The required fields of each volume source. */
     private static final Map<String, List<String>> REQUIRED = Map.of(
             "secret", List.of("secretName"),
             "configMap", List.of("name"),
@@ -32,7 +32,7 @@ final class VolumeValidation {
         this.fields = fields;
     }
 
-    /** The kinds that a volume says it is of; without any it is an emptyDir. */
+    /** Returns the source types that a volume sets. */
     static List<String> sources(JsonNode volume) {
         List<String> sources = new ArrayList<>();
         volume.fieldNames().forEachRemaining(sources::add);
@@ -40,7 +40,7 @@ final class VolumeValidation {
         return sources;
     }
 
-    /** Answers the names of all volumes. */
+    /** Validates the volumes and returns their names. */
     Set<String> check(JsonNode volumes, String at) {
         Set<String> names = new HashSet<>();
         for (int i = 0; i < volumes.size(); i++) {
@@ -108,7 +108,7 @@ final class VolumeValidation {
         }
     }
 
-    /** Files that a volume makes of keys, or of fields of the pod. */
+    /** Validates items that map keys or pod fields to files. */
     private void files(JsonNode items, String at, boolean ofPod) {
         for (int i = 0; i < items.size(); i++) {
             JsonNode item = items.get(i);

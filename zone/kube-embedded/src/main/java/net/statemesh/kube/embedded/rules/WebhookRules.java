@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Set;
 import net.statemesh.kube.embedded.status.Cause;
 
-/** Mutating- and ValidatingWebhookConfigurations. */
+/** Validates mutating and validating webhook configurations. */
 final class WebhookRules extends SpecRules {
     private static final int MAX_TIMEOUT_SECONDS = 30;
     private static final int LEAST_NAME_SEGMENTS = 3;

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import net.statemesh.kube.embedded.object.Json;
 
-/** ReplicaSets, and what all kinds have in common that keep pods of a template running. */
+/** The rules of ReplicaSets, which Deployments, StatefulSets and DaemonSets extend. */
 class WorkloadRules extends SpecRules {
     static final String ROLLING = "RollingUpdate";
 
@@ -24,7 +24,6 @@ class WorkloadRules extends SpecRules {
         fields.immutable(next.path("spec"), before.path("spec"), "spec", "selector");
     }
 
-    /** Gives a strategy of the type RollingUpdate the parameters that it lacks. */
     static void fillInRolling(ObjectNode strategy, JsonNode maxSurge, JsonNode maxUnavailable) {
         if (strategy.path("type").asText().equals(ROLLING)) {
             ObjectNode rolling = Json.child(strategy, "rollingUpdate");

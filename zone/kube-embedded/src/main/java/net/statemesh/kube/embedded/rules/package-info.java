@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** What is special about a kind: defaults, validation, what an update may change. */
+/** Defaulting and validation of built-in kinds. */
 @NullMarked
 package net.statemesh.kube.embedded.rules;
 

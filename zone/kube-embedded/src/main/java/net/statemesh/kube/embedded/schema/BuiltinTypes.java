@@ -11,12 +11,12 @@ import java.util.Map;
 import java.util.function.Function;
 import net.statemesh.kube.embedded.object.Json;
 
-/** Schemas of the kinds of Kubernetes, from {@code builtin-types.json} (derived by {@code src/schema/derive.py}). */
+/** The schemas of built-in kinds, from {@code builtin-types.json}, which {@code src/schema/derive.py} generates. */
 public final class BuiltinTypes {
-    /** A keyword of these schemas that OpenAPI does not have: the fields that Go leaves out when they are empty. */
+    /** A custom schema keyword that lists the fields that Go omits when empty. */
     public static final String OMITTED_IF_EMPTY = "x-omitted-if-empty";
 
-    /** Likewise, the fields that Go writes even then. */
+    /** Lists the fields that Go writes even when empty. */
     public static final String ALWAYS_WRITTEN = "x-always-written";
 
     /** Marks a field that Kubernetes has removed. It is accepted and dropped; the value is the advice for the warning. */
@@ -37,12 +37,12 @@ public final class BuiltinTypes {
         definitions.properties().forEach(each -> schemas.put(each.getKey(), Schema.parse(each.getValue(), byName)));
     }
 
-    /** Read once for the process. */
+    /** Returns the shared instance. */
     public static BuiltinTypes load() {
         return Shared.TYPES;
     }
 
-    /** Most fields are one of a few dozen schemas, like {@code {"type": "string"}}: each is kept once. */
+    /** Deduplicates equal subtrees to save memory. Most fields use one of a few dozen schemas. */
     private static JsonNode withEqualPartsShared(JsonNode node, Map<JsonNode, JsonNode> seen) {
         node.properties().forEach(each -> each.setValue(withEqualPartsShared(each.getValue(), seen)));
         if (node instanceof ArrayNode list) {
@@ -73,12 +73,10 @@ public final class BuiltinTypes {
         return found;
     }
 
-    /** Schema of {@code metadata}. */
     public Schema objectMeta() {
         return schema(META + "ObjectMeta");
     }
 
-    /** Name of the definition of a kind. */
     public String nameOf(String group, String version, String kind) {
         for (var each : definitions.properties()) {
             JsonNode facts =
@@ -92,7 +90,6 @@ public final class BuiltinTypes {
         throw new IllegalArgumentException("no built-in type " + group + "/" + version + " " + kind);
     }
 
-    /** All definitions as read, for the OpenAPI documents. */
     public JsonNode definitions() {
         return definitions;
     }

@@ -4,7 +4,7 @@ package net.statemesh.kube.embedded.schema;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
-/** The defaults of a structural schema. */
+/** Applies the defaults of a structural schema. */
 public final class Defaults {
     /** True to stop at the first default that is missing, false to fill them all in. */
     private final boolean lookOnly;

@@ -9,21 +9,21 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.BiConsumer;
 
-/** Compares an object with its schema: fields that the schema does not know, and values of another type. */
+/** Removes unknown fields and nulls from an object according to its schema. */
 public final class Fields {
     private static final Set<String> TYPE_META = Set.of("apiVersion", "kind", "metadata");
 
     private Fields() {}
 
-    /** Removes unknown fields in place and answers their paths, for example {@code spec.containers[0].imge}. */
+    /** Removes unknown fields in place and returns their paths, such as {@code spec.containers[0].imge}. */
     public static List<String> prune(ObjectNode object, Schema schema) {
         return prune(object, schema, (_, _) -> {});
     }
 
     /**
-     * The same, and reports the fields that are dropped because Kubernetes has removed them. They do not count as unknown.
+     * Removes unknown fields, and also obsolete ones that Kubernetes has removed. Only the unknown ones are returned.
      *
-     * @param obsolete receives the path of each such field and advice for the user
+     * @param obsolete receives the path of each obsolete field and advice for the user
      */
     public static List<String> prune(ObjectNode object, Schema schema, BiConsumer<String, String> obsolete) {
         Dropped dropped = new Dropped(new ArrayList<>(), obsolete);

@@ -12,8 +12,8 @@ import net.statemesh.kube.embedded.object.Json;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One node of an OpenAPI schema, with the {@code x-kubernetes-*} facts that merging needs. References are resolved when they are
- * first followed, so recursive types are fine.
+ * One node of an OpenAPI schema, with its {@code x-kubernetes-*} extensions. References are resolved lazily, which
+ * allows recursive types.
  */
 public final class Schema {
     /** Accepts anything and keeps it. */
@@ -42,23 +42,19 @@ public final class Schema {
         this.additional = more.isObject() ? parse(more, definitions) : more.asBoolean(false) ? ANY : null;
     }
 
-    /**
-     * Reads a schema.
-     *
-     * @param definitions answers the schema behind a {@code $ref}
-     */
+    /** Parses a schema. {@code definitions} resolves each {@code $ref}. */
     public static Schema parse(JsonNode source, Function<String, Schema> definitions) {
         return new Schema(source, definitions);
     }
 
-    /** A schema without references. */
+    /** Parses a schema without references. */
     public static Schema parse(JsonNode source) {
         return new Schema(source, name -> {
             throw new IllegalArgumentException("$ref is not allowed: " + name);
         });
     }
 
-    /** The schema itself or the one it refers to. */
+    /** Resolves {@code $ref}, or returns this schema if it has none. */
     public Schema follow() {
         if (!source.path("$ref").isTextual()) {
             return this;
@@ -71,7 +67,6 @@ public final class Schema {
         return target;
     }
 
-    /** The JSON this was read from: validation keywords are taken from here. */
     public JsonNode source() {
         return source;
     }
@@ -88,23 +83,23 @@ public final class Schema {
         return required;
     }
 
-    /** Schema of list items, followed; null when this is no list. */
+    /** Returns the resolved schema of list items, or null. */
     public @Nullable Schema items() {
         return items == null ? null : items.follow();
     }
 
-    /** Schema of map values, followed; null when this is no map. */
+    /** Returns the resolved schema of map values, or null. */
     public @Nullable Schema additional() {
         return additional == null ? null : additional.follow();
     }
 
-    /** Schema of a named field, followed: a property, else the map value; null when the field is unknown. */
+    /** Returns the resolved schema of a property or else of map values, or null for an unknown field. */
     public @Nullable Schema field(String name) {
         Schema property = properties.get(name);
         return property == null ? additional() : property.follow();
     }
 
-    /** The property as written here, before following its reference; carries defaults and merge facts. */
+    /** Returns the unresolved property, which carries the default and merge settings. */
     public @Nullable Schema property(String name) {
         return properties.get(name);
     }
@@ -138,7 +133,6 @@ public final class Schema {
         return source.path("x-kubernetes-map-type").asText("").equals("atomic");
     }
 
-    /** How the items of a list relate. */
     public ListType listType() {
         return switch (source.path("x-kubernetes-list-type").asText("")) {
             case "map" -> ListType.MAP;
@@ -154,7 +148,7 @@ public final class Schema {
         return keys.isEmpty() && !patchMergeKey().isEmpty() ? List.of(patchMergeKey()) : keys;
     }
 
-    /** Key of a strategic merge; empty when there is none. */
+    /** Returns the strategic merge key, or empty. */
     public String patchMergeKey() {
         return source.path("x-kubernetes-patch-merge-key").asText("");
     }

@@ -9,9 +9,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import net.statemesh.kube.embedded.status.Cause;
 
-/** Validates values against a structural schema, in Kubernetes' words. */
+/** Validates values against a structural schema, with Kubernetes' messages. */
 public final class SchemaValidation {
-    /** More causes are not collected: nobody reads them and a hostile object could make millions. */
+    /** Without a limit, a hostile object could produce millions of causes. */
     static final int MAX_CAUSES = 50;
 
     private final List<Cause> causes;

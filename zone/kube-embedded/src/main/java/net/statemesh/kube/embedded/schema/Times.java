@@ -13,8 +13,8 @@ import java.util.Optional;
 import net.statemesh.kube.embedded.object.Meta;
 
 /**
- * The two forms in which Kubernetes writes times, whatever a client sent: {@code metav1.Time} in whole seconds, {@code metav1.MicroTime}
- * with exactly six digits of fraction, both in UTC. Go clients cannot read a MicroTime of any other form.
+ * Normalizes timestamps to UTC: {@code metav1.Time} has whole seconds, and {@code metav1.MicroTime} exactly six
+ * fractional digits. Go clients cannot parse any other MicroTime.
  */
 public final class Times {
     private static final String TIME = "apimachinery.pkg.apis.meta.v1.Time";
@@ -25,12 +25,11 @@ public final class Times {
 
     private Times() {}
 
-    /** {@code metav1.MicroTime}. */
     public static String micros(Instant instant) {
         return MICRO.format(instant);
     }
 
-    /** Rewrites every time of a built-in type in place; answers the first that is none. */
+    /** Normalizes all timestamps of built-in types in place. Returns the first invalid one, if any. */
     public static Optional<TypeCheck.Misfit> rewrite(JsonNode value, Schema schema, String path) {
         if (value instanceof ObjectNode object) {
             for (var each : object.properties()) {

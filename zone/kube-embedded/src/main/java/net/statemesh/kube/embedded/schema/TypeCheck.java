@@ -4,11 +4,11 @@ package net.statemesh.kube.embedded.schema;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Optional;
 
-/** Finds the first value whose JSON type its schema cannot hold: the decoding errors of built-in kinds. */
+/** Finds the first value whose JSON type does not match its schema. For built-in kinds, this is a decoding error. */
 public final class TypeCheck {
     private TypeCheck() {}
 
-    /** A misfit: where, what was there, what is accepted. */
+    /** A type mismatch. */
     public record Misfit(String path, String found, String accepted) {}
 
     public static Optional<Misfit> first(JsonNode value, Schema schema, String path) {

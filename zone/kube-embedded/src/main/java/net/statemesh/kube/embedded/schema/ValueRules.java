@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.regex.PatternSyntaxException;
 import net.statemesh.kube.embedded.status.Cause;
 
-/** The value keywords of a schema: enum, bounds, patterns, formats. */
+/** Checks a schema's enum, bound, pattern and format keywords. */
 final class ValueRules {
     private ValueRules() {}
 

@@ -72,7 +72,7 @@ public record FieldSelector(List<Term> terms) {
         return new FieldSelector(List.copyOf(terms));
     }
 
-    /** Whether an object's metadata say all that this asks for. */
+    /** Returns whether the metadata alone is enough to evaluate the selector. */
     public boolean isOfMetadata() {
         return terms.stream().allMatch(term -> ALWAYS.contains(term.field()));
     }
@@ -86,12 +86,12 @@ public record FieldSelector(List<Term> terms) {
         return true;
     }
 
-    /** The name that this selects alone; empty when it selects by more than a name. */
+    /** Returns the name that the selector requires, or empty. */
     public String onlyName() {
         return only("metadata.name");
     }
 
-    /** The one value of a field that this selects; empty when it selects others, too. */
+    /** Returns the value that the selector requires for a field, or empty. */
     public String only(String field) {
         return terms.stream()
                 .filter(term -> term.equal() && term.field().equals(field))

@@ -18,7 +18,6 @@ import net.statemesh.kube.embedded.status.ApiException;
 /** A label selector in the form of the {@code labelSelector} parameter: equality-based and set-based requirements. */
 public record LabelSelector(List<Requirement> requirements) {
     public static final LabelSelector EVERYTHING = new LabelSelector(List.of());
-    /** More requirements are refused. */
     static final int MAX_REQUIREMENTS = 256;
 
     private static final Pattern SET = Pattern.compile("(\\S+)\\s+(in|notin)\\s*\\(([^)]*)\\)");
@@ -73,7 +72,7 @@ public record LabelSelector(List<Requirement> requirements) {
         return new LabelSelector(List.copyOf(requirements));
     }
 
-    /** A selector of a specification, with {@code matchLabels} and {@code matchExpressions}, as the parameter has it. */
+    /** Converts {@code matchLabels} and {@code matchExpressions} to the query parameter syntax. */
     public static String text(JsonNode selector) {
         return Stream.concat(
                         selector.path("matchLabels")
@@ -101,7 +100,7 @@ public record LabelSelector(List<Requirement> requirements) {
         };
     }
 
-    /** What a workload selects; a ReplicationController has plain labels where the others have a selector. */
+    /** Returns a workload's selector as text. A ReplicationController's selector is a plain label map. */
     public static String ofWorkload(JsonNode workload) {
         JsonNode selector = workload.at("/spec/selector");
         boolean plain = workload.path("kind").asText().equals("ReplicationController");

@@ -18,7 +18,7 @@ import net.statemesh.kube.embedded.status.Cause;
 import net.statemesh.kube.embedded.store.ObjectStore;
 import org.jspecify.annotations.Nullable;
 
-/** Each port of a Service of type NodePort or LoadBalancer gets a port of the nodes that no other Service has. */
+/** Allocates unique node ports to NodePort and LoadBalancer Services. */
 public final class NodePorts implements Admission.WriteStep {
 
     private static final int FIRST = 30_000;
@@ -45,7 +45,7 @@ public final class NodePorts implements Admission.WriteStep {
                 take -> {
                     Set<Integer> own = new HashSet<>(before == null ? Set.of() : held(before.path("spec")));
                     JsonNode ports = spec.path("ports");
-                    // those that are asked for first, or one of them might be given to a neighbour
+                    // Reserve the requested ports first, so that a random allocation cannot take one of them.
                     for (int i = 0; i < ports.size(); i++) {
                         int wanted = ports.get(i).path(FIELD).asInt();
                         if (wanted != 0 && own.add(wanted)) {

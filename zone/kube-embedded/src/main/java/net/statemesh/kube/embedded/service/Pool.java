@@ -19,13 +19,16 @@ import net.statemesh.kube.embedded.store.Change;
 import net.statemesh.kube.embedded.store.ObjectStore;
 import net.statemesh.kube.embedded.store.StoredObject;
 
-/** Things of which no two Services may have the same. One is here before its Service is stored, and goes when that has it no longer. */
+/**
+ * Tracks values that must be unique among Services, such as cluster IPs. A value is reserved before its Service is
+ * stored, and released when the Service no longer has it.
+ */
 final class Pool<T> {
 
     private final Set<T> taken = ConcurrentHashMap.newKeySet();
     private final Function<JsonNode, Set<T>> ofService;
 
-    /** @param ofService what the specification of a Service holds */
+    /** Creates the pool. {@code ofService} extracts the values from a Service's spec. */
     Pool(ObjectStore store, Function<JsonNode, Set<T>> ofService) {
         this.ofService = ofService;
         store.listAndSubscribe(
@@ -52,9 +55,9 @@ final class Pool<T> {
     }
 
     /**
-     * Runs a write that needs some; they are given back unless it is stored.
+     * Runs a write with reservations, which are released unless the write is stored.
      *
-     * @param choose is given what takes one, and answers false for one that another has
+     * @param choose receives a predicate that reserves a value, or returns false if it is taken
      */
     ObjectNode during(ResourceCall call, Consumer<Predicate<T>> choose, Supplier<ObjectNode> write) {
         List<T> mine = new ArrayList<>();
@@ -70,7 +73,10 @@ final class Pool<T> {
         }
     }
 
-    /** From anywhere among {@code size}: whoever remembers that of a Service that is gone should not meet the next one there. */
+    /**
+     * Reserves a free value, starting at a random index so that stale clients of a deleted Service are unlikely to
+     * reach a new one.
+     */
     static <T> Optional<T> any(int size, IntFunction<T> numbered, Predicate<T> take) {
         int start = ThreadLocalRandom.current().nextInt(size);
         for (int i = 0; i < size; i++) {

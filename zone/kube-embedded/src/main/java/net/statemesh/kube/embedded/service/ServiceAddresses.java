@@ -18,7 +18,7 @@ import net.statemesh.kube.embedded.store.ObjectStore;
 import net.statemesh.machine.Ipv4Range;
 import org.jspecify.annotations.Nullable;
 
-/** Every Service that wants an address gets one that no other has. It keeps it as long as it lives, or until it becomes an ExternalName. */
+/** Allocates unique cluster IPs. A Service keeps its address until it is deleted or becomes an ExternalName. */
 public final class ServiceAddresses implements Admission.WriteStep, ChangeListener {
 
     private static final String ADDRESS = "clusterIP";
@@ -26,7 +26,7 @@ public final class ServiceAddresses implements Admission.WriteStep, ChangeListen
     private final Ipv4Range range;
     private final Pool<String> pool;
 
-    /** Of the range, the first and the last address are never given. */
+    /** Creates the allocator. It never assigns the first or last address of the range. */
     public ServiceAddresses(ObjectStore store, Ipv4Range range) {
         this.range = range;
         this.pool = new Pool<>(store, spec -> Set.of(spec.path(ADDRESS).asText("")));

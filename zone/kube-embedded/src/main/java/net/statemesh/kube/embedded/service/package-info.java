@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Addresses of Services. */
+/** Allocation of cluster IPs and node ports. */
 @NullMarked
 package net.statemesh.kube.embedded.service;
 

@@ -16,7 +16,7 @@ import net.statemesh.machine.Ipv4Range;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Keeps the {@link ApiService} and what says where it leads. */
+/** Maintains the {@link ApiService} with its Endpoints and EndpointSlice. */
 public final class ApiEndpoints implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(ApiEndpoints.class);
@@ -30,10 +30,10 @@ public final class ApiEndpoints implements AutoCloseable {
     private record Wanted(ResourceType type, ObjectNode object) {}
 
     /**
-     * All of it is there when this returns.
+     * Creates the objects before returning.
      *
-     * @param range of the addresses of Services, where they have any
-     * @param server where pods reach it; not looked up
+     * @param range the cluster IP range, if any
+     * @param server the unresolved address at which pods reach the server
      */
     public ApiEndpoints(
             ObjectStore store,
@@ -66,7 +66,7 @@ public final class ApiEndpoints implements AutoCloseable {
         StoredObject present = store.get(key(services));
         if (present != null && !ApiService.isOwn(present.head())) {
             LOG.warn(
-                    "pods do not find the API server: the Service default/kubernetes was created by another client; delete it");
+                    "pods cannot reach the API server: the Service default/kubernetes was created by another client; delete it");
             return;
         }
         wanted.forEach(each -> objects.keep(each.type(), key(each.type()), each.object()));

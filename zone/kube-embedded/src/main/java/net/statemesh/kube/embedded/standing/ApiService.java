@@ -11,7 +11,7 @@ import net.statemesh.kube.embedded.request.ResourceCall;
 import net.statemesh.kube.embedded.status.ApiException;
 import net.statemesh.machine.Ipv4Range;
 
-/** The Service {@code default/kubernetes}, which leads to this server. */
+/** The Service {@code default/kubernetes}, which points to this server. */
 public final class ApiService {
 
     static final String NAMESPACE = "default";
@@ -24,14 +24,12 @@ public final class ApiService {
 
     private ApiService() {}
 
-    /**
-     * Its address: the first of the range, which no other Service was ever given, so that it is free in zones of every age.
-     */
+    /** Returns the first address of the range. It is never allocated, so it is free even in existing zones. */
     public static String address(Ipv4Range services) {
         return new Ipv4Range(services.first(), Integer.SIZE).toString();
     }
 
-    /** Pods send their tokens where this Service leads: nobody but administrators may say where that is. */
+    /** Lets only administrators write this Service and its endpoints, because pods send their tokens there. */
     public static void guard(ResourceCall call, JsonNode written) {
         String service = switch (call.type().id()) {
             case "services", "endpoints" -> Meta.name(written);
@@ -48,16 +46,16 @@ public final class ApiService {
                     call.type().group(),
                     call.type().plural(),
                     Meta.name(written),
-                    "the Service default/kubernetes leads to the API server, which keeps it itself; take another name");
+                    "the Service default/kubernetes is reserved for the API server; choose another name");
         }
     }
 
-    /** A zone of an earlier version may have somebody's own Service of this name. */
+    /** Returns whether the server created this Service. An older zone may have a user's Service of the same name. */
     static boolean isOwn(JsonNode service) {
         return Meta.labels(service).path(COMPONENT).asText().equals(SERVER);
     }
 
-    /** @param address empty where Services have none */
+    /** Builds the Service, which is headless if {@code address} is empty. */
     static ObjectNode service(Optional<String> address, int serverPort) {
         ObjectNode service = Json.object();
         Meta.of(service).putObject("labels").put(COMPONENT, SERVER).put("provider", NAME);

@@ -12,7 +12,7 @@ import net.statemesh.kube.embedded.resource.ResourceType;
 import net.statemesh.kube.embedded.store.ObjectKey;
 import net.statemesh.kube.embedded.store.StoredObject;
 
-/** Keeps the ConfigMap {@code kube-root-ca.crt} in every namespace: with it pods know the API server. */
+/** Maintains the ConfigMap {@code kube-root-ca.crt} in every namespace. Pods use it to verify the API server. */
 public final class RootCertificates implements AutoCloseable {
 
     public static final String NAME = "kube-root-ca.crt";
@@ -43,22 +43,22 @@ public final class RootCertificates implements AutoCloseable {
                 .forEach(each -> follower.lookAt(each.key().name()));
     }
 
-    /** Brings the ConfigMap of one namespace to what it should be. */
+    /** Reconciles the ConfigMap of one namespace. */
     public void publish(String namespace) {
         ObjectKey key = configMaps.key(namespace, NAME);
-        if (lives(namespace)) {
+        if (isActive(namespace)) {
             ObjectNode wanted = Json.object();
             wanted.putObject("data").put(KEY, pem);
             objects.keep(configMaps, key, wanted);
         }
-        // the namespace may have been emptied between the look at it and the write
+        // The namespace may have been emptied for deletion between the check and the write.
         StoredObject left = writer.store().get(key);
-        if (left != null && !lives(namespace) && Meta.finalizers(left.head()).isEmpty()) {
+        if (left != null && !isActive(namespace) && Meta.finalizers(left.head()).isEmpty()) {
             writer.remove(left);
         }
     }
 
-    private boolean lives(String name) {
+    private boolean isActive(String name) {
         StoredObject namespace = writer.store().get(new ObjectKey(NAMESPACES, "", name));
         return namespace != null && !Meta.deleting(namespace.head());
     }

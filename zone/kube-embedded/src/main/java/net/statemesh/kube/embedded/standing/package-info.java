@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Objects that pods rely on and that come back when somebody changes or deletes them. */
+/** Objects that pods rely on, which the server restores if they are changed or deleted. */
 @NullMarked
 package net.statemesh.kube.embedded.standing;
 

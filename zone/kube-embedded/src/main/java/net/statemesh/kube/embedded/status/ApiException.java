@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import net.statemesh.kube.embedded.object.Json;
 
-/** A request that is answered with a {@code Status} of failure. Made without a stack trace: it is an answer, not a fault. */
+/** An API error that is sent as a failure {@code Status}. It is an expected outcome, so it has no stack trace. */
 public final class ApiException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
@@ -39,7 +39,6 @@ public final class ApiException extends RuntimeException {
         return of(500, "InternalError", "Internal error occurred: " + message);
     }
 
-    /** 404 for a path that means nothing here. */
     public static ApiException noSuchPath() {
         return of(404, "NotFound", "the server could not find the requested resource");
     }
@@ -68,7 +67,7 @@ public final class ApiException extends RuntimeException {
                 details(group, resource, name));
     }
 
-    /** 409 of optimistic locking. */
+    /** Returns the 409 for an optimistic concurrency conflict. */
     public static ApiException modified(String group, String resource, String name) {
         return conflict(
                 group,
@@ -88,7 +87,7 @@ public final class ApiException extends RuntimeException {
         return of(410, "Expired", message);
     }
 
-    /** 405; RFC 9110, 15.5.6 wants to hear what is allowed. */
+    /** Returns a 405 with the allowed methods, which RFC 9110, 15.5.6 requires. */
     public static ApiException methodNotAllowed(List<String> allowed) {
         return new ApiException(
                 405,
@@ -98,7 +97,6 @@ public final class ApiException extends RuntimeException {
                 allowed);
     }
 
-    /** 422: every cause names field, value and what is accepted. */
     public static ApiException invalid(String group, String kind, String name, List<Cause> causes) {
         ObjectNode details = details(group, kind, name);
         ArrayNode list = details.putArray("causes");
@@ -125,7 +123,7 @@ public final class ApiException extends RuntimeException {
         return reason;
     }
 
-    /** For the {@code Allow} header; empty for all but 405. */
+    /** Returns the methods for the {@code Allow} header of a 405. */
     public List<String> allowedMethods() {
         return allowedMethods;
     }
@@ -134,7 +132,6 @@ public final class ApiException extends RuntimeException {
         return details;
     }
 
-    /** The {@code v1 Status} to send. */
     public ObjectNode status() {
         ObjectNode status = Json.object();
         status.put("kind", "Status").put("apiVersion", "v1").putObject("metadata");

@@ -2,11 +2,7 @@
 package net.statemesh.kube.embedded.status;
 
 /**
- * One entry of {@code details.causes}.
- *
- * @param reason for example FieldValueInvalid
- * @param message without the field
- * @param field dotted path
+ * One entry of a Status's {@code details.causes}. The message does not repeat {@code field}, which is a dotted path.
  */
 public record Cause(String reason, String message, String field) {
     public static Cause required(String field, String detail) {
@@ -51,7 +47,7 @@ public record Cause(String reason, String message, String field) {
         return new Cause("FieldValueTooLong", "Too long: may not be more than " + limit + " bytes", field);
     }
 
-    /** The line that stands in the message of an Invalid status. */
+    /** Formats the cause for the message of an Invalid status. */
     public String line() {
         return field + ": " + message;
     }

@@ -9,7 +9,7 @@ import net.statemesh.kube.embedded.object.Json;
 import net.statemesh.kube.embedded.object.Meta;
 import org.jspecify.annotations.Nullable;
 
-/** One committed write, and the watch events it becomes: their bytes are made once and shared by all watchers. */
+/** One committed write. It caches its serialized watch events, so that all watchers share the bytes. */
 public final class Change {
     private final StoredObject object;
     private final @Nullable StoredObject previous;
@@ -22,17 +22,16 @@ public final class Change {
         this.removed = removed;
     }
 
-    /** The object after the write; for a removal its last state with the revision of the removal. */
+    /** Returns the object after the write. For a removal, this is its last state with the removal's revision. */
     public StoredObject object() {
         return object;
     }
 
-    /** The object before the write; null when it was created. */
+    /** Returns the object before the write, or null for a creation. */
     public @Nullable StoredObject previous() {
         return previous;
     }
 
-    /** True when the object is gone. */
     public boolean removed() {
         return removed;
     }
@@ -41,7 +40,10 @@ public final class Change {
         return object.revision();
     }
 
-    /** The object a watcher is shown: one that left a selection is shown as it was, with the revision at which it left. */
+    /**
+     * Returns the object for a watch event. One that left a selection appears in its previous state, with the new
+     * revision.
+     */
     public ObjectNode shown(EventType type) {
         StoredObject before = previous;
         if (type != EventType.DELETED || removed || before == null) {
@@ -52,23 +54,22 @@ public final class Change {
         return left;
     }
 
-    /** Everybody has been told: what is on disk need not be in memory, too. */
+    /** Frees the cached events and large JSON once all listeners have been notified. */
     void settle() {
         frames.clear();
         object.settle();
     }
 
-    /** Whether an event of this change is better made when its turn to be sent has come. */
+    /** Returns whether either version is large, in which case events should be serialized lazily. */
     public boolean isLarge() {
         return object.isLarge() || (previous != null && previous.isLarge());
     }
 
-    /** Frees the bytes that watchers shared; they are made again when somebody asks. */
     void forgetFrames() {
         frames.clear();
     }
 
-    /** One line of a watch response. */
+    /** Returns the serialized watch event. */
     public byte[] frame(EventType type) {
         return isLarge() ? make(type) : frames.computeIfAbsent(type, this::make);
     }

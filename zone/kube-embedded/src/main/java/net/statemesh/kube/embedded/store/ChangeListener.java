@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.kube.embedded.store;
 
-/** Told of every committed change, in revision order, on the writer's thread: must neither block nor throw. */
+/** Receives committed changes in revision order. It runs under the store's lock and must not block or throw. */
 @FunctionalInterface
 public interface ChangeListener {
     void changed(Change change);

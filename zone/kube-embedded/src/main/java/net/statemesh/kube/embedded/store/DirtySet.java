@@ -5,7 +5,7 @@ import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.Set;
 
-/** What one thread has to look at, in the order in which it changed first: each thing once, however often it changes. */
+/** A thread-safe FIFO work queue that holds each item at most once. */
 public final class DirtySet<T> {
     private final Set<T> waiting = new LinkedHashSet<>();
 
@@ -14,7 +14,6 @@ public final class DirtySet<T> {
         notifyAll();
     }
 
-    /** Waits for something, and takes it out. */
     public synchronized T take() throws InterruptedException {
         while (waiting.isEmpty()) {
             wait();

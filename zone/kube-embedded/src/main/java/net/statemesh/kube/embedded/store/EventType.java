@@ -3,13 +3,13 @@ package net.statemesh.kube.embedded.store;
 
 import java.nio.charset.StandardCharsets;
 
-/** What a watcher learns about an object. */
+/** The type of a watch event. */
 public enum EventType {
     ADDED,
     MODIFIED,
     DELETED;
 
-    /** One line of a watch response. */
+    /** Serializes a watch event as one line of JSON. */
     public static byte[] frame(String type, byte[] object) {
         byte[] start = ("{\"type\":\"" + type + "\",\"object\":").getBytes(StandardCharsets.UTF_8);
         byte[] frame = new byte[start.length + object.length + 2];

@@ -13,14 +13,17 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The latest changes, so that a watch can start in the past, and who is told of new ones. Guarded by the store's lock. */
+/**
+ * The in-memory log of recent changes, and the listeners for new ones. A watch can resume from any revision that the
+ * log still covers. The oldest changes are evicted at the count and size limits, and the log starts empty after a
+ * restart. The store's lock guards all access.
+ */
 final class History {
-    /** Changes remembered. */
     static final int MAX_CHANGES = 10_000;
-    /** JSON that remembered changes hold in the heap. */
+    /** Limits the log's JSON on the heap. */
     static final long MAX_HELD_BYTES = 16L << 20;
 
-    /** JSON of remembered changes on disk. */
+    /** Limits the log's total JSON, including large objects on disk. */
     static final long MAX_BYTES = 128L << 20;
 
     private static final Logger LOG = LoggerFactory.getLogger(History.class);
@@ -32,12 +35,7 @@ final class History {
     private long bytes;
     private long oldest;
 
-    /**
-     * Whose changes a listener is told of.
-     *
-     * @param resource empty for every resource
-     * @param namespace empty for every namespace
-     */
+    /** The changes that a listener receives. An empty field matches everything. */
     record Scope(String resource, String namespace) {
         static final Scope EVERYTHING = new Scope("", "");
 
@@ -47,7 +45,6 @@ final class History {
         }
     }
 
-    /** @param revision nothing before it is remembered */
     History(long revision) {
         this.oldest = revision;
     }
@@ -61,10 +58,10 @@ final class History {
             forget(changes.removeFirst());
         }
         ObjectKey key = change.object().key();
-        tell(Scope.EVERYTHING, change);
-        tell(new Scope(key.resource(), ""), change);
+        notifyListeners(Scope.EVERYTHING, change);
+        notifyListeners(new Scope(key.resource(), ""), change);
         if (!key.namespace().isEmpty()) {
-            tell(new Scope(key.resource(), key.namespace()), change);
+            notifyListeners(new Scope(key.resource(), key.namespace()), change);
         }
         change.settle();
     }
@@ -82,7 +79,7 @@ final class History {
         }
     }
 
-    /** Revisions of large versions that nobody can ask for any more, each once. */
+    /** Returns and clears the revisions of large versions that have left the log. */
     List<Long> takeForgotten() {
         List<Long> taken = List.copyOf(forgotten);
         forgotten.clear();
@@ -118,12 +115,12 @@ final class History {
         });
     }
 
-    private void tell(Scope scope, Change change) {
+    private void notifyListeners(Scope scope, Change change) {
         for (ChangeListener listener : listeners.getOrDefault(scope, Set.of())) {
             try {
                 listener.changed(change);
             } catch (RuntimeException | StackOverflowError e) {
-                // the write is durable: neither it nor those who follow it suffer from one listener
+                // The write is already durable, so one failing listener must not affect it or the others.
                 LOG.error(
                         "a listener failed at revision {} of {}",
                         change.revision(),

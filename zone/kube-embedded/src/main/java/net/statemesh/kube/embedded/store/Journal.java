@@ -4,23 +4,22 @@ package net.statemesh.kube.embedded.store;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Durable memory of the store. But for {@link #read} it is called by one thread at a time. */
+/** The store's durable storage. Except for {@link #read}, only one thread calls it at a time. */
 interface Journal extends AutoCloseable {
-    /** Hands over every object and answers the revision of the last write. */
+    /** Visits every object and returns the last revision. */
     long load(Found each) throws JournalException;
 
     /**
-     * Writes all changes in one transaction that is on disk when this returns, or none of them. Large versions that they replace can still
-     * be {@link #read}.
+     * Commits all changes atomically and durably. Replaced large versions remain available to {@link #read}.
      *
-     * @param forgotten revisions of replaced versions that nobody will read any more
+     * @param forgotten the revisions of replaced versions that can now be deleted
      */
     void append(List<Change> changes, long revision, List<Long> forgotten) throws JournalException;
 
-    /** The JSON of a large version; null when it is no longer kept. Called by any thread. */
+    /** Returns the JSON of a large version, or null if it was deleted. Any thread may call this. */
     byte @Nullable [] read(ObjectKey key, long revision) throws JournalException;
 
-    /** One object as it was written last. */
+    /** Receives the latest version of one object. */
     @FunctionalInterface
     interface Found {
         void object(ObjectKey key, long revision, byte[] json);
@@ -29,7 +28,7 @@ interface Journal extends AutoCloseable {
     @Override
     void close();
 
-    /** The disk refused a write or a read. */
+    /** A disk read or write failed. */
     final class JournalException extends Exception {
         private static final long serialVersionUID = 1;
 

@@ -4,7 +4,7 @@ package net.statemesh.kube.embedded.store;
 import java.util.Comparator;
 
 /**
- * Where an object lives.
+ * Identifies a stored object.
  *
  * @param resource {@code plural} or {@code plural.group}
  * @param namespace empty for cluster-scoped objects

@@ -25,13 +25,23 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Every object of the server. Reads come from memory, those of large objects from the journal; one thread writes: it takes all pending writes, commits them to the journal
- * in one transaction, makes them visible in revision order, and only then answers.
+ * Stores all API objects, in the role that etcd has in Kubernetes. Every write gets the next value of one global
+ * revision, which becomes the object's resourceVersion. A write is durable before it is visible, and visible before it
+ * is acknowledged.
+ *
+ * <p>Each {@link Write} is a compare-and-swap on the object's revision. A single writer thread takes a batch from the
+ * queue, rejects the writes that are stale or exceed the {@link StoreBudget}, and commits the rest in one
+ * {@link Journal} transaction. If the commit fails, the whole batch is rejected and memory is unchanged.
+ *
+ * <p>The writer then takes the lock and, in revision order, updates the in-memory index, appends to the {@link History}
+ * and calls the listeners. Reads and subscriptions take the same lock, so a list is a consistent snapshot and a
+ * subscriber misses no change. The lock is not held during a commit. Reads come from memory, except that the JSON of
+ * large objects is loaded from the journal.
  */
 public final class ObjectStore implements AutoCloseable {
-    /** Writes that may wait for the writer; more callers block. */
+    /** Beyond this queue length, {@link #submit} blocks. */
     static final int MAX_PENDING_WRITES = 1024;
-    /** Writes in one transaction. */
+    /** The most writes in one transaction. */
     static final int MAX_GROUP = 256;
 
     private static final Logger LOG = LoggerFactory.getLogger(ObjectStore.class);
@@ -46,7 +56,7 @@ public final class ObjectStore implements AutoCloseable {
     private final Map<String, TreeMap<ObjectKey, StoredObject>> objects = new HashMap<>();
     private final History history;
     private long revision;
-    /** What the journal need not keep any more; the writer tells it with the next writes. */
+    /** The revisions of large versions to delete in the next transaction. */
     private List<Long> forgotten = List.of();
 
     private volatile boolean closed;
@@ -81,7 +91,7 @@ public final class ObjectStore implements AutoCloseable {
         writer.start();
     }
 
-    /** Opens or makes the store in a folder. */
+    /** Opens the store, creating it if necessary. */
     public static ObjectStore open(Path folder) throws IOException {
         Files.createDirectories(folder);
         try {
@@ -104,7 +114,7 @@ public final class ObjectStore implements AutoCloseable {
         }
     }
 
-    /** All objects of a resource at one revision, in order of namespace and name. */
+    /** Lists a resource, ordered by namespace and name. An empty namespace means all namespaces. */
     public Listing list(String resource, String namespace) {
         synchronized (lock) {
             TreeMap<ObjectKey, StoredObject> of = objects.get(resource);
@@ -120,14 +130,13 @@ public final class ObjectStore implements AutoCloseable {
         }
     }
 
-    /** Objects of all resources. */
     public int size() {
         synchronized (lock) {
             return objects.values().stream().mapToInt(Map::size).sum();
         }
     }
 
-    /** Every object of every resource, for indexes built at start. */
+    /** Lists all objects, for building indexes at startup. */
     public Listing all() {
         synchronized (lock) {
             List<StoredObject> found = new ArrayList<>();
@@ -136,11 +145,7 @@ public final class ObjectStore implements AutoCloseable {
         }
     }
 
-    /**
-     * Objects at one instant.
-     *
-     * @param revision the store's revision when the objects were read
-     */
+    /** A consistent snapshot of objects at one store revision. */
     public record Listing(long revision, List<StoredObject> objects) {}
 
     public long revision() {
@@ -149,14 +154,14 @@ public final class ObjectStore implements AutoCloseable {
         }
     }
 
-    /** Calls back with the revision up to which every listener has been told. */
+    /** Calls back under the lock with the current revision. Listeners have received every change up to it. */
     public void atRevision(LongConsumer use) {
         synchronized (lock) {
             use.accept(revision);
         }
     }
 
-    /** What keeps the store from taking writes; empty when nothing does. */
+    /** Returns the reasons why the store is not accepting writes, if any. */
     public List<String> problems() {
         if (closed) {
             return List.of("store: is closed");
@@ -165,7 +170,7 @@ public final class ObjectStore implements AutoCloseable {
         return why.isEmpty() ? List.of() : List.of("store: the last write was refused by the disk: " + why);
     }
 
-    /** Blocks while too many writes are pending; the future ends after the fsync. */
+    /** Queues a write, blocking while the queue is full. A successful write completes after the fsync. */
     public CompletableFuture<WriteResult> submit(Write write) throws InterruptedException {
         CompletableFuture<WriteResult> result = new CompletableFuture<>();
         queue.put(new Pending(write, result));
@@ -176,11 +181,11 @@ public final class ObjectStore implements AutoCloseable {
     }
 
     /**
-     * Calls the listener for every change of a resource after {@code since}, in order, without a gap; it must return at once.
+     * Replays the changes after {@code since} on the calling thread and subscribes to later ones, without a gap.
      *
-     * @param resource empty for every resource
-     * @param namespace empty for every namespace
-     * @return false when changes after {@code since} are no longer remembered
+     * @param resource empty for all resources
+     * @param namespace empty for all namespaces
+     * @return false if the history no longer reaches back to {@code since}
      */
     public boolean subscribe(String resource, String namespace, long since, ChangeListener listener) {
         Scope scope = new Scope(resource, namespace);
@@ -189,7 +194,7 @@ public final class ObjectStore implements AutoCloseable {
         }
     }
 
-    /** Like {@link #subscribe}, starting with a listing at the same instant. */
+    /** Atomically passes a listing to {@code use} and subscribes to later changes. */
     public <T> T listAndSubscribe(
             String resource, String namespace, Function<Listing, T> use, ChangeListener listener) {
         synchronized (lock) {
@@ -205,7 +210,6 @@ public final class ObjectStore implements AutoCloseable {
         }
     }
 
-    /** Oldest revision from which a watch can start. */
     public long oldestWatchable() {
         synchronized (lock) {
             return history.oldest();
@@ -229,7 +233,7 @@ public final class ObjectStore implements AutoCloseable {
             while (!closed) {
                 group.add(queue.take());
                 queue.drainTo(group, MAX_GROUP - 1);
-                answer(group);
+                commitOrFail(group);
                 group.clear();
             }
         } catch (InterruptedException e) {
@@ -243,8 +247,8 @@ public final class ObjectStore implements AutoCloseable {
         }
     }
 
-    /** Commits a group; nobody waits for an answer for ever, whatever goes wrong. */
-    private void answer(List<Pending> group) {
+    /** Commits a batch, and fails its futures on an unexpected error so that no caller hangs. */
+    private void commitOrFail(List<Pending> group) {
         try {
             commit(group);
         } catch (RuntimeException | StackOverflowError e) {
@@ -280,14 +284,13 @@ public final class ObjectStore implements AutoCloseable {
             accepted.add(pending);
         }
         if (!changes.isEmpty()) {
-            finish(changes, accepted, next);
+            persistAndPublish(changes, accepted, next);
         }
-        // told only now, so that whoever reads again finds what made the write stale; if that failed on the disk, the
-        // old state
+        // Report stale writes last, so that a retry reads the conflicting write, or the old state if the commit failed.
         stale.forEach((pending, result) -> pending.result().complete(result));
     }
 
-    private void finish(List<Change> changes, List<Pending> accepted, long last) {
+    private void persistAndPublish(List<Change> changes, List<Pending> accepted, long last) {
         try {
             journal.append(changes, last, forgotten);
             forgotten = List.of();

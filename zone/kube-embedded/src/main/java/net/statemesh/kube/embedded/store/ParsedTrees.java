@@ -4,9 +4,9 @@ package net.statemesh.kube.embedded.store;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-/** Bounds the memory of parsed objects: those used lately keep their tree, the others are parsed again when they are asked for. */
+/** Limits the memory of parsed JSON trees by second-chance eviction. An evicted tree is parsed again on demand. */
 final class ParsedTrees {
-    /** JSON of objects that keep their tree; a tree takes about ten times as much memory. */
+    /** Measured in JSON bytes. A tree takes about ten times as much memory. */
     static final long MAX_JSON_BYTES = 4L << 20;
 
     private final long maxJsonBytes;
@@ -21,7 +21,7 @@ final class ParsedTrees {
         this.maxJsonBytes = maxJsonBytes;
     }
 
-    /** Takes note of an object that has just got its tree; others lose theirs, first those not used since they were looked at last. */
+    /** Registers a new tree, and evicts trees that were not used recently if the limit is exceeded. */
     synchronized void keep(StoredObject parsed) {
         kept.addLast(parsed);
         jsonBytes += parsed.sizeBytes();

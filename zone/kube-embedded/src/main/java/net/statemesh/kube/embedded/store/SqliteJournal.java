@@ -18,22 +18,26 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Objects in one SQLite file: write-ahead log, fsync at every commit. */
+/**
+ * A journal in one SQLite file, whose write-ahead log is synced at every commit (ADR 3). The table {@code objects}
+ * holds current versions, {@code past} holds replaced large versions, and {@code counter} holds the last revision. All
+ * calls synchronize on one connection.
+ */
 final class SqliteJournal implements Journal {
     private static final Logger LOG = LoggerFactory.getLogger(SqliteJournal.class);
     private static final String UPSERT =
             "INSERT INTO objects(resource, namespace, name, revision, json) VALUES(?,?,?,?,?)"
                     + " ON CONFLICT(resource, namespace, name) DO UPDATE SET revision = excluded.revision, json = excluded.json";
-    /** Replaced versions of large objects, by revision, for as long as somebody may be shown them. */
+    /** Saves a replaced large version, which watches and lists may still read. */
     private static final String KEEP = "INSERT OR REPLACE INTO past SELECT revision, json FROM objects"
             + " WHERE resource = ? AND namespace = ? AND name = ?";
 
     private static final String DELETE = "DELETE FROM objects WHERE resource = ? AND namespace = ? AND name = ?";
 
-    /** SQLite's {@code user_version} of the newest format that this can read; docs/formats.md lists them. */
+    /** The newest readable format, as SQLite's {@code user_version}. See docs/formats.md. */
     private static final int USER_VERSION = 0;
 
-    /** Disk that the file and its log may hold without using it. */
+    /** The unused disk space that the file and its log may keep. */
     private static final long MAX_IDLE_BYTES = 64L << 20;
 
     private static final Set<PosixFilePermission> OWNER_ONLY = PosixFilePermissions.fromString("rw-------");
@@ -75,8 +79,8 @@ final class SqliteJournal implements Journal {
     }
 
     /**
-     * Nobody remembers versions from before a start. A file that is mostly empty gives its room back: SQLite never does by itself. On a full
-     * disk both wait for the next start.
+     * Deletes replaced versions, since the history starts empty, and vacuums a mostly empty file, which SQLite never
+     * does itself. On a full disk, both are postponed to the next start.
      */
     private void forgetPast() {
         try (Statement statement = open().createStatement()) {
@@ -121,7 +125,7 @@ final class SqliteJournal implements Journal {
         try {
             write(open(), changes, revision, forgotten);
         } catch (SQLException e) {
-            // a commit that failed may still have reached the disk: look before answering
+            // A failed commit may still have reached the disk, so check before reporting the failure.
             if (!reached(revision)) {
                 throw new JournalException(e.getMessage() == null ? "write failed" : e.getMessage(), e);
             }
@@ -206,7 +210,7 @@ final class SqliteJournal implements Journal {
         }
     }
 
-    /** The file holds Secrets: SQLite gives its side files the mode of the file itself. */
+    /** Restricts the file to its owner, because it holds Secrets. SQLite gives its side files the same mode. */
     private void createPrivate() throws SQLException {
         try {
             if (Files.notExists(file)) {

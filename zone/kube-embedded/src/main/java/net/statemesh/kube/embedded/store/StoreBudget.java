@@ -6,17 +6,17 @@ import java.util.Map;
 import java.util.function.ToLongFunction;
 
 /**
- * How much the store may hold, in the heap and in all: what nobody bounds would end the server, and end it again at every start. What is
- * there may always be read, replaced by something smaller and removed. Used by the writer's thread alone.
+ * Limits the store's heap use and total size, so that stored data cannot crash the server at every start. Shrinking or
+ * removing an object is always allowed. Only the writer thread uses it.
  */
 final class StoreBudget {
-    /** The heap's share for JSON; trees, history, answers and watches need the rest. */
+    /** JSON may use a third of the heap. Trees, history, responses and watches need the rest. */
     private static final int HEAP_SHARE = 3;
-    /** One namespace's share of the heap's: no project fills the store alone. */
+    /** One namespace may use a quarter of that, so that no project fills the store alone. */
     private static final int NAMESPACE_SHARE = 4;
-    /** As much as an etcd has by default. */
+    /** Matches etcd's default quota. */
     private static final long MAX_BYTES = 2L << 30;
-    /** Some fifty applications that Helm has installed, with ten releases of 1 MiB each. */
+    /** Fits about 50 Helm applications with ten 1 MiB releases each. */
     private static final long MAX_NAMESPACE_BYTES = 512L << 20;
 
     private final Account heap;
@@ -27,7 +27,6 @@ final class StoreBudget {
         this.whole = new Account(whole, "", StoredObject::sizeBytes);
     }
 
-    /** For everything, and for one namespace. */
     record Limits(long maxBytes, long maxNamespaceBytes) {}
 
     static StoreBudget ofHeap(long maxHeapBytes) {
@@ -35,7 +34,7 @@ final class StoreBudget {
         return new StoreBudget(new Limits(held, held / NAMESPACE_SHARE), new Limits(MAX_BYTES, MAX_NAMESPACE_BYTES));
     }
 
-    /** Why a change has no room; empty when it has. */
+    /** Returns why a change exceeds a limit, or empty if it fits. */
     String refusal(Change change) {
         String refusal = heap.refusal(change);
         return refusal.isEmpty() ? whole.refusal(change) : refusal;
@@ -46,19 +45,19 @@ final class StoreBudget {
         whole.add(change, 1);
     }
 
-    /** Takes back an addition that did not become durable. */
+    /** Reverts {@link #add(Change)} after a failed commit. */
     void undo(Change change) {
         heap.add(change, -1);
         whole.add(change, -1);
     }
 
-    /** Counts an object that was there at the start. */
+    /** Counts an object loaded at startup. */
     void add(StoredObject object) {
         heap.add(object);
         whole.add(object);
     }
 
-    /** One of the two sums, by namespace. */
+    /** Tracks one measure of size, in total and per namespace. */
     private static final class Account {
         private final Limits limits;
         private final String which;

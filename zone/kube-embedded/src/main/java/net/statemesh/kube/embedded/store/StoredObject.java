@@ -7,11 +7,10 @@ import net.statemesh.kube.embedded.object.Json;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One version of one object: its JSON, shared by every reader. That of a large one is on disk but for its {@link #head}, and is read again
- * when it is asked for. The tree is parsed on demand and kept while {@link ParsedTrees} does.
+ * An immutable version of an object, shared by all readers. A large object keeps only its {@link #head} on the heap and
+ * reloads its JSON from disk. The tree is parsed on demand and cached until {@link ParsedTrees} evicts it.
  */
 public final class StoredObject {
-    /** The JSON of larger objects does not stay in the heap. */
     public static final int MAX_HELD_BYTES = 16 << 10;
 
     private final ObjectKey key;
@@ -25,10 +24,10 @@ public final class StoredObject {
     private volatile @Nullable ObjectNode tree;
     private volatile boolean used;
 
-    /** What versions share: who keeps their trees, and who reads back what is not in the heap. */
+    /** The tree cache and disk reader that all objects share. */
     record Memory(ParsedTrees trees, Disk disk) {}
 
-    /** Reads the JSON of one version; refuses when it is no longer there. */
+    /** Reads the JSON of one version, or throws if it was deleted. */
     @FunctionalInterface
     interface Disk {
         byte[] read(ObjectKey key, long revision);
@@ -44,7 +43,7 @@ public final class StoredObject {
         this.headBytes = head == null ? 0 : Json.bytes(head).length;
     }
 
-    /** @param tree what {@code json} says */
+    /** Creates an object whose JSON is already parsed as {@code tree}. */
     StoredObject(ObjectKey key, long revision, byte[] json, Memory memory, ObjectNode tree) {
         this(key, revision, json, memory);
         this.tree = tree;
@@ -59,22 +58,21 @@ public final class StoredObject {
         return revision;
     }
 
-    /** Length of the JSON. */
     public int sizeBytes() {
         return sizeBytes;
     }
 
-    /** Whether the JSON lives on disk. */
+    /** Returns whether the JSON is kept on disk instead of the heap. */
     public boolean isLarge() {
         return sizeBytes > MAX_HELD_BYTES;
     }
 
-    /** What this takes of the heap for as long as it is stored. */
+    /** Returns the JSON bytes that stay on the heap. */
     int heldBytes() {
         return isLarge() ? headBytes : sizeBytes;
     }
 
-    /** The object as sent to clients. Not to be changed. */
+    /** Returns the JSON. Callers must not modify it. */
     public byte[] json() {
         byte[] have = json;
         if (have == null) {
@@ -87,13 +85,16 @@ public final class StoredObject {
         return have;
     }
 
-    /** At least kind, apiVersion and the metadata without annotations and managed fields, without a look at the disk. Read only. */
+    /**
+     * Returns a read-only tree without disk access. It has at least kind, apiVersion and metadata, but may lack
+     * annotations and managedFields.
+     */
     public ObjectNode head() {
         ObjectNode own = head;
         return own == null ? tree() : own;
     }
 
-    /** The object as a tree shared between threads: read only. */
+    /** Returns the shared tree. Callers must not modify it. */
     public ObjectNode tree() {
         ObjectNode have = tree;
         if (have != null) {
@@ -103,12 +104,12 @@ public final class StoredObject {
         return parse();
     }
 
-    /** A private tree to change. */
+    /** Returns a mutable copy of the tree. */
     public ObjectNode copy() {
         return tree().deepCopy();
     }
 
-    /** Called when the JSON is on disk and everybody has been told of it. */
+    /** Releases large JSON, once it is on disk and all listeners have been notified. */
     void settle() {
         byte[] written = json;
         if (isLarge() && written != null) {
@@ -117,7 +118,7 @@ public final class StoredObject {
         }
     }
 
-    /** Whether the tree was asked for since this was called last. */
+    /** Returns and clears the recently-used flag. */
     boolean wasUsed() {
         boolean was = used;
         used = false;

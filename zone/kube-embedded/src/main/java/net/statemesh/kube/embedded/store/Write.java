@@ -4,11 +4,11 @@ package net.statemesh.kube.embedded.store;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
 /**
- * A write that holds only when the object is still at the expected revision.
+ * A write that succeeds only if the object is still at the expected revision.
  *
- * @param expectedRevision revision the writer saw, {@link #ABSENT} when it saw none
- * @param tree new state, handed over: the store sets its resourceVersion
- * @param remove true removes the object; {@code tree} is then its last state
+ * @param expectedRevision the revision that the caller read, or {@link #ABSENT} for a creation
+ * @param tree the new state; the store takes ownership and sets its resourceVersion
+ * @param remove whether to remove the object, with {@code tree} as its last state
  */
 public record Write(ObjectKey key, long expectedRevision, ObjectNode tree, boolean remove) {
     public static final long ABSENT = 0;

@@ -3,17 +3,17 @@ package net.statemesh.kube.embedded.store;
 
 import org.jspecify.annotations.Nullable;
 
-/** How a write ended. */
+/** The outcome of a write. Only {@link Done} changes the store. */
 public sealed interface WriteResult {
-    /** Durable and visible. */
+    /** The write is durable and visible. */
     record Done(StoredObject object) implements WriteResult {}
 
-    /** The object was not at the expected revision; nothing was written. */
+    /** The object was not at the expected revision. */
     record Stale(@Nullable StoredObject current) implements WriteResult {}
 
-    /** There is no room for more; nothing was written. */
+    /** The write would exceed a size limit. */
     record Full(String why) implements WriteResult {}
 
-    /** The disk refused; nothing was written. */
+    /** The disk write failed, or the store is closing. */
     record Refused(String why) implements WriteResult {}
 }

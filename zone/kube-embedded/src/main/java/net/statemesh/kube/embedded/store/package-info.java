@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** The durable object store: every acknowledged write in SQLite, every object in memory but for the contents of large ones. */
+/** The object store, which keeps objects in memory and persists them in SQLite. Start at {@code ObjectStore}. */
 @NullMarked
 package net.statemesh.kube.embedded.store;
 

@@ -182,7 +182,7 @@ final class BuiltinColumns {
                 Column.age());
     }
 
-    /** Up to three, then how many more. */
+    /** Joins up to three items and counts the rest. */
     static String some(List<String> texts) {
         if (texts.isEmpty()) {
             return NONE;

@@ -8,10 +8,10 @@ import java.util.function.BiFunction;
 /**
  * One column of a table.
  *
- * @param type {@code string}, {@code integer}, {@code date} ...
- * @param format {@code name} for the column that names the object, else mostly empty
+ * @param type an OpenAPI type, such as {@code string}
+ * @param format {@code name} for the name column, and otherwise usually empty
  * @param priority 0 is always shown, 1 only with {@code -o wide}
- * @param value the cell of an object, a String, Long, Boolean or null
+ * @param value computes a cell from an object and the current time
  */
 record Column(
         String name,
@@ -33,7 +33,7 @@ record Column(
         return text(name, (object, now) -> object.at(pointer).asText(absent));
     }
 
-    /** The number at a JSON pointer, 0 where there is none. */
+    /** Returns a column for the number at a JSON pointer, which defaults to 0. */
     static Column number(String name, String pointer) {
         return new Column(
                 name, "integer", "", "", 0, (object, now) -> object.at(pointer).asLong());

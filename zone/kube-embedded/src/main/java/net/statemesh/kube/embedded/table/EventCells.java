@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Locale;
 
-/** Cells of an event, by the rules of kubectl get events. */
+/** The columns of {@code kubectl get events}. */
 final class EventCells {
     private EventCells() {}
 

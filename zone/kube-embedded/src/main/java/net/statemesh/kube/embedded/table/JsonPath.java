@@ -47,7 +47,7 @@ final class JsonPath {
         return new JsonPath(List.copyOf(steps));
     }
 
-    /** The first value at the path; a missing node when there is none. */
+    /** Returns the first match, or a missing node. */
     JsonNode first(JsonNode object) {
         List<JsonNode> at = List.of(object);
         for (Step step : steps) {

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import net.statemesh.kube.embedded.object.Meta;
 
-/** Cells of a node, by the rules of kubectl get nodes. */
+/** The columns of {@code kubectl get nodes}. */
 final class NodeCells {
     private static final String ROLE = "node-role.kubernetes.io/";
 

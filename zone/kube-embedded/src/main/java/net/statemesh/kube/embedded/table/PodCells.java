@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import net.statemesh.kube.embedded.object.Meta;
 
-/** Cells of a pod, by the rules of kubectl get pods. */
+/** The columns of {@code kubectl get pods}. */
 final class PodCells {
     private static final String NONE = "<none>";
 
@@ -76,7 +76,7 @@ final class PodCells {
         return reason.equals("Completed") && running ? "Running" : reason;
     }
 
-    /** Why a pod still initialises; empty when it does not. */
+    /** Returns the {@code Init:} status, or empty once initialization is complete. */
     private static String initialising(JsonNode pod) {
         JsonNode statuses = pod.at("/status/initContainerStatuses");
         for (int i = 0; i < statuses.size(); i++) {

@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** The columns of the kinds that scale workloads, protect them and lead to them, as Kubernetes has them. */
+/** The columns of autoscalers, disruption budgets, Ingresses, IngressClasses and PriorityClasses. */
 final class PolicyColumns {
     private static final int SHOWN_METRICS = 2;
     private static final String UNKNOWN = "<unknown>";
@@ -102,7 +102,7 @@ final class PolicyColumns {
         return metrics.size() > SHOWN_METRICS ? shown + " + " + (metrics.size() - SHOWN_METRICS) + " more..." : shown;
     }
 
-    /** The one member of a metric that its type names. */
+    /** Returns a metric's source, which is its only object field. */
     private static JsonNode source(JsonNode metric) {
         return metric.valueStream().filter(JsonNode::isObject).findFirst().orElse(metric);
     }

@@ -10,7 +10,7 @@ import java.util.Locale;
 import net.statemesh.kube.embedded.object.Json;
 import net.statemesh.kube.embedded.resource.ResourceType;
 
-/** {@code meta.k8s.io/v1 Table}. */
+/** Renders objects as a {@code meta.k8s.io/v1 Table}. */
 public final class Table {
     /** How much of each object a row carries: {@code None}, {@code Metadata} or {@code Object}. */
     private final String include;
@@ -23,14 +23,13 @@ public final class Table {
         this.include = include;
     }
 
-    /** A table of one object. */
     public ObjectNode of(ObjectNode object, ObjectNode metadata, Instant now) {
         ObjectNode table = head(metadata);
         table.putArray("rows").add(row(object, now));
         return table;
     }
 
-    /** A table without its {@code rows}. */
+    /** Returns a table without rows. */
     public ObjectNode head(ObjectNode metadata) {
         ObjectNode table = Json.object().put("kind", "Table").put("apiVersion", "meta.k8s.io/v1");
         table.set("metadata", metadata);
@@ -47,19 +46,18 @@ public final class Table {
         return table;
     }
 
-    /** {@code PartialObjectMetadata} of an object. */
+    /** Returns an object's {@code PartialObjectMetadata}. */
     public static ObjectNode metadata(ObjectNode object) {
         ObjectNode partial = Json.object().put("kind", "PartialObjectMetadata").put("apiVersion", "meta.k8s.io/v1");
         partial.set("metadata", object.path("metadata"));
         return partial;
     }
 
-    /** One object as a row. */
     public ObjectNode row(ObjectNode object, Instant now) {
         return row(object, object, now);
     }
 
-    /** A row with the cells of {@code object}, which carries {@code shown} or its metadata. */
+    /** Computes the cells from {@code object}, but embeds {@code shown} if the client asked for whole objects. */
     public ObjectNode row(ObjectNode object, ObjectNode shown, Instant now) {
         ObjectNode row = Json.object();
         ArrayNode cells = row.putArray("cells");

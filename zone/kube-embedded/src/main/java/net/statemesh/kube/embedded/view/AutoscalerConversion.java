@@ -7,7 +7,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.stream.Stream;
 import net.statemesh.kube.embedded.object.Json;
 
-/** {@code autoscaling/v1} knows one metric, the utilization of processors; the others stay as they are when it is written. */
+/**
+ * Converts to and from {@code autoscaling/v1}, which has only the CPU utilization metric. Writes preserve the other
+ * metrics.
+ */
 final class AutoscalerConversion implements Conversion {
     private static final String TARGET = "targetCPUUtilizationPercentage";
     private static final String CURRENT = "currentCPUUtilizationPercentage";
@@ -40,7 +43,7 @@ final class AutoscalerConversion implements Conversion {
     private static void showMetric(ObjectNode part, String list, String amount, String percentage) {
         part.path(list)
                 .valueStream()
-                .filter(metric -> isProcessors(metric, amount))
+                .filter(metric -> isCpuUtilization(metric, amount))
                 .findFirst()
                 .ifPresent(metric -> part.set(percentage, Json.at(metric, "resource", amount, UTILIZATION)));
         part.remove(list);
@@ -50,11 +53,11 @@ final class AutoscalerConversion implements Conversion {
         JsonNode percent = part.remove(percentage);
         ArrayNode metrics = part.get(list) instanceof ArrayNode have ? have : Json.array();
         if (percent == null || percent.isNull()) {
-            metrics.removeIf(metric -> isProcessors(metric, amount));
+            metrics.removeIf(metric -> isCpuUtilization(metric, amount));
             return;
         }
         JsonNode metric = metrics.valueStream()
-                .filter(each -> isProcessors(each, amount))
+                .filter(each -> isCpuUtilization(each, amount))
                 .findFirst()
                 .orElseGet(metrics::addObject);
         ObjectNode resource = Json.child(((ObjectNode) metric).put("type", "Resource"), "resource")
@@ -66,7 +69,7 @@ final class AutoscalerConversion implements Conversion {
         part.set(list, metrics);
     }
 
-    private static boolean isProcessors(JsonNode metric, String amount) {
+    private static boolean isCpuUtilization(JsonNode metric, String amount) {
         return Json.text(metric, "resource", "name").equals("cpu")
                 && Json.at(metric, "resource", amount).has(UTILIZATION);
     }

@@ -6,9 +6,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import net.statemesh.kube.embedded.resource.ResourceType;
 import org.jspecify.annotations.Nullable;
 
-/** Between the form in which objects are stored and that of a view of them. Both directions change the tree that they are given. */
+/** Converts objects in place between their stored form and a view, which is another API version of a built-in kind. */
 public sealed interface Conversion permits AutoscalerConversion, EventConversion {
-    /** Null for a resource that is no view. */
+    /** Returns null if the resource is not a view. */
     static @Nullable Conversion of(ResourceType type) {
         if (type.viewOf() == null) {
             return null;
@@ -18,10 +18,13 @@ public sealed interface Conversion permits AutoscalerConversion, EventConversion
 
     void show(ObjectNode object);
 
-    /** What the view cannot say is taken from {@code stored}, which is a missing node for a new object. */
+    /**
+     * Converts to the stored form. Fields that the view lacks come from {@code stored}, which is a missing node for a
+     * new object.
+     */
     void store(ObjectNode shown, JsonNode stored);
 
-    /** The path in stored objects of a field that a selector names. */
+    /** Maps a selector's field to its path in the stored form. */
     default String storedField(String field) {
         return field;
     }

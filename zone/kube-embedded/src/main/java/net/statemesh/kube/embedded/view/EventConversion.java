@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Map;
 
-/** {@code events.k8s.io/v1} has the fields of core events under other names. */
+/** Converts to and from {@code events.k8s.io/v1}, which renames the fields of core Events. */
 final class EventConversion implements Conversion {
     private static final Map<String, String> STORED_NAMES = Map.of(
             "note", "message",

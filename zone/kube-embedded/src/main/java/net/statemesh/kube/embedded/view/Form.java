@@ -10,12 +10,12 @@ public enum Form {
     TABLE,
     METADATA;
 
-    /** Whether an {@code Accept} header takes objects as they are, and not as a Table or by their metadata alone. */
+    /** Returns whether an {@code Accept} header allows whole objects. */
     public static boolean takesWhole(String accept) {
         return Arrays.stream(accept.toLowerCase(Locale.ROOT).split(",", -1)).anyMatch(range -> !range.contains("as="));
     }
 
-    /** The first acceptable form of an {@code Accept} header. */
+    /** Returns the first supported form in an {@code Accept} header. */
     public static Form of(String accept) {
         for (String range : accept.split(",", -1)) {
             String wanted = range.strip().toLowerCase(Locale.ROOT).replace(" ", "");

@@ -20,9 +20,9 @@ import net.statemesh.kube.embedded.store.StoredObject;
 import net.statemesh.kube.embedded.table.Table;
 import org.jspecify.annotations.Nullable;
 
-/** Turns objects of one resource into the bytes of an answer, in the version and form the client asked for. */
+/** Serializes objects for a response, in the version and form that the client requested. */
 public final class Presenter {
-    /** Objects of a list that are converted together: a webhook's answer has to hold them, in their new form. */
+    /** The size of a conversion batch. The converted objects must fit in one webhook response. */
     private static final int BATCH_BYTES = 1 << 20;
 
     private final ResourceCall call;
@@ -33,7 +33,6 @@ public final class Presenter {
     private final Table table;
     private final InstantSource clock;
 
-    /** For kinds that no webhook converts. */
     public Presenter(ResourceCall call, InstantSource clock) {
         this(call, Versions.RENAMING, clock);
     }
@@ -49,7 +48,7 @@ public final class Presenter {
     }
 
     /**
-     * A list, piece by piece, so that few objects are in memory for it.
+     * Writes a list incrementally, to bound memory use.
      *
      * @param metadata resourceVersion, continue and remainingItemCount
      */
@@ -82,7 +81,7 @@ public final class Presenter {
         out.accept("]}\n".getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Of the first object, or of as many as a webhook converts at once. */
+    /** Serializes the next object, or the next batch if a webhook converts them. */
     private List<byte[]> nextItems(List<StoredObject> rest) {
         if (!mayWait()) {
             return List.of(form == Form.TABLE ? Json.bytes(row(rest.getFirst().tree())) : one(rest.getFirst()));
@@ -101,7 +100,10 @@ public final class Presenter {
                 .toList();
     }
 
-    /** Whether showing an object may take a webhook's time. Metadata need none, so that controllers clean up while it is away. */
+    /**
+     * Returns whether serializing may block on a conversion webhook. Metadata needs none, so controllers can clean up
+     * while the webhook is down.
+     */
     public boolean mayWait() {
         return form != Form.METADATA && type.conversion() != null;
     }
@@ -110,7 +112,7 @@ public final class Presenter {
         return shares(object) ? object.json() : Json.bytes(present(object.tree()));
     }
 
-    /** An object that is not (yet) stored, for example of a dry run. */
+    /** Presents a tree, which need not be stored. */
     public JsonNode present(ObjectNode tree) {
         return switch (form) {
             case WHOLE -> inVersion(tree);
@@ -121,19 +123,19 @@ public final class Presenter {
         };
     }
 
-    /** One line of a watch response. */
+    /** Returns the serialized watch event. */
     public byte[] frame(Change change, EventType event) {
         return shares(change.object())
                 ? change.frame(event)
                 : EventType.frame(event.name(), Json.bytes(present(change.shown(event))));
     }
 
-    /** A synthetic ADDED line for an object that existed before the watch. */
+    /** Returns a synthetic ADDED event for an object that existed before the watch. */
     public byte[] added(StoredObject object) {
         return EventType.frame("ADDED", one(object));
     }
 
-    /** The columns of a view are those of the stored form. */
+    /** A view uses the columns of the stored form. */
     private ObjectNode row(ObjectNode tree) {
         ObjectNode shown = inVersion(tree);
         return table.row(conversion == null ? shown : tree, shown, clock.instant());
@@ -143,7 +145,7 @@ public final class Presenter {
         return form == Form.WHOLE && conversion == null && (!type.isCustom() || isCurrent(object.tree()));
     }
 
-    /** In the version that was asked for, with the defaults that its definition has now. */
+    /** Converts to the requested version and applies the CRD's current defaults. */
     private ObjectNode inVersion(ObjectNode tree) {
         if (conversion != null) {
             ObjectNode shown = tree.deepCopy().put("apiVersion", type.apiVersion());

@@ -6,18 +6,18 @@ import java.util.List;
 import net.statemesh.kube.embedded.object.Json;
 import net.statemesh.kube.embedded.request.ResourceCall;
 
-/** Brings custom objects into other versions of their kind. May block; what it is given is never changed. */
+/** Converts custom resources between versions. Calls may block, and never modify their input. */
 @FunctionalInterface
 public interface Versions {
-    /** For versions that differ in nothing but their names. */
+    /** Changes only the apiVersion. */
     Versions RENAMING = (_, apiVersion, objects) -> objects.stream()
             .map(each -> each.deepCopy().put("apiVersion", apiVersion))
             .toList();
 
-    /** In the same order. None of them is in that version yet. */
+    /** Converts objects that are all in other versions, preserving their order. */
     List<ObjectNode> convert(ResourceCall call, String apiVersion, List<ObjectNode> objects);
 
-    /** Those that are in that version already, or of no custom kind, are the same objects. */
+    /** Converts the custom resources that are in other versions, and returns the rest unchanged. */
     default List<ObjectNode> in(ResourceCall call, String apiVersion, List<ObjectNode> objects) {
         if (!call.type().isCustom()) {
             return objects;
@@ -37,12 +37,12 @@ public interface Versions {
         return in(call, apiVersion, List.of(object)).getFirst();
     }
 
-    /** In the version that the call is about. */
+    /** Converts to the requested version. */
     default ObjectNode asked(ResourceCall call, ObjectNode object) {
         return in(call, call.type().apiVersion(), object);
     }
 
-    /** As it is to be stored: a version that a webhook converts may be given up once all objects were written again. */
+    /** Converts to the storage version, so that an old version can be retired once all objects are rewritten. */
     default ObjectNode stored(ResourceCall call, ObjectNode object) {
         return in(call, call.type().storedApiVersion(), object);
     }

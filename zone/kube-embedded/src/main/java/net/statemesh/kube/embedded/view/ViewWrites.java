@@ -20,9 +20,11 @@ import net.statemesh.kube.embedded.status.ApiException;
 import net.statemesh.kube.embedded.store.ObjectStore;
 import net.statemesh.kube.embedded.store.StoredObject;
 
-/** Turns a write to a view into the write of the stored form that means the same, so that rules and admission know one form only. */
+/**
+ * Translates a write to a view into a write of the stored form, so that validation and admission handle only one form.
+ */
 public final class ViewWrites {
-    /** How often a write is worked out anew because somebody else was faster. */
+    /** The retry limit for conflicts with concurrent writes. */
     private static final int MAX_ATTEMPTS = 16;
 
     private static final String JSON = "application/json";
@@ -40,7 +42,7 @@ public final class ViewWrites {
         this.next = next;
     }
 
-    /** Hands a call on: as it is, unless it writes to a view. */
+    /** Passes a call to {@code next}, translating it if it writes to a view. */
     public static void pass(ResourceCall call, ObjectStore store, Consumer<ResourceCall> next) {
         ResourceType storedType = call.type().viewOf();
         Conversion conversion = Conversion.of(call.type());

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Forms in which objects are answered: whole, Table, metadata only. */
+/** Presentation of objects in other versions, as a Table, or as metadata only. */
 @NullMarked
 package net.statemesh.kube.embedded.view;
 

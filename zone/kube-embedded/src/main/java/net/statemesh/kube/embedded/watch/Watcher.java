@@ -20,13 +20,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One watch. Events are queued on the writer's thread and sent on the connection's event loop as fast as the client reads; a client
- * that falls too far behind is cut off and has to watch again from where it was.
+ * Streams the events of one watch, in revision order. A change becomes ADDED, MODIFIED or DELETED depending on whether
+ * the object matched the selector before and after it.
+ *
+ * <p>Three kinds of thread share the queue, under this object's monitor. The store's writer appends events and never
+ * waits for the client. The connection's event loop sends them while the channel is writable. An event that needs a
+ * disk read or a conversion webhook is serialized on a virtual thread when it reaches the front, and later events wait
+ * for it.
+ *
+ * <p>If the queue exceeds its limits, it is discarded and the stream is closed. The client must then watch again from
+ * the last revision that it received.
  */
 public final class Watcher implements ChangeListener {
-    /** Events that may wait for a slow client, beyond those it asked for at the start. */
+    /** The queue limits are checked on each new event after {@link #start}. */
     static final int MAX_WAITING_EVENTS = 2_000;
-    /** Bytes that may wait for a slow client, beyond those it asked for at the start. */
     static final int MAX_WAITING_BYTES = 8 << 20;
 
     private static final Logger LOG = LoggerFactory.getLogger(Watcher.class);
@@ -38,29 +45,29 @@ public final class Watcher implements ChangeListener {
     private final Stream stream;
     private final Consumer<Watcher> ended;
 
-    private final Deque<Line> waiting = new ArrayDeque<>();
+    private final Deque<QueuedEvent> waiting = new ArrayDeque<>();
     private long waitingBytes;
-    /** The first line that waits is being made. */
+    /** True while a virtual thread serializes the next event. */
     private boolean reading;
 
     private boolean started;
     private boolean scheduled;
     private boolean finishing;
     private boolean stopped;
-    private boolean over;
+    private boolean closed;
 
     /**
-     * One line that waits.
+     * A queued event.
      *
-     * @param heldBytes what it takes of the heap meanwhile; 0: it is made of an object on disk, or by a webhook, when its turn has come
+     * @param heldBytes its serialized size, or 0 if it is serialized lazily
      */
-    private record Line(Supplier<byte[]> text, int heldBytes) {
-        static Line of(byte[] text) {
-            return new Line(() -> text, text.length);
+    private record QueuedEvent(Supplier<byte[]> text, int heldBytes) {
+        static QueuedEvent of(byte[] text) {
+            return new QueuedEvent(() -> text, text.length);
         }
     }
 
-    /** @param ended told once, when this watch is over for whatever reason */
+    /** Creates a watcher. {@code ended} is called once, when the watch closes for any reason. */
     public Watcher(
             String resource,
             String namespace,
@@ -89,31 +96,31 @@ public final class Watcher implements ChangeListener {
         try {
             EventType event = event(change);
             if (event != null && (change.isLarge() || presenter.mayWait())) {
-                offer(new Line(() -> presenter.frame(change, event), 0));
+                offer(new QueuedEvent(() -> presenter.frame(change, event), 0));
             } else if (event != null) {
                 offer(presenter.frame(change, event));
             }
         } catch (RuntimeException | StackOverflowError e) {
-            LOG.error("a watch of {} ends at revision {}", resource, change.revision(), e);
+            LOG.error("a watch of {} failed at revision {}", resource, change.revision(), e);
             stop();
         }
     }
 
-    /** Sends what existed before; called before the first change. */
+    /** Queues an ADDED event for an existing object, before any change. */
     public void existing(StoredObject object) {
         if (object.isLarge() || presenter.mayWait()) {
-            offer(new Line(() -> presenter.added(object), 0));
+            offer(new QueuedEvent(() -> presenter.added(object), 0));
         } else {
             offer(presenter.added(object));
         }
     }
 
-    /** Sends a line that is no object event, for example a bookmark. */
+    /** Queues a serialized event, such as a bookmark. */
     public void offer(byte[] frame) {
-        offer(Line.of(frame));
+        offer(QueuedEvent.of(frame));
     }
 
-    private void offer(Line line) {
+    private void offer(QueuedEvent line) {
         synchronized (this) {
             if (stopped) {
                 return;
@@ -132,7 +139,7 @@ public final class Watcher implements ChangeListener {
         stream.channel().eventLoop().execute(this::drain);
     }
 
-    /** From here on events flow and the bounds hold. */
+    /** Starts sending events and enforcing the queue limits. */
     public void start() {
         stream.onWritable(this::drain);
         stream.onGone(this::stop);
@@ -143,7 +150,7 @@ public final class Watcher implements ChangeListener {
         stream.channel().eventLoop().execute(this::drain);
     }
 
-    /** Ends the watch once the client has what waits for it. */
+    /** Closes the watch after sending the queued events. */
     public void finish() {
         synchronized (this) {
             finishing = true;
@@ -151,7 +158,7 @@ public final class Watcher implements ChangeListener {
         stream.channel().eventLoop().execute(this::drain);
     }
 
-    /** Ends the watch: the client sees the end of the body. */
+    /** Closes the watch, discarding the queued events. */
     public void stop() {
         synchronized (this) {
             stopped = true;
@@ -170,7 +177,10 @@ public final class Watcher implements ChangeListener {
         return before ? EventType.DELETED : null;
     }
 
-    /** Puts a line from disk where it stood; one that is no longer there ends the watch, as any that is too old. */
+    /**
+     * Serializes a lazy event and returns it to the front of the queue. An API error, such as an expired version,
+     * closes the watch with an ERROR event.
+     */
     private void read(Supplier<byte[]> later) {
         byte[] frame;
         boolean readable = true;
@@ -180,7 +190,7 @@ public final class Watcher implements ChangeListener {
             readable = false;
             frame = EventType.frame("ERROR", Json.bytes(e.status()));
         } catch (RuntimeException | StackOverflowError e) {
-            LOG.error("a watch of {} ends", resource, e);
+            LOG.error("a watch of {} failed", resource, e);
             stop();
             return;
         }
@@ -192,21 +202,21 @@ public final class Watcher implements ChangeListener {
                     waitingBytes = 0;
                     finishing = true;
                 }
-                waiting.addFirst(Line.of(frame));
+                waiting.addFirst(QueuedEvent.of(frame));
                 waitingBytes += frame.length;
             }
         }
         stream.channel().eventLoop().execute(this::drain);
     }
 
-    /** Runs on the event loop only. */
+    /** Sends queued events. It runs only on the event loop. */
     private void drain() {
         boolean wrote = false;
         boolean end;
         synchronized (this) {
             scheduled = false;
             while (stream.channel().isWritable() && !waiting.isEmpty() && !reading) {
-                Line line = waiting.removeFirst();
+                QueuedEvent line = waiting.removeFirst();
                 if (line.heldBytes() == 0) {
                     reading = true;
                     Thread.ofVirtual().name("watch-reader").start(() -> read(line.text()));
@@ -217,8 +227,8 @@ public final class Watcher implements ChangeListener {
                 }
             }
             stopped |= finishing && waiting.isEmpty() && !reading;
-            end = stopped && !over;
-            over |= stopped;
+            end = stopped && !closed;
+            closed |= stopped;
         }
         if (wrote) {
             stream.flush();

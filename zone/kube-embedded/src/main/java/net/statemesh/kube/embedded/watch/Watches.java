@@ -22,16 +22,23 @@ import net.statemesh.kube.embedded.store.ObjectStore;
 import net.statemesh.kube.embedded.store.StoredObject;
 import net.statemesh.kube.embedded.view.Presenter;
 
-/** Starts watches, sends bookmarks, ends watches that reach their time. */
+/**
+ * Starts watches and manages their bookmarks and timeouts.
+ *
+ * <p>A watch either replays the store's history after a given revision, or begins with an ADDED event for each current
+ * object. Both subscribe under the store's lock, so no change is missed or repeated. A revision older than the history
+ * produces a 410 ERROR event.
+ *
+ * <p>A timer thread queues bookmarks under the same lock, so that a bookmark never overtakes an event. Timeouts run on
+ * each connection's event loop.
+ */
 public final class Watches implements AutoCloseable {
-    /** Watches at once; more are refused. */
     public static final int MAX_WATCHES = 10_000;
-    /** How often a watch that asked for bookmarks gets one. */
     static final Duration BOOKMARK_PERIOD = Duration.ofSeconds(50);
-    /** A watch without a timeout of its own ends after this and up to as much again. */
+    /** A watch without a timeout lasts a random time between this and twice this. */
     static final Duration DEFAULT_TIMEOUT = Duration.ofMinutes(30);
 
-    /** However long a client asks for: what it may see is looked at again when it comes back. */
+    /** Caps the requested timeout, so that the client is authorized again when it reconnects. */
     static final Duration MAX_TIMEOUT = Duration.ofHours(1);
 
     private final ObjectStore store;
@@ -49,9 +56,9 @@ public final class Watches implements AutoCloseable {
     }
 
     /**
-     * Answers with a stream of events.
+     * Responds with a stream of events.
      *
-     * @param since revision to start after; negative to start with all present objects
+     * @param since the revision to start after, or negative to start with all current objects
      */
     public void start(
             ResourceCall call,
@@ -83,7 +90,7 @@ public final class Watches implements AutoCloseable {
         watcher.start();
     }
 
-    /** Its client may go on from the bookmark instead of from the last event that it saw. */
+    /** Closes a watch that has timed out. A final bookmark lets the client resume from the current revision. */
     private void end(Watcher watcher, ResourceCall call, boolean bookmarks) {
         if (bookmarks) {
             store.atRevision(revision -> watcher.offer(bookmark(call, revision, false)));
@@ -95,7 +102,9 @@ public final class Watches implements AutoCloseable {
         return running.size();
     }
 
-    /** Ends the watches of custom objects whose definition changes or goes: they show what the old one says. */
+    /**
+     * Closes the watches of a CRD's resources when its spec changes or it is deleted, because they use the old schema.
+     */
     public void definitionChanged(Change definition) {
         StoredObject before = definition.previous();
         if (before != null
@@ -145,7 +154,7 @@ public final class Watches implements AutoCloseable {
     }
 
     private void sendBookmarks() {
-        // under the store's lock every watcher has already been handed each change up to this revision
+        // Under the store's lock, every watcher has already received all changes up to this revision.
         store.atRevision(revision ->
                 bookmarked.forEach(each -> each.watcher().offer(bookmark(each.call(), revision, false))));
     }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Watch history and watchers: bounded, shared bytes. */
+/** Watch streams. Start at {@code Watches}. */
 @NullMarked
 package net.statemesh.kube.embedded.watch;
 

@@ -26,7 +26,10 @@ import net.statemesh.kube.embedded.view.Versions;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Asks the webhooks that are configured: mutating ones in turn, by the names of their configurations; validating ones all at once. */
+/**
+ * Calls the admission webhooks: mutating ones in sequence, ordered by configuration name, and validating ones in
+ * parallel.
+ */
 public final class AdmissionWebhooks implements Admission.Webhooks {
 
     private static final Logger LOG = LoggerFactory.getLogger(AdmissionWebhooks.class);
@@ -37,7 +40,7 @@ public final class AdmissionWebhooks implements Admission.Webhooks {
     private final WebhookClient client;
     private final Versions versions;
 
-    private record Asked(Review review, CompletableFuture<byte[]> answer) {}
+    private record WebhookCall(Review review, CompletableFuture<byte[]> answer) {}
 
     public AdmissionWebhooks(ObjectStore store, ResourceRegistry registry, PodTargets targets, Exemptions exemptions) {
         this.store = store;
@@ -68,7 +71,7 @@ public final class AdmissionWebhooks implements Admission.Webhooks {
         }
         proposal = completed(proposal, complete);
         for (Map.Entry<Hook, ObjectNode> left : leftBy.entrySet()) {
-            if (left.getKey().wantsSecondLook() && !left.getValue().equals(proposal.subject())) {
+            if (left.getKey().needsReinvocation() && !left.getValue().equals(proposal.subject())) {
                 proposal = review(left.getKey(), proposal)
                         .map(review -> mutated(review, decode))
                         .orElse(proposal);
@@ -89,18 +92,18 @@ public final class AdmissionWebhooks implements Admission.Webhooks {
                                     .exchange()
                                     .warn(
                                             "webhooks[" + hook.path("name").asText()
-                                                    + "].matchConditions are not evaluated here: the webhook is asked about all that its rules and selectors match"));
+                                                    + "].matchConditions are not evaluated here: the webhook is called for every request that its rules and selectors match"));
         }
         List<Review> reviews = hooks("validating", proposal).stream()
                 .flatMap(hook -> review(hook, proposal).stream())
                 .toList();
         if (!reviews.isEmpty()) {
-            ask(proposal.call(), reviews).forEach(this::allowed);
+            callWebhooks(proposal.call(), reviews).forEach(this::allowed);
         }
     }
 
     private Proposal mutated(Review review, Consumer<ObjectNode> decode) {
-        return allowed(ask(review.proposal().call(), List.of(review)).getFirst())
+        return allowed(callWebhooks(review.proposal().call(), List.of(review)).getFirst())
                 .flatMap(response -> review.patched(
                         response, each -> versions.asked(review.proposal().call(), each), decode))
                 .map(review.proposal()::with)
@@ -113,11 +116,11 @@ public final class AdmissionWebhooks implements Admission.Webhooks {
         return proposal.with(object);
     }
 
-    /** Returns when all have answered or failed. */
-    private List<Asked> ask(ResourceCall call, List<Review> reviews) {
+    /** Blocks until every webhook has responded or failed. */
+    private List<WebhookCall> callWebhooks(ResourceCall call, List<Review> reviews) {
         return call.exchange().waitAside(call.http(), () -> {
-            List<Asked> all = reviews.stream()
-                    .map(review -> new Asked(
+            List<WebhookCall> all = reviews.stream()
+                    .map(review -> new WebhookCall(
                             review,
                             client.post(
                                     review.hook().spec().path("clientConfig"),
@@ -130,8 +133,8 @@ public final class AdmissionWebhooks implements Admission.Webhooks {
         });
     }
 
-    /** The response; empty where the webhook has failed and may. Throws where the request ends here. */
-    private Optional<JsonNode> allowed(Asked asked) {
+    /** Returns the response, or empty for an ignored failure. Throws if the request is rejected. */
+    private Optional<JsonNode> allowed(WebhookCall asked) {
         Review review = asked.review();
         try {
             JsonNode response = review.response(asked.answer().join());
@@ -144,9 +147,9 @@ public final class AdmissionWebhooks implements Admission.Webhooks {
                     + WebhookClient.failure(hook.spec().path("clientConfig"), hook.timeoutSeconds(), e);
             if (!hook.mayFail()) {
                 throw ApiException.internal(
-                        failure + "; mend it, or delete its configuration \"" + hook.configuration() + "\"");
+                        failure + "; fix the webhook, or delete its configuration \"" + hook.configuration() + "\"");
             }
-            LOG.warn("{}; its failurePolicy lets the request go on", failure);
+            LOG.warn("{}; ignored because of its failurePolicy", failure);
             return Optional.empty();
         }
     }

@@ -11,10 +11,10 @@ import net.statemesh.kube.embedded.rules.MetadataRules;
 import net.statemesh.kube.embedded.status.Cause;
 
 /**
- * One ConversionReview: the question to a definition's webhook, and what its answer means. Pure.
+ * Builds a ConversionReview request and validates its response.
  *
- * @param webhook {@code spec.conversion.webhook} of the definition
- * @param apiVersion in which the objects are wanted
+ * @param webhook the CRD's {@code spec.conversion.webhook}
+ * @param apiVersion the target version
  */
 record ConversionReview(JsonNode webhook, String apiVersion, List<ObjectNode> objects, String uid) {
 
@@ -32,7 +32,7 @@ record ConversionReview(JsonNode webhook, String apiVersion, List<ObjectNode> ob
         return review;
     }
 
-    /** IOException for what is no conversion of these objects. */
+    /** Returns the converted objects, or throws if the response is invalid. */
     List<ObjectNode> converted(byte[] answer) throws IOException {
         JsonNode response = Json.parse(answer).path("response");
         Review.expect("response.uid", uid, response.path("uid"));
@@ -50,7 +50,7 @@ record ConversionReview(JsonNode webhook, String apiVersion, List<ObjectNode> ob
         return converted;
     }
 
-    /** Of the metadata, a webhook may change labels and annotations. */
+    /** Labels and annotations are the only metadata that a webhook may change. */
     private ObjectNode checked(ObjectNode original, JsonNode answered, String at) throws IOException {
         Review.expect(at + "apiVersion", apiVersion, answered.path("apiVersion"));
         Review.expect(at + "kind", Json.text(original, "kind"), answered.path("kind"));

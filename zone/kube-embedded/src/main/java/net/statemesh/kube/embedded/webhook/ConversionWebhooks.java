@@ -17,9 +17,9 @@ import net.statemesh.kube.embedded.schema.Schema;
 import net.statemesh.kube.embedded.status.ApiException;
 import net.statemesh.kube.embedded.view.Versions;
 
-/** Asks the webhook of a definition, where it has one, for its objects in another version. */
+/** Converts custom resources with their CRD's webhook, if it has one. */
 record ConversionWebhooks(WebhookClient client) implements Versions {
-    /** As Kubernetes. */
+    /** As in Kubernetes. */
     private static final int TIMEOUT_SECONDS = 30;
 
     @Override
@@ -40,7 +40,7 @@ record ConversionWebhooks(WebhookClient client) implements Versions {
                         call.exchange().channel().eventLoop())
                 .join();
         try {
-            // a watch has left its place among the requests long ago
+            // A running watch holds no in-flight slot that it could release.
             List<ObjectNode> converted = review.converted(
                     call.verb() == Verb.WATCH ? asking.get() : call.exchange().waitAside(call.http(), asking));
             Schema schema = conversion.schemas().getOrDefault(apiVersion, type.schema());
@@ -48,7 +48,7 @@ record ConversionWebhooks(WebhookClient client) implements Versions {
             return converted;
         } catch (IOException | CompletionException e) {
             throw ApiException.internal("conversion webhook for " + apiVersion + ", Kind=" + type.kind() + " failed: "
-                    + WebhookClient.failure(config, TIMEOUT_SECONDS, e) + "; mend it, or spec.conversion of "
+                    + WebhookClient.failure(config, TIMEOUT_SECONDS, e) + "; fix the webhook, or spec.conversion of "
                     + type.id());
         }
     }

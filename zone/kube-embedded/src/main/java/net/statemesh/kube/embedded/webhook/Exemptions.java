@@ -5,11 +5,11 @@ import java.util.List;
 import net.statemesh.kube.embedded.request.ResourceCall;
 
 /**
- * What no webhook is asked about, so that a broken one stops neither the zone nor its own removal. Beside what is named here, that is
- * the configurations of webhooks, all that nodes do, their status and their leases.
+ * The requests that bypass admission webhooks, so that a broken webhook blocks neither the zone nor its own removal.
+ * Webhook configurations, requests from nodes, node status and node Leases are always exempt.
  *
- * @param users whatever they do
- * @param namespaces whatever is in them
+ * @param users users whose requests are exempt
+ * @param namespaces namespaces whose objects are exempt
  */
 public record Exemptions(List<String> users, List<String> namespaces) {
 

@@ -9,7 +9,7 @@ import net.statemesh.kube.embedded.crud.Proposal;
 import net.statemesh.kube.embedded.resource.ResourceType;
 import net.statemesh.kube.embedded.selector.LabelSelector;
 
-/** One entry of a configuration's {@code webhooks}, and which requests it wants. Pure. */
+/** One entry of a configuration's {@code webhooks}, with the logic that matches it to requests. */
 record Hook(String configuration, JsonNode spec) {
 
     static final String GROUP = "admissionregistration.k8s.io";
@@ -25,7 +25,7 @@ record Hook(String configuration, JsonNode spec) {
         return spec.path("failurePolicy").asText().equals("Ignore");
     }
 
-    boolean wantsSecondLook() {
+    boolean needsReinvocation() {
         return spec.path("reinvocationPolicy").asText().equals("IfNeeded");
     }
 
@@ -33,12 +33,12 @@ record Hook(String configuration, JsonNode spec) {
         return spec.path("timeoutSeconds").asInt(DEFAULT_SECONDS);
     }
 
-    /** Of the AdmissionReview. */
+    /** Returns the apiVersion of the AdmissionReview. */
     String apiVersion() {
         return "admission.k8s.io/" + reviewVersion(spec.path("admissionReviewVersions"));
     }
 
-    /** The first that both sides know. */
+    /** Returns the first offered version that this server supports. */
     static String reviewVersion(JsonNode offered) {
         return offered.valueStream()
                 .map(JsonNode::asText)
@@ -48,9 +48,9 @@ record Hook(String configuration, JsonNode spec) {
     }
 
     /**
-     * The version in which it wants to see the object; empty when its rules are about something else.
+     * Returns the version in which the webhook receives the object, or empty if no rule matches.
      *
-     * @param others further versions of the same resource
+     * @param others the resource's other versions
      */
     Optional<String> version(Proposal proposal, List<String> others) {
         boolean exact = spec.path("matchPolicy").asText().equals("Exact");
@@ -59,10 +59,13 @@ record Hook(String configuration, JsonNode spec) {
                 .findFirst();
     }
 
-    /** @param namespace the one that the object is in, or is; empty for other objects outside of namespaces */
+    /**
+     * Evaluates the object and namespace selectors. {@code namespace} is empty for cluster-scoped objects other than
+     * Namespaces.
+     */
     boolean selects(Proposal proposal, Optional<JsonNode> namespace) {
         LabelSelector objects = selector("objectSelector");
-        // who takes a label away does not get past the webhook by that
+        // The old object counts too, so that removing a label does not bypass the webhook.
         boolean selected = objects.requirements().isEmpty()
                 || Stream.of(proposal.before(), proposal.after())
                         .anyMatch(object -> object != null && object.has("metadata") && objects.matches(object));
@@ -88,7 +91,7 @@ record Hook(String configuration, JsonNode spec) {
                                 proposal.call().path().subresource()));
     }
 
-    /** A lone star means all resources and none of their subresources. */
+    /** A lone {@code *} matches all resources but no subresources. */
     private static boolean isResource(String pattern, String plural, String subresource) {
         String[] parts = pattern.split("/", 2);
         String below = parts.length == 1 ? "" : parts[1];

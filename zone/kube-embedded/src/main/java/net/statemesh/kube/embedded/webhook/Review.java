@@ -19,10 +19,10 @@ import net.statemesh.kube.embedded.status.ApiException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One AdmissionReview: the question to a webhook, and what its answer means. Pure.
+ * Builds an AdmissionReview request and interprets its response.
  *
- * @param shown the proposal with its objects in that version
- * @param version of the resource, as the webhook wants it
+ * @param shown the proposal with its objects converted to {@code version}
+ * @param version the API version that the webhook expects
  */
 record Review(Hook hook, Proposal proposal, Proposal shown, String version, String uid) {
 
@@ -58,14 +58,14 @@ record Review(Hook hook, Proposal proposal, Proposal shown, String version, Stri
         return review;
     }
 
-    /** The {@code response} of an answer; IOException for what is no answer to this question. */
+    /** Returns the {@code response} field, or throws if it is invalid for this request. */
     JsonNode response(byte[] answer) throws IOException {
         JsonNode review = Json.parse(answer);
         JsonNode response = review.path("response");
         if (!response.isObject()) {
             throw new IOException("received invalid webhook response: it has no response");
         }
-        // the first version of the protocol did not ask for these
+        // v1beta1 does not require these fields.
         if (hook.apiVersion().endsWith("/v1")) {
             expect("response.uid", uid, response.path("uid"));
             expect("apiVersion", hook.apiVersion(), review.path("apiVersion"));
@@ -76,7 +76,7 @@ record Review(Hook hook, Proposal proposal, Proposal shown, String version, Stri
         return response;
     }
 
-    /** Fit for a header. */
+    /** Returns the warnings, sanitized for use in headers. */
     static List<String> warnings(JsonNode response) {
         return response.path("warnings")
                 .valueStream()
@@ -105,9 +105,9 @@ record Review(Hook hook, Proposal proposal, Proposal shown, String version, Stri
     }
 
     /**
-     * The proposal's object with the patch of a response; empty where there is no patch.
+     * Returns the patched object, or empty if there is no patch.
      *
-     * @param back into the version of the proposal
+     * @param back converts to the proposal's version
      */
     Optional<ObjectNode> patched(JsonNode response, UnaryOperator<ObjectNode> back, Consumer<ObjectNode> decode) {
         String encoded = response.path("patch").asText("");

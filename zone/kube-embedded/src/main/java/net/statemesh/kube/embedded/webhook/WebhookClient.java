@@ -38,14 +38,14 @@ import net.statemesh.kube.embedded.proxy.Connections;
 import net.statemesh.kube.embedded.proxy.PodTargets;
 import net.statemesh.kube.embedded.status.ApiException;
 
-/** Posts one document to where a {@code clientConfig} says, over TLS that its {@code caBundle} vouches for. */
+/** Posts JSON to a webhook's {@code clientConfig} address, verifying TLS with its {@code caBundle}. */
 final class WebhookClient {
 
-    /** A patch may hold a whole object, in base64. */
-    static final int MAX_ANSWER_BYTES = 4 << 20;
+    /** A patch can hold a whole object in base64. */
+    static final int MAX_RESPONSE_BYTES = 4 << 20;
 
-    /** Bundles that need not be read again. */
-    private static final int MAX_BUNDLES = 64;
+    /** The size of the TLS context cache. */
+    private static final int MAX_CACHED_BUNDLES = 64;
 
     private static final int HTTPS = 443;
 
@@ -56,7 +56,7 @@ final class WebhookClient {
         this.targets = targets;
     }
 
-    /** Ends within the time, with the body of the answer or with what is wrong. May look up a name before it returns. */
+    /** Returns a future of the response body, which fails after the timeout. The call may block on a DNS lookup. */
     CompletableFuture<byte[]> post(JsonNode config, int timeoutSeconds, JsonNode document, EventLoop loop) {
         CompletableFuture<byte[]> answer = new CompletableFuture<byte[]>().orTimeout(timeoutSeconds, TimeUnit.SECONDS);
         try {
@@ -78,8 +78,8 @@ final class WebhookClient {
                             .addLast(
                                     tls.newHandler(channel.alloc(), url.getHost(), port),
                                     new HttpClientCodec(),
-                                    new HttpObjectAggregator(MAX_ANSWER_BYTES),
-                                    new Answer(request, answer)));
+                                    new HttpObjectAggregator(MAX_RESPONSE_BYTES),
+                                    new ResponseHandler(request, answer)));
             connecting.addListener(connected -> {
                 if (!connected.isSuccess()) {
                     answer.completeExceptionally(connected.cause());
@@ -94,7 +94,7 @@ final class WebhookClient {
         return answer;
     }
 
-    /** Where a post has failed, and why. */
+    /** Describes a failed call. */
     static String failure(JsonNode config, int timeoutSeconds, Exception failure) {
         Throwable cause =
                 failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
@@ -104,7 +104,7 @@ final class WebhookClient {
                         : cause.getMessage());
     }
 
-    /** Its host is the name that the certificate must have. */
+    /** Returns the URL, whose host the certificate must match. */
     private static String url(JsonNode config) {
         JsonNode service = config.path("service");
         return service.isObject()
@@ -129,7 +129,7 @@ final class WebhookClient {
         return request;
     }
 
-    /** Without a bundle, the authorities that the system trusts. */
+    /** An empty bundle selects the system's trusted CAs. */
     private SslContext tls(String bundle) throws SSLException {
         SslContext known = byBundle.get(bundle);
         if (known != null) {
@@ -141,7 +141,7 @@ final class WebhookClient {
             builder.trustManager(
                     new ByteArrayInputStream(Base64.getMimeDecoder().decode(bundle)));
         }
-        if (byBundle.size() >= MAX_BUNDLES) {
+        if (byBundle.size() >= MAX_CACHED_BUNDLES) {
             byBundle.clear();
         }
         SslContext made = builder.build();
@@ -149,12 +149,12 @@ final class WebhookClient {
         return made;
     }
 
-    private static final class Answer extends SimpleChannelInboundHandler<FullHttpResponse> {
+    private static final class ResponseHandler extends SimpleChannelInboundHandler<FullHttpResponse> {
 
         private final FullHttpRequest request;
         private final CompletableFuture<byte[]> result;
 
-        Answer(FullHttpRequest request, CompletableFuture<byte[]> result) {
+        ResponseHandler(FullHttpRequest request, CompletableFuture<byte[]> result) {
             this.request = request;
             this.result = result;
         }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Admission webhooks: who is asked about a request, how, and what becomes of the answer. */
+/** Admission and conversion webhooks. */
 @NullMarked
 package net.statemesh.kube.embedded.webhook;
 

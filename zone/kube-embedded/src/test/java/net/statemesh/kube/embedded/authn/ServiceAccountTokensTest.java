@@ -66,8 +66,8 @@ class ServiceAccountTokensTest {
     @Test
     void changedTokenIsRefused() {
         String token = tokens.issue(ACCOUNT, Json.array(), 600, Json.object());
-        refused(token.substring(0, token.length() - 2) + "AA", "not one of this server");
-        refused("a.b.c", "not one of this server");
+        refused(token.substring(0, token.length() - 2) + "AA", "not issued by this server");
+        refused("a.b.c", "not issued by this server");
     }
 
     private void refused(String token, String why) {

@@ -31,11 +31,11 @@ class EventAgesTest {
         for (int i = 0; i < EventAges.MAX_PER_NAMESPACE; i++) {
             ages.written(event("loud", "e" + i), START.plusSeconds(1));
         }
-        assertThat(ages.isCrowded("loud")).isFalse();
+        assertThat(ages.isOverLimit("loud")).isFalse();
         assertThat(ages.due(START.plusSeconds(2))).isEmpty();
         ages.written(event("loud", "last"), START.plusSeconds(2));
         ages.written(event("loud", "e0"), START.plusSeconds(2));
-        assertThat(ages.isCrowded("loud")).isTrue();
+        assertThat(ages.isOverLimit("loud")).isTrue();
         assertThat(ages.due(START.plusSeconds(3))).isEqualTo(List.of(event("loud", "e1")));
     }
 

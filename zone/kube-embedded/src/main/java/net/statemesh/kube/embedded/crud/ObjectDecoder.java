@@ -19,15 +19,18 @@ import net.statemesh.kube.embedded.schema.TypeCheck;
 import net.statemesh.kube.embedded.status.ApiException;
 import net.statemesh.kube.embedded.status.Cause;
 
-/** Takes an object that a client sent: right kind, known fields, right types. */
-final class Intake {
+/** Decodes a client's object: checks its kind and field types, and prunes unknown fields. */
+final class ObjectDecoder {
     private final Schema objectMeta;
 
-    Intake(Schema objectMeta) {
+    ObjectDecoder(Schema objectMeta) {
         this.objectMeta = objectMeta;
     }
 
-    /** Checks and prunes in place; unknown fields are handled as {@code fieldValidation} says, except below {@link StrictFields}. */
+    /**
+     * Checks and prunes in place. Unknown fields follow {@code fieldValidation}, but are always errors below
+     * {@link StrictFields}.
+     */
     ObjectNode accept(ResourceCall call, ObjectNode sent) {
         report(
                 call,
@@ -39,7 +42,9 @@ final class Intake {
         return sent;
     }
 
-    /** The same for what a webhook has made of it, whose unknown fields are not the client's fault; answers those. */
+    /**
+     * Decodes a webhook's result. Unknown fields are returned instead of reported, since the client did not send them.
+     */
     List<String> decode(ResourceType type, ObjectNode sent) {
         return decode(type, sent, (_, _) -> {});
     }

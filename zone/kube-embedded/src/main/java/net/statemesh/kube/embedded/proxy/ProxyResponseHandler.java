@@ -30,13 +30,13 @@ import net.statemesh.kube.embedded.request.ResourceCall;
 import net.statemesh.kube.embedded.status.ApiException;
 import org.jspecify.annotations.Nullable;
 
-/** Passes a pod's answer on, no faster than the client reads. Everything happens on the event loop of the client. */
-final class ProxyAnswer extends ChannelInboundHandlerAdapter {
+/** Forwards a pod's response with backpressure. It runs entirely on the client's event loop. */
+final class ProxyResponseHandler extends ChannelInboundHandlerAdapter {
 
-    /** Until the answer begins. */
+    /** How long to wait for the response headers. */
     static final int TIMEOUT_SECONDS = 60;
 
-    /** The links of longer pages stay as they are. */
+    /** Links in longer HTML pages are not rewritten. */
     static final int MAX_PAGE_BYTES = 256 << 10;
 
     private static final List<String> HOP_BY_HOP = List.of(
@@ -59,7 +59,7 @@ final class ProxyAnswer extends ChannelInboundHandlerAdapter {
     private final ByteArrayOutputStream page = new ByteArrayOutputStream();
     private boolean done;
 
-    ProxyAnswer(ResourceCall call, ProxyPath path, String host) {
+    ProxyResponseHandler(ResourceCall call, ProxyPath path, String host) {
         this.call = call;
         this.path = path;
         this.host = host;
@@ -71,7 +71,7 @@ final class ProxyAnswer extends ChannelInboundHandlerAdapter {
                 && !request.header("Upgrade").isEmpty();
     }
 
-    /** Without what is meant for one connection alone (RFC 9110, 7.6.1), and what HTTP/2 was translated with. */
+    /** Returns the headers without hop-by-hop headers (RFC 9110, 7.6.1) and those added by HTTP/2 translation. */
     static HttpHeaders endToEnd(HttpHeaders all) {
         HttpHeaders left = new DefaultHttpHeaders();
         all.forEach(header -> {
@@ -103,7 +103,7 @@ final class ProxyAnswer extends ChannelInboundHandlerAdapter {
         var _ = pod.writeAndFlush(request);
     }
 
-    /** An answer that has begun is cut off, so that nobody takes it for whole. */
+    /** Sends an error, or aborts a started response so that it does not look complete. */
     void fail(String why) {
         if (!done && stream == null) {
             call.exchange()
@@ -115,7 +115,7 @@ final class ProxyAnswer extends ChannelInboundHandlerAdapter {
             var _ = call.exchange().channel().close();
         }
         done = true;
-        endDeadline();
+        cancelDeadline();
     }
 
     @Override
@@ -157,7 +157,7 @@ final class ProxyAnswer extends ChannelInboundHandlerAdapter {
     private void begin(ChannelHandlerContext context, HttpResponse response) {
         int status = response.status().code();
         if (status >= 200 || (status == 101 && upgrades(call.http()))) {
-            endDeadline();
+            cancelDeadline();
             head = response;
         }
         if (status >= 200 && !isPage(response)) {
@@ -213,7 +213,10 @@ final class ProxyAnswer extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** Only once the pod has agreed: until then, what the client sends is for this server. */
+    /**
+     * Switches to raw relaying. This must wait for the pod's 101, because until then the client's bytes are requests to
+     * this server.
+     */
     private void splice(ChannelHandlerContext context, HttpResponse response) {
         done = true;
         StringBuilder text = new StringBuilder("HTTP/1.1 101 Switching Protocols\r\n");
@@ -228,7 +231,7 @@ final class ProxyAnswer extends ChannelInboundHandlerAdapter {
         context.pipeline().remove(this).remove(HttpClientCodec.class);
     }
 
-    private void endDeadline() {
+    private void cancelDeadline() {
         if (deadline != null) {
             deadline.cancel(false);
         }
