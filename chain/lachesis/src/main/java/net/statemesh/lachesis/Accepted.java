@@ -4,10 +4,10 @@ package net.statemesh.lachesis;
 import java.util.List;
 
 /**
- * The event is part of the DAG now.
+ * The event was added to the DAG.
  *
- * @param root whether it is a root: the first event of its creator in a frame
- * @param blocks the blocks that it decided, oldest first, mostly none
+ * @param root whether it is its creator's first event in a frame
+ * @param blocks the blocks that it decided, oldest first; usually none
  */
 public record Accepted(boolean root, List<Block> blocks) implements Processed {
     public Accepted {

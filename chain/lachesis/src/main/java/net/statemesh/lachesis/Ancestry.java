@@ -4,12 +4,12 @@ package net.statemesh.lachesis;
 import java.util.Arrays;
 
 /**
- * Vector clocks: for every event and validator the last event of the validator that the event observes ("highest before").
+ * The vector clocks of an epoch: for each event, the last event of each validator that it observes ("highest before").
  *
- * <p>An entry is an event number, {@link Dag#NONE}, or {@link #CHEATER} when the event observes a fork of the validator. One entry per
- * validator is enough whatever the number of branches: an event that observes no fork of a validator observes one chain of it, which
- * its last event names; and once a fork is observed nothing of that validator counts any more. Along one chain event numbers grow, so
- * for validators that are not known to fork the merge of two clocks is their maximum, and {@link #CHEATER} wins because it is the highest.
+ * <p>An entry is an event number, {@link Dag#NONE}, or {@link #CHEATER} if the event observes a fork of the validator.
+ * One entry per validator suffices: without an observed fork, the validator's events form one chain, which its last
+ * event identifies, and after one, none of them count. Event numbers grow along a chain, so clocks merge by taking the
+ * maximum, except for known forkers. {@link #CHEATER} is the largest value, so it survives every merge.
  */
 final class Ancestry {
     static final int CHEATER = Integer.MAX_VALUE;
@@ -76,27 +76,24 @@ final class Ancestry {
         return false;
     }
 
-    /** Keeps the clock of the event that was just added to the DAG. */
     void append(int[] clock) {
         rows.append(clock);
     }
 
-    /** The last event of the validator that the event observes, {@link Dag#NONE} or {@link #CHEATER}. */
     int last(int event, int validator) {
         return rows.get(event, validator);
     }
 
-    /** Whether the later event observes the earlier one, and no fork of its creator. */
+    /** Returns whether the later event observes the earlier one and no fork of its creator. */
     boolean observes(int later, int earlier) {
         return isInChain(earlier, rows.get(later, dag.creator(earlier)));
     }
 
-    /** Whether the event is in the chain that this clock entry of its creator stands for. */
+    /** Returns whether the event is on the chain that ends at {@code last}, a clock entry for its creator. */
     boolean isInChain(int event, int last) {
         return last != CHEATER && last >= event && (!dag.isForker(dag.creator(event)) || dag.onChain(event, last));
     }
 
-    /** Copies the clock of an event. */
     void copy(int event, int[] clock) {
         System.arraycopy(rows.chunk(event), rows.start(event), clock, 0, validators);
     }

@@ -6,11 +6,11 @@ import java.util.List;
 /**
  * A decided frame.
  *
- * @param number from 1, over all epochs
+ * @param number counts from 1 across all epochs
  * @param atropos the elected root of the frame
  * @param cheaters validators whose forks the atropos observes, in canonical order
- * @param confirmed events confirmed by this block and no earlier one, in the order of a depth-first walk from the atropos; empty when an
- *     earlier atropos observed this one
+ * @param confirmed the newly confirmed events, in depth-first order from the atropos; empty if an earlier atropos
+ *     observed this one
  */
 public record Block(long number, int epoch, int frame, EventId atropos, List<Long> cheaters, List<EventId> confirmed) {
     public Block {
@@ -18,7 +18,7 @@ public record Block(long number, int epoch, int frame, EventId atropos, List<Lon
         confirmed = List.copyOf(confirmed);
     }
 
-    /** The confirmed events as an application executes them: by epoch, Lamport time, hash. */
+    /** Returns the confirmed events sorted by epoch, Lamport time and hash. */
     public List<EventId> inExecutionOrder() {
         return confirmed.stream().sorted().toList();
     }

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 
-/** Which events are part of a block. */
+/** Tracks which events already belong to a block. */
 final class Confirmation {
     private final Dag dag;
     private final BitSet confirmed = new BitSet();
@@ -14,7 +14,7 @@ final class Confirmation {
         this.dag = dag;
     }
 
-    /** Confirms the event and what it observes, depth first: the last parent before the others, the self-parent last. */
+    /** Confirms and returns the atropos and its unconfirmed ancestors, depth first, with the last parent first. */
     List<EventId> confirm(int atropos) {
         List<EventId> order = new ArrayList<>();
         IntList stack = new IntList();

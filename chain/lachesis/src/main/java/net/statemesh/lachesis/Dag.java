@@ -4,16 +4,16 @@ package net.statemesh.lachesis;
 import java.util.Arrays;
 
 /**
- * The events of one epoch in columns. An event is its number: 1, 2, 3 in order of arrival, so that parents have lower numbers than
- * children.
+ * The events of one epoch, stored in parallel arrays. Events are numbered from 1 in order of arrival, so parents have
+ * lower numbers than children.
  *
- * <p>The events of a creator that does not fork are one chain of self-parents. A fork opens a <em>branch</em>: a chain that leaves an
- * older branch behind some event, its origin, or starts from nothing.
+ * <p>An honest creator's events form one chain of self-parents. A fork opens a <em>branch</em>: a chain that continues
+ * from an event of an older branch, its origin, or has no origin. A <em>forker</em> is a creator with several branches.
  */
 final class Dag {
     static final int NONE = 0;
 
-    /** Most events of an epoch: keeps every index of its arrays in an int. */
+    /** Keeps every array index of an epoch within an int. */
     static final int MAX_EVENTS = 1 << 22;
 
     private static final int FIRST_CAPACITY = 64;
@@ -36,7 +36,7 @@ final class Dag {
         this.branchesOf = new int[validators];
     }
 
-    /** Adds an event that was checked; its self-parent, if it has one, is the first parent. Answers its number. */
+    /** Adds a validated event and returns its number. */
     int add(EventId id, NewEvent added, int eventFrame) {
         int event = table.add(id);
         if (event == creator.length) {
@@ -54,7 +54,7 @@ final class Dag {
         return event;
     }
 
-    /** Whether a further event of this creator behind this self-parent makes it a forker. */
+    /** Returns whether a new event with this creator and self-parent would be a fork. */
     boolean forks(int eventCreator, int selfParent) {
         return branchesOf[eventCreator] > 0 && !isTip(selfParent);
     }
@@ -78,7 +78,9 @@ final class Dag {
         }
     }
 
-    /** Whether {@code earlier} is {@code later} or stands before it in the same chain of self-parents. Both are of one creator. */
+    /**
+     * Returns whether {@code earlier} is {@code later} or one of its self-ancestors. Both must have the same creator.
+     */
     boolean onChain(int earlier, int later) {
         int end = later;
         while (end != NONE && branch[end] != branch[earlier]) {
@@ -87,7 +89,6 @@ final class Dag {
         return end != NONE && earlier <= end;
     }
 
-    /** Creators of which two branches are known. */
     IntList forkers() {
         return forkers;
     }
@@ -120,7 +121,7 @@ final class Dag {
         return lamport[event];
     }
 
-    /** The frame of an event, 0 for {@link #NONE}. */
+    /** Returns 0 for {@link #NONE}. */
     int frame(int event) {
         return frame[event];
     }
@@ -141,9 +142,9 @@ final class Dag {
         return parentsEnd[event];
     }
 
-    /** A parent by its place between {@link #parentsStart} and {@link #parentsEnd}. */
-    int parentAt(int place) {
-        return parents.get(place);
+    /** Returns the parent at an index from {@link #parentsStart} to {@link #parentsEnd}, exclusive. */
+    int parentAt(int index) {
+        return parents.get(index);
     }
 
     private void grow() {

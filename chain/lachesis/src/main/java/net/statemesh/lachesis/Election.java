@@ -7,8 +7,17 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The virtual election of one frame's Atropos: the roots of later frames vote, for every validator, whether its root of the frame is a
- * candidate. Nothing is sent; votes follow from the DAG.
+ * The virtual election of one frame's atropos. No votes are sent: every node computes the same votes from the DAG.
+ *
+ * <p>Each root of a later frame votes, for every validator, on that validator's root in the frame being decided. A root
+ * of the next frame votes yes if that root is its forkless cause. A root of any later frame takes the weighted majority
+ * of the votes of its forkless causes in the preceding frame; a tie counts as yes. If one side has a quorum, the
+ * validator is decided for good. Any two quorums overlap, so all nodes decide alike.
+ *
+ * <p>The atropos is the root of the first validator in canonical order that is decided yes, once all before it are
+ * decided no. Contradictory votes yield {@link Result.Impossible}, which halts consensus.
+ *
+ * <p>A root must vote after its forkless causes. The class reuses scratch arrays and is not thread-safe.
  */
 final class Election {
     private static final int UNDECIDED = -1;
@@ -19,8 +28,12 @@ final class Election {
     private final RootCauses causes;
 
     private int frame;
+    /** Per validator: the accepted root's event number, {@code VOTED_DOWN} or {@code UNDECIDED}. */
     private final int[] decided;
-    /** votes of the roots of frame + 1, frame + 2 and so on: the candidate for each validator, VOTED_DOWN for no */
+    /**
+     * The votes by round and root index. Each holds, per validator, the root's event number for yes, or
+     * {@code VOTED_DOWN}.
+     */
     private final List<List<int[]>> rounds = new ArrayList<>();
 
     private final int[] yesWeight;
@@ -40,7 +53,6 @@ final class Election {
         begin(1);
     }
 
-    /** Where the election stands after a vote. */
     sealed interface Result {
         record Open() implements Result {}
 
@@ -51,7 +63,7 @@ final class Election {
 
     private static final Result OPEN = new Result.Open();
 
-    /** Forgets all votes and elects the Atropos of this frame. */
+    /** Discards all votes and starts the election of this frame. */
     void begin(int frameToDecide) {
         frame = frameToDecide;
         Arrays.fill(decided, UNDECIDED);
@@ -62,49 +74,49 @@ final class Election {
         return frame;
     }
 
-    /** Lets the root at this place of a frame vote. */
-    Result vote(int voterFrame, int place) {
+    /** Computes the vote of the root at this index in {@link Frames#roots}. */
+    Result vote(int voterFrame, int index) {
         Result result = choose();
         int round = voterFrame - frame;
         if (!(result instanceof Result.Open) || round < 1) {
             return result;
         }
-        int[] observed = causes.of(voterFrame, place);
+        int[] observed = causes.of(voterFrame, index);
         int[] vote = new int[decided.length];
         if (round == 1) {
-            voteFirst(observed, vote);
+            voteInFirstRound(observed, vote);
         } else {
-            Halted.@Nullable Proof fault = voteAgain(voterFrame, observed, vote);
+            Halted.@Nullable Proof fault = voteInLaterRound(voterFrame, observed, vote);
             if (fault != null) {
                 return new Result.Impossible(fault);
             }
         }
-        store(round, place, vote);
+        store(round, index, vote);
         return choose();
     }
 
-    private void voteFirst(int[] observed, int[] vote) {
-        for (int place : observed) {
-            int root = frames.roots(frame).get(place);
+    private void voteInFirstRound(int[] observed, int[] vote) {
+        for (int index : observed) {
+            int root = frames.roots(frame).get(index);
             vote[frames.creatorOf(root)] = frames.eventOf(root);
         }
     }
 
-    private Halted.@Nullable Proof voteAgain(int voterFrame, int[] observed, int[] vote) {
+    private Halted.@Nullable Proof voteInLaterRound(int voterFrame, int[] observed, int[] vote) {
         List<int[]> earlier = rounds.get(voterFrame - frame - 2);
         IntList roots = frames.roots(voterFrame - 1);
         Arrays.fill(yesWeight, 0);
         Arrays.fill(candidate, VOTED_DOWN);
         voters++;
         int weight = 0;
-        for (int place : observed) {
-            int voter = frames.creatorOf(roots.get(place));
+        for (int index : observed) {
+            int voter = frames.creatorOf(roots.get(index));
             if (seenBy[voter] == voters) {
                 return Halted.Proof.DOUBLE_VOTE;
             }
             seenBy[voter] = voters;
             weight += validators.weight(voter);
-            count(earlier.get(place), validators.weight(voter), yesWeight, candidate);
+            count(earlier.get(index), validators.weight(voter), yesWeight, candidate);
         }
         if (weight < validators.quorum()) {
             return Halted.Proof.NO_QUORUM;
@@ -127,8 +139,8 @@ final class Election {
         if (!frames.holdsForks(frame)) {
             return false;
         }
-        for (int place : observed) {
-            int[] vote = votes.get(place);
+        for (int index : observed) {
+            int[] vote = votes.get(index);
             for (int v = 0; v < vote.length; v++) {
                 if (decided[v] == UNDECIDED && vote[v] != VOTED_DOWN && vote[v] != candidate[v]) {
                     return true;
@@ -148,13 +160,13 @@ final class Election {
         }
     }
 
-    private void store(int round, int place, int[] vote) {
+    private void store(int round, int index, int[] vote) {
         if (rounds.size() < round) {
             rounds.add(new ArrayList<>());
         }
         List<int[]> votes = rounds.get(round - 1);
-        if (place < votes.size()) {
-            votes.set(place, vote);
+        if (index < votes.size()) {
+            votes.set(index, vote);
         } else {
             votes.add(vote);
         }

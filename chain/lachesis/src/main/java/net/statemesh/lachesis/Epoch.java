@@ -7,15 +7,15 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** One epoch: its DAG, frames and election. Everything is dropped with it. */
+/** The DAG, frames and election of one epoch. Sealing discards all of them. */
 final class Epoch {
-    /** Most frames by which a new event may lie ahead of its self-parent. */
+    /** The most frames by which a locally built event advances beyond its self-parent. */
     private static final int MAX_FRAMES_AHEAD = 100;
 
     private final int number;
     private final Validators validators;
     private final Dag dag;
-    private final Examination examination;
+    private final EventChecks checks;
     private final Ancestry ancestry;
     private final Frames frames;
     private final RootCauses causes = new RootCauses();
@@ -31,7 +31,7 @@ final class Epoch {
         this.validators = validators;
         int count = validators.count();
         this.dag = new Dag(count);
-        this.examination = new Examination(number, validators, dag);
+        this.checks = new EventChecks(number, validators, dag);
         this.ancestry = new Ancestry(dag, count);
         this.frames = new Frames(dag, count);
         this.forklessCause = new ForklessCause(validators, dag, ancestry, frames);
@@ -41,9 +41,9 @@ final class Epoch {
         this.selfParentClock = new int[count];
     }
 
-    /** Checks an event and enters it into DAG and frames. */
+    /** Validates an event and adds it to the DAG and the frames. An invalid event changes nothing. */
     Admitted admit(Event event) {
-        return switch (examination.ofEvent(event)) {
+        return switch (checks.ofEvent(event)) {
             case Rejected rejected -> new Admitted.Invalid(rejected);
             case NewEvent found -> admitToFrame(event, found);
         };
@@ -83,12 +83,12 @@ final class Epoch {
     }
 
     /**
-     * The frame that the event reaches from its self-parent's, at most {@code limit}; adds for each frame entered the causes in the frame
-     * before. The first frame is entered without any.
+     * Returns the frame that the event reaches from its self-parent's, at most {@code limit}. For each frame entered,
+     * it appends the forkless causes in the preceding frame to {@code causesByFrame}.
      */
     private int climb(int selfParentFrame, int limit, List<int[]> causesByFrame) {
         if (selfParentFrame == 0) {
-            // no root is in frame 0, so an event without a self-parent stays in frame 1
+            // Frame 0 has no roots, so an event without a self-parent stays in frame 1.
             causesByFrame.add(RootCauses.none());
             return 1;
         }
@@ -104,9 +104,8 @@ final class Epoch {
         return frame;
     }
 
-    /** What a new event of this creator with these parents must claim. */
     Built build(long creator, List<EventId> parents) {
-        return switch (examination.ofParents(creator, parents)) {
+        return switch (checks.ofParents(creator, parents)) {
             case Rejected rejected -> rejected;
             case NewEvent found -> {
                 ancestry.clockOf(found, clock);
@@ -118,24 +117,24 @@ final class Epoch {
         };
     }
 
-    /** Elects with the roots of an event that was just admitted. */
+    /** Casts the vote of a newly admitted root in one of its frames. */
     Election.Result vote(int event, int frame) {
         IntList roots = frames.roots(frame);
-        int place = roots.size() - 1;
-        while (frames.eventOf(roots.get(place)) != event) {
-            place--;
+        int index = roots.size() - 1;
+        while (frames.eventOf(roots.get(index)) != event) {
+            index--;
         }
-        return election.vote(frame, place);
+        return election.vote(frame, index);
     }
 
-    /** Begins the election of the next frame and lets the known roots vote, up to the first result. */
+    /** Starts the next frame's election and lets the known roots vote until it has a result. */
     Election.Result electNext() {
         int frame = election.frame() + 1;
         election.begin(frame);
         causes.forgetUpTo(frame);
         for (int voterFrame = frame; voterFrame <= frames.last(); voterFrame++) {
-            for (int place = 0; place < frames.roots(voterFrame).size(); place++) {
-                Election.Result result = election.vote(voterFrame, place);
+            for (int index = 0; index < frames.roots(voterFrame).size(); index++) {
+                Election.Result result = election.vote(voterFrame, index);
                 if (!(result instanceof Election.Result.Open)) {
                     return result;
                 }
@@ -144,7 +143,7 @@ final class Epoch {
         return new Election.Result.Open();
     }
 
-    /** The block that decides this frame; its events are confirmed from now on. */
+    /** Creates the block of the decided frame and confirms its events. */
     Block decide(long blockNumber, int atropos) {
         return new Block(
                 blockNumber,
@@ -176,7 +175,7 @@ final class Epoch {
         return forklessCause.ofEvent(later, earlier);
     }
 
-    /** Validators with two events in one place of the DAG, whoever observes both, in canonical order. */
+    /** Returns the validators with a fork in the DAG, in canonical order, even if no event observes the fork. */
     List<Long> forkers() {
         List<Long> ids = new ArrayList<>();
         for (int v = 0; v < validators.count(); v++) {

@@ -5,19 +5,18 @@ import java.nio.ByteBuffer;
 import java.util.HexFormat;
 
 /**
- * Identity of an event: 32 bytes, big-endian in four words. The first word is epoch and Lamport time, so that ids sort by epoch, then
- * Lamport time, then hash; the other three are the tail of a hash that the application chooses.
+ * A 32-byte event ID in four big-endian words. The first holds the epoch and Lamport time, so IDs sort by those first.
+ * The other three are part of a hash that the application chooses.
  */
 public record EventId(long prefix, long hash1, long hash2, long hash3) implements Comparable<EventId> {
     public static final int SIZE_BYTES = 32;
 
-    /** The id of an event at this place; {@code hash} holds at least 24 bytes, of which the first 24 count. */
+    /** Creates an ID from the first 24 bytes of {@code hash}. */
     public static EventId of(int epoch, int lamport, byte[] hash) {
         ByteBuffer words = ByteBuffer.wrap(hash);
         return new EventId(prefix(epoch, lamport), words.getLong(), words.getLong(), words.getLong());
     }
 
-    /** Reads the next 32 bytes. */
     public static EventId read(ByteBuffer bytes) {
         return new EventId(bytes.getLong(), bytes.getLong(), bytes.getLong(), bytes.getLong());
     }
@@ -43,7 +42,7 @@ public record EventId(long prefix, long hash1, long hash2, long hash3) implement
         return (int) prefix;
     }
 
-    /** Order of the bytes, unsigned. */
+    /** Compares the bytes as unsigned values. */
     @Override
     public int compareTo(EventId other) {
         int order = Long.compareUnsigned(prefix, other.prefix);
@@ -52,7 +51,6 @@ public record EventId(long prefix, long hash1, long hash2, long hash3) implement
         return order != 0 ? order : Long.compareUnsigned(hash3, other.hash3);
     }
 
-    /** 64 hexadecimal digits. */
     @Override
     public String toString() {
         return HexFormat.of().formatHex(bytes());

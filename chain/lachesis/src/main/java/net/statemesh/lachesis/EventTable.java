@@ -3,7 +3,10 @@ package net.statemesh.lachesis;
 
 import java.util.Arrays;
 
-/** Event ids of an epoch and their numbers: 1, 2, 3 in order of arrival. Open addressing, at most half full. */
+/**
+ * Maps the event IDs of an epoch to their numbers in the {@link Dag}. It uses open addressing and stays at most half
+ * full.
+ */
 final class EventTable {
     private static final int FIRST_CAPACITY = 64;
     private static final long MIX = 0x9E3779B97F4A7C15L;
@@ -12,7 +15,7 @@ final class EventTable {
     private int[] slots = new int[2 * FIRST_CAPACITY];
     private int size;
 
-    /** The number of an event, {@link Dag#NONE} if it is not known. */
+    /** Returns {@link Dag#NONE} for an unknown event. */
     int numberOf(EventId id) {
         for (int slot = slotOf(id); ; slot = (slot + 1) & (slots.length - 1)) {
             int number = slots[slot];
@@ -26,7 +29,7 @@ final class EventTable {
         return ids[number];
     }
 
-    /** Gives a new id the next number. */
+    /** Assigns the next number to a new ID. */
     int add(EventId id) {
         size++;
         if (size == ids.length) {

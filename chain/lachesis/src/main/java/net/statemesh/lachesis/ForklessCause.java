@@ -5,10 +5,10 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which roots are a forkless cause of an event: the event observes the root and no fork of the root's creator, and through the honest
- * looking part of a quorum of validators.
+ * Finds the roots that are forkless causes of an event. The event must observe the root, observe no fork of its
+ * creator, and observe it through a quorum of validators that it does not know to be cheaters.
  *
- * <p>Set to one event at a time by {@link #look}, which need not be part of the DAG yet.
+ * <p>{@link #look} selects the event, which need not be in the DAG yet.
  */
 final class ForklessCause {
     private final Validators validators;
@@ -33,7 +33,7 @@ final class ForklessCause {
         this.countedFor = new int[validators.count()];
     }
 
-    /** Asks about the event with this clock from now on. The clock must not change meanwhile. */
+    /** Selects the event for later queries, during which its clock must not change. */
     void look(NewEvent event, int[] eventClock) {
         int creator = event.creator();
         own = event;
@@ -41,7 +41,7 @@ final class ForklessCause {
         for (int v = 0; v < plainClock.length; v++) {
             plainClock[v] = clock[v] == Ancestry.CHEATER ? Dag.NONE : clock[v];
         }
-        // the event itself is its creator's observer, whether it was entered as the first one or not
+        // The event itself is its creator's observer, although Frames may not have recorded that yet.
         ownWeight = clock[creator] == Ancestry.CHEATER ? 0 : validators.weight(creator);
         plainClock[creator] = Dag.NONE;
         slowObservers.clear();
@@ -54,7 +54,7 @@ final class ForklessCause {
         }
     }
 
-    /** Whether the root is a forkless cause of the event. */
+    /** Returns whether the root is a forkless cause of the selected event. */
     boolean of(int root) {
         int rootEvent = frames.eventOf(root);
         if (!isObserved(rootEvent)) {
@@ -72,12 +72,12 @@ final class ForklessCause {
 
     private boolean isObserved(int rootEvent) {
         int creator = dag.creator(rootEvent);
-        // the event is not in a chain of the DAG yet, but its self-parent is
+        // The event is not in the DAG yet, but its self-parent is.
         boolean ownChain = creator == own.creator() && clock[creator] != Ancestry.CHEATER;
         return ancestry.isInChain(rootEvent, ownChain ? own.selfParent() : clock[creator]);
     }
 
-    /** Whether any earlier event of the DAG, root or not, is a forkless cause of another: slow, for people and tests. */
+    /** Tests any two events of the DAG. It is slow, and meant for diagnostics and tests. */
     boolean ofEvent(int later, int earlier) {
         if (!ancestry.observes(later, earlier)) {
             return false;
@@ -92,17 +92,20 @@ final class ForklessCause {
         return weight >= validators.quorum();
     }
 
-    /** Places in {@link Frames#roots} of the roots that are a forkless cause of the event; null if their creators are no quorum. */
+    /**
+     * Returns the indexes in {@link Frames#roots} of the forkless causes in this frame, or null if their creators lack
+     * a quorum.
+     */
     int @Nullable [] quorumOf(int frame) {
         IntList roots = frames.roots(frame);
         int[] causes = new int[roots.size()];
         int count = 0;
         int weight = 0;
         query++;
-        for (int place = 0; place < roots.size(); place++) {
-            if (of(roots.get(place))) {
-                causes[count++] = place;
-                weight += countOnce(frames.creatorOf(roots.get(place)));
+        for (int index = 0; index < roots.size(); index++) {
+            if (of(roots.get(index))) {
+                causes[count++] = index;
+                weight += countOnce(frames.creatorOf(roots.get(index)));
             }
         }
         return weight < validators.quorum() ? null : Arrays.copyOf(causes, count);

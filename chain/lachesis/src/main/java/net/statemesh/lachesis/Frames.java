@@ -7,11 +7,11 @@ import java.util.BitSet;
 import java.util.List;
 
 /**
- * The roots of every frame, and for each root and validator the first event of the validator that observes it ("lowest after").
+ * The roots of each frame and, for each root, the first event of each validator that observes it ("lowest after").
  *
- * <p>A root is registered in every frame from its self-parent's + 1 to its own. Roots are numbered from 1 in order of arrival. A root's
- * row of first observers holds event numbers, {@link #UNOBSERVED} where there is none; rows are not kept up for forkers, whose chain
- * depends on who looks.
+ * <p>A root is registered in every frame after its self-parent's, up to its own. Roots are numbered from 1 in order of
+ * arrival. A first observer is an event number or {@link #UNOBSERVED}. It is not updated for forkers, because different
+ * events see different branches of them.
  */
 final class Frames {
     static final int UNOBSERVED = Integer.MAX_VALUE;
@@ -42,7 +42,6 @@ final class Frames {
         rootsOfFrame.add(new IntList());
     }
 
-    /** Registers a root of the DAG in the frames after {@code selfParentFrame} up to its own. */
     void register(int event, int selfParentFrame) {
         int root = eventOfRoot.size();
         eventOfRoot.add(event);
@@ -61,10 +60,9 @@ final class Frames {
     }
 
     /**
-     * Makes the event, which was just added, the first observer of the roots that it observes and its self-parent does not.
+     * Records a new event as its creator's first observer of the roots that it observes and its self-parent does not.
      *
-     * @param clock the vector clock of the event
-     * @param before the vector clock of its self-parent, empty without one
+     * @param before the self-parent's vector clock; all zeros without a self-parent
      */
     void observe(int event, int[] clock, int[] before) {
         int observer = dag.creator(event);
@@ -91,7 +89,7 @@ final class Frames {
         }
     }
 
-    /** Index of the last of these roots that is an event up to {@code upTo}, -1 if there is none. */
+    /** Returns the index of the last root whose event number is at most {@code upTo}, or -1. */
     private int lastUpTo(IntList roots, int upTo) {
         int low = 0;
         int high = roots.size();
@@ -106,17 +104,17 @@ final class Frames {
         return low - 1;
     }
 
-    /** Roots of a frame in order of arrival; there are none in frame 0. */
+    /** Returns the frame's roots in order of arrival. Frame 0 has none. */
     IntList roots(int frame) {
         return rootsOfFrame.get(frame);
     }
 
-    /** Whether the frame may hold two roots of one validator. */
+    /** Returns whether the frame may hold two roots of one validator. */
     boolean holdsForks(int frame) {
         return framesOfForkers.get(frame);
     }
 
-    /** The last frame that has roots. */
+    /** Returns the highest frame that has roots. */
     int last() {
         return rootsOfFrame.size() - 1;
     }
@@ -129,13 +127,15 @@ final class Frames {
         return dag.creator(eventOfRoot.get(root));
     }
 
-    /** Sum of the weights of the validators whose entry in {@code clock} is at or behind their first observer of the root. */
+    /**
+     * Sums the weights of the validators whose entry in {@code clock} is at or after their first observer of the root.
+     */
     int weightThrough(int root, int[] clock, int[] weights) {
         int[] first = firstObservers.chunk(root);
         int start = firstObservers.start(root);
         int sum = 0;
         for (int v = 0; v < clock.length; v++) {
-            // without a branch, so that the loop runs in vector registers: all ones if clock >= first
+            // All ones if clock >= first. The loop has no branch, so that the JIT vectorizes it.
             int reached = ~((clock[v] - first[start + v]) >> SIGN);
             sum += weights[v] & reached;
         }

@@ -4,13 +4,12 @@ package net.statemesh.lachesis;
 import java.util.List;
 
 /**
- * A third or more of the weight is proven Byzantine: agreement can no longer be promised, so nothing is decided from here on and every
- * later call answers the same. People have to choose new validators.
+ * Consensus has halted because a third or more of the weight is proven Byzantine. Nothing more is decided, and every
+ * later call returns the same evidence. Operators must choose new validators.
  *
- * @param cheaters validators whose forks are known, in canonical order: the evidence
- * @param cheatersWeight their weight
- * @param toleratedWeight the highest weight of cheaters under which validators agree and go on
- * @param blocks decided by the same event before the detection
+ * @param cheaters validators with known forks, in canonical order
+ * @param toleratedWeight the highest weight of cheaters under which consensus is safe
+ * @param blocks the blocks that the same event decided before the halt
  */
 public record Halted(Proof proof, List<Long> cheaters, int cheatersWeight, int toleratedWeight, List<Block> blocks)
         implements Processed, Built {
@@ -23,15 +22,15 @@ public record Halted(Proof proof, List<Long> cheaters, int cheatersWeight, int t
         return new Halted(proof, cheaters, cheatersWeight, toleratedWeight, List.of());
     }
 
-    /** How it shows. */
+    /** The kind of evidence. */
     public enum Proof {
-        /** The validators that forked weigh too much. */
+        /** The validators that forked exceed the tolerated weight. */
         FORKS,
         /** Votes name two different roots of one validator in one frame. */
         TWO_CANDIDATES,
         /** A voter counts the same validator twice. */
         DOUBLE_VOTE,
-        /** A voter stands on less than a quorum. */
+        /** A voter's forkless causes lack a quorum. */
         NO_QUORUM,
         /** Every validator of a frame was voted down. */
         NO_ATROPOS

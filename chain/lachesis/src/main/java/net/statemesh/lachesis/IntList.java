@@ -3,7 +3,7 @@ package net.statemesh.lachesis;
 
 import java.util.Arrays;
 
-/** A growing list of ints. */
+/** A growable list of primitive ints. */
 final class IntList {
     private static final int FIRST_CAPACITY = 16;
 

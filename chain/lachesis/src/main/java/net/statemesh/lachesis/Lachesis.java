@@ -9,11 +9,11 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The consensus of one validator: events go in, parents before children, and every validator that is fed the same DAG, in whatever order,
- * gets the same blocks out.
+ * One node's instance of Lachesis consensus. Events must arrive after their parents. All nodes that process the same
+ * DAG, in any such order, decide the same blocks.
  *
- * <p>A state machine without clock, threads or I/O; one thread at a time may call it. Memory grows with the events of the running epoch
- * and is given back when the epoch is sealed.
+ * <p>It is a state machine without clocks, threads or I/O, and is not thread-safe. Memory grows with the events of the
+ * current epoch and is released when the epoch is sealed.
  */
 public final class Lachesis {
     private SealingRule sealingRule;
@@ -29,22 +29,22 @@ public final class Lachesis {
         this.sealingRule = sealingRule;
     }
 
-    /** The beginning of a chain: epoch 1, no blocks. */
+    /** Starts a chain at epoch 1. */
     public static Lachesis genesis(Validators validators, SealingRule sealingRule) {
         return new Lachesis(1, validators, 0, sealingRule);
     }
 
-    /** The beginning of an epoch that an application has sealed before; its events follow. {@code lastBlock} is that of the epoch before. */
+    /** Starts at the beginning of an epoch. {@code lastBlock} is the last block of the preceding epoch. */
     public static Lachesis at(int epoch, Validators validators, long lastBlock, SealingRule sealingRule) {
         return new Lachesis(epoch, validators, lastBlock, sealingRule);
     }
 
-    /** Goes on where {@link #save} was called; blocks decided before that are not given again. */
+    /** Restores the state that {@link #save} returned. Blocks that were already decided are not reported again. */
     public static Reopened reopen(byte[] state, SealingRule sealingRule) {
         return StateReader.read(state, sealingRule);
     }
 
-    /** The whole state as bytes: the same history gives the same bytes. */
+    /** Serializes the whole state. Equal histories give equal bytes. */
     public byte[] save() {
         return new StateWriter().write(epoch.number(), epoch.validators(), lastBlockBeforeEpoch, epoch.dag());
     }
@@ -53,7 +53,7 @@ public final class Lachesis {
         sealingRule = rule;
     }
 
-    /** Checks an event, enters it into the DAG and decides what can be decided with it. */
+    /** Validates an event, adds it to the DAG, and decides as many frames as possible. */
     public Processed process(Event event) {
         if (halted != null) {
             return halted;
@@ -100,7 +100,7 @@ public final class Lachesis {
         return null;
     }
 
-    /** Makes the block and answers whether it sealed the epoch. */
+    /** Appends the block and returns whether it sealed the epoch. */
     private boolean decide(int atropos, List<Block> blocks) {
         Block block = epoch.decide(++lastBlock, atropos);
         blocks.add(block);
@@ -114,54 +114,54 @@ public final class Lachesis {
         lastBlockBeforeEpoch = lastBlock;
     }
 
-    /**
-     * What a new event of this creator must claim. A creator builds on its own latest event, as the first parent, and on events of others.
-     */
+    /** Computes the fields of a new event without adding it. The creator's latest event must be the first parent. */
     public Built build(long creator, List<EventId> parents) {
         return halted != null ? halted : epoch.build(creator, parents);
     }
 
-    /** The running epoch, from 1. */
+    /** Returns the current epoch, from 1. */
     public int epoch() {
         return epoch.number();
     }
 
-    /** The validators of the running epoch. */
     public Validators validators() {
         return epoch.validators();
     }
 
-    /** The last decided frame of the running epoch, 0 if there is none. */
+    /** Returns the last decided frame of the current epoch, or 0. */
     public int lastDecidedFrame() {
         return epoch.lastDecidedFrame();
     }
 
-    /** The number of the last block, 0 if there is none. */
+    /** Returns the number of the last block, or 0. */
     public long lastBlock() {
         return lastBlock;
     }
 
-    /** How many events of the running epoch are known. */
+    /** Returns the number of events in the current epoch. */
     public int eventCount() {
         return epoch.dag().size();
     }
 
-    /** Whether the event is part of the running epoch's DAG. */
+    /** Returns whether the event is in the current epoch's DAG. */
     public boolean knows(EventId event) {
         return epoch.dag().numberOf(event) != Dag.NONE;
     }
 
-    /** Validators of which the event observes a fork, in canonical order. The event must be known. */
+    /** Returns the validators whose forks a known event observes, in canonical order. */
     public List<Long> cheatersObservedBy(EventId event) {
         return epoch.cheatersObservedBy(known(event));
     }
 
-    /** Whether the earlier event is a forkless cause of the later one. Both must be known. */
+    /** Both events must be known. */
     public boolean isForklessCause(EventId later, EventId earlier) {
         return epoch.isForklessCause(known(later), known(earlier));
     }
 
-    /** How many events of each validator these events observe together; 0 for one whose fork they all see. The events must be known. */
+    /**
+     * Returns, per validator, the highest seq that any of these known events observes. An event that observes a fork
+     * counts 0.
+     */
     public Map<Long, Integer> eventsObservedBy(List<EventId> events) {
         Map<Long, Integer> counts = new HashMap<>();
         events.forEach(event -> epoch.countObserved(known(event), counts));

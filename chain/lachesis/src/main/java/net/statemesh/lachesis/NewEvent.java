@@ -2,11 +2,11 @@
 package net.statemesh.lachesis;
 
 /**
- * An event on its way into the DAG: what the checks of its parents found, in the numbers of {@link Dag}.
+ * An event whose parents have been checked, but which is not yet in the {@link Dag}.
  *
- * @param creator index of the validator
+ * @param creator the validator's index
  * @param parents event numbers, the self-parent first if there is one
- * @param selfParent event number or {@link Dag#NONE}
+ * @param selfParent an event number or {@link Dag#NONE}
  */
 @SuppressWarnings("ArrayRecordComponent") // short-lived and never compared
-record NewEvent(int creator, int seq, int lamport, int[] parents, int selfParent) implements Examined {}
+record NewEvent(int creator, int seq, int lamport, int[] parents, int selfParent) implements CheckResult {}

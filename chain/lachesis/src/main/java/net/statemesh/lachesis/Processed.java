@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.lachesis;
 
-/** What became of an event: {@link Accepted}, {@link Rejected} or {@link Halted}. */
+/** The result of {@link Lachesis#process}. */
 public sealed interface Processed permits Accepted, Rejected, Halted {}

@@ -4,12 +4,12 @@ package net.statemesh.lachesis;
 import java.util.List;
 
 /**
- * The event breaks a rule. Nothing has changed.
+ * The event violates a rule, and the state is unchanged.
  *
  * @param detail what was found and what would be accepted
- * @param events the events concerned: for {@link Rule#PARENTS_KNOWN} those that must come first
+ * @param events the events concerned; for {@link Rule#PARENTS_KNOWN}, the missing parents
  */
-public record Rejected(Rule rule, String detail, List<EventId> events) implements Processed, Built, Examined {
+public record Rejected(Rule rule, String detail, List<EventId> events) implements Processed, Built, CheckResult {
     public Rejected {
         events = List.copyOf(events);
     }

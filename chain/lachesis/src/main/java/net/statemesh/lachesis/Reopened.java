@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.lachesis;
 
-/** What {@link Lachesis#reopen} found. */
+/** The result of {@link Lachesis#reopen}. */
 public sealed interface Reopened {
-    /** The state is whole. */
     record Open(Lachesis lachesis) implements Reopened {}
 
     /** The bytes are not a state that {@link Lachesis#save} wrote. */

@@ -5,8 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * For every root and frame that it is registered in: which roots of the frame before are a forkless cause of it, as places in
- * {@link Frames#roots}. Kept while an election can still ask.
+ * Caches, for each root of each frame, its forkless causes in the preceding frame, as indexes in {@link Frames#roots}.
+ * Entries are kept while an election can need them.
  */
 final class RootCauses {
     private static final int[] NO_CAUSES = {};
@@ -18,7 +18,7 @@ final class RootCauses {
         ofFrame.add(List.of());
     }
 
-    /** Enters the next root of a frame. */
+    /** Appends the causes of the frame's next root. */
     void add(int frame, int[] causes) {
         while (ofFrame.size() <= frame) {
             ofFrame.add(new ArrayList<>());
@@ -28,11 +28,11 @@ final class RootCauses {
         }
     }
 
-    int[] of(int frame, int place) {
-        return ofFrame.get(frame).get(place);
+    int[] of(int frame, int index) {
+        return ofFrame.get(frame).get(index);
     }
 
-    /** Forgets the roots of a frame that is no longer voted in and those before, also when they come later. */
+    /** Discards the entries up to this frame, and ignores later additions to those frames. */
     void forgetUpTo(int frame) {
         while (forgottenUpTo < frame) {
             forgottenUpTo++;
@@ -42,7 +42,7 @@ final class RootCauses {
         }
     }
 
-    /** The causes of a root in frame 1. */
+    /** Returns the causes of a root in frame 1. */
     static int[] none() {
         return NO_CAUSES;
     }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.lachesis;
 
-/** The rules that an event must keep to be processed. */
+/** The rules that a valid event satisfies. */
 public enum Rule {
     NUMBERS_IN_RANGE("epoch, seq, Lamport time and frame are from 1 to 2^31 - 3"),
     EPOCH_NOT_OVER("an event of a sealed epoch is not processed any more"),
@@ -25,7 +25,6 @@ public enum Rule {
         this.sentence = sentence;
     }
 
-    /** What the rule says, for people. */
     public String sentence() {
         return sentence;
     }

@@ -3,17 +3,19 @@ package net.statemesh.lachesis;
 
 import java.util.Optional;
 
-/** The application's word on when an epoch ends. It must depend on the blocks only, so that every validator seals at the same one. */
+/**
+ * Lets the application decide when an epoch ends. It must depend only on the blocks, so that all validators seal at the
+ * same one.
+ */
 @FunctionalInterface
 public interface SealingRule {
     /**
-     * The validators of the next epoch if this block is the last of its epoch. Called once for every block, in order.
+     * Returns the next epoch's validators if this block seals its epoch. It is called once per block, in order.
      *
-     * @param validators those of the epoch that the block belongs to
+     * @param validators the validators of the block's epoch
      */
     Optional<Validators> validatorsAfter(Block block, Validators validators);
 
-    /** An epoch that never ends. */
     static SealingRule never() {
         return (block, validators) -> Optional.empty();
     }

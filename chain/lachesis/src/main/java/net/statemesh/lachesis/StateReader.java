@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** Reads what {@link StateWriter} wrote and feeds it to a new {@link Lachesis}, checking every event again. */
+/** Replays the output of {@link StateWriter} into a new {@link Lachesis}, validating every event again. */
 final class StateReader {
     private static final int LEB128_BITS = 7;
     private static final int LEB128_MORE = 1 << LEB128_BITS;
@@ -43,7 +43,7 @@ final class StateReader {
         int epoch = in.getInt();
         long lastBlock = in.getLong();
         if (epoch < 1 || epoch > Event.MAX_NUMBER || lastBlock < 0) {
-            return new Reopened.Damaged("epoch " + epoch + " behind block " + lastBlock);
+            return new Reopened.Damaged("epoch " + epoch + " after block " + lastBlock);
         }
         Validators validators = validators();
         Lachesis lachesis = new Lachesis(epoch, validators, lastBlock, SealingRule.never());

@@ -6,7 +6,7 @@ import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 
 /**
- * Writes a {@link Lachesis} as bytes: what was fed into the running epoch, from which the rest follows. Equal histories give equal bytes.
+ * Serializes the events of the current epoch, from which a {@link Lachesis} can be rebuilt. Equal histories give equal bytes.
  *
  * <pre>
  *  u32 magic, u16 version, u32 epoch, u64 number of the last block before the epoch

@@ -2,7 +2,7 @@
 package net.statemesh.lachesis;
 
 /**
- * A validator and its share of the vote.
+ * A validator and its voting weight.
  *
  * @param id 0 to 2^32 - 1
  * @param weight at least 1

@@ -7,11 +7,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The validators of one epoch in canonical order: weight descending, then id ascending. Inside an epoch a validator is its index here. */
+/**
+ * The immutable validator set of one epoch, in canonical order: by descending weight, then ascending ID. This package
+ * identifies a validator by its index in that order.
+ */
 public final class Validators {
     public static final int MAX_VALIDATORS = 1 << 14;
 
-    /** Answer of {@link #indexOf} for an id that is not a validator's. */
     static final int NOT_A_VALIDATOR = -1;
 
     private static final Comparator<Validator> CANONICAL =
@@ -40,9 +42,10 @@ public final class Validators {
     }
 
     /**
-     * The set of these validators, in any order.
+     * Creates a set from validators in any order.
      *
-     * @throws IllegalArgumentException when there are none, too many, one is listed twice, or the weights exceed 2^31 - 1 together
+     * @throws IllegalArgumentException if there are none or too many, one is listed twice, or the total weight
+     *     exceeds 2^31 - 1
      */
     public static Validators of(Collection<Validator> validators) {
         if (validators.isEmpty() || validators.size() > MAX_VALIDATORS) {
@@ -52,7 +55,6 @@ public final class Validators {
         return new Validators(validators.stream().sorted(CANONICAL).toList());
     }
 
-    /** All validators in canonical order. */
     public List<Validator> canonical() {
         return canonical;
     }
@@ -61,7 +63,7 @@ public final class Validators {
         return totalWeight;
     }
 
-    /** The least weight that is more than two thirds. */
+    /** Returns the smallest weight above two thirds of the total. */
     public int quorum() {
         return (int) (totalWeight * 2L / 3) + 1;
     }
@@ -83,7 +85,7 @@ public final class Validators {
         return weights[index];
     }
 
-    /** Weights by index: not to be changed. */
+    /** Returns the internal array, which callers must not modify. */
     int[] weights() {
         return weights;
     }

@@ -4,7 +4,7 @@ package net.statemesh.lachesis;
 import java.util.ArrayList;
 import java.util.List;
 
-/** One row of ints for each event, in chunks that are never moved. Rows are numbered from 1. */
+/** A table of fixed-width int rows, numbered from 1. It grows by chunks, so rows are never moved. */
 final class VectorRows {
     private static final int CHUNK_INTS = 1 << 14;
 
@@ -18,7 +18,7 @@ final class VectorRows {
         this.rowsPerChunkLog2 = Integer.SIZE - 1 - Integer.numberOfLeadingZeros(Math.max(1, CHUNK_INTS / width));
     }
 
-    /** The array that holds a row, from {@link #start} on. */
+    /** Returns the array that holds the row at offset {@link #start}. */
     int[] chunk(int row) {
         return chunks.get((row - 1) >> rowsPerChunkLog2);
     }
@@ -36,7 +36,6 @@ final class VectorRows {
         chunk(row)[start(row) + column] = value;
     }
 
-    /** Copies a row behind the last one. */
     void append(int[] row) {
         rows++;
         if ((rows - 1) >> rowsPerChunkLog2 == chunks.size()) {

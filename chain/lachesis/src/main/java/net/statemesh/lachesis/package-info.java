@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * Lachesis, the asynchronous Byzantine fault tolerant consensus of the chain: events of a DAG in, ordered blocks out.
+ * Lachesis, the chain's asynchronous Byzantine fault tolerant consensus, which orders a DAG of events into blocks.
  *
- * <p>Start at {@link net.statemesh.lachesis.Lachesis}. The algorithm is explained in {@code docs/internals/lachesis.md}; source: Nguyen, Cronje
- * et al., "Lachesis: Scalable Asynchronous BFT on DAG Streams" (2021), with the rules of Fantom's Opera network.
+ * <p>Start with {@link net.statemesh.lachesis.Lachesis}; {@code docs/internals/lachesis.md} explains the algorithm.
+ * Source: Nguyen, Cronje et al., "Lachesis: Scalable Asynchronous BFT on DAG Streams" (2021), with the rules of
+ * Fantom's Opera network.
  */
 @NullMarked
 package net.statemesh.lachesis;

@@ -5,20 +5,19 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** The checks of an event that need its parents only, not its frame. */
-final class Examination {
+/** Validates everything about an event except its frame. It does not change the DAG. */
+final class EventChecks {
     private final int epoch;
     private final Validators validators;
     private final Dag dag;
 
-    Examination(int epoch, Validators validators, Dag dag) {
+    EventChecks(int epoch, Validators validators, Dag dag) {
         this.epoch = epoch;
         this.validators = validators;
         this.dag = dag;
     }
 
-    /** Checks everything that a received event claims but its frame. */
-    Examined ofEvent(Event event) {
+    CheckResult ofEvent(Event event) {
         if (!inRange(event.epoch()) || !inRange(event.seq()) || !inRange(event.lamport()) || !inRange(event.frame())) {
             return new Rejected(
                     Rule.NUMBERS_IN_RANGE,
@@ -38,7 +37,7 @@ final class Examination {
         if (dag.numberOf(event.id()) != Dag.NONE) {
             return new Rejected(Rule.PROCESSED_ONCE, "event " + event.id() + " is known");
         }
-        Examined examined = ofParents(event.creator(), event.parents());
+        CheckResult examined = ofParents(event.creator(), event.parents());
         return examined instanceof NewEvent found ? compare(event, found) : examined;
     }
 
@@ -46,7 +45,7 @@ final class Examination {
         return number >= 1 && number <= Event.MAX_NUMBER;
     }
 
-    private static Examined compare(Event event, NewEvent found) {
+    private static CheckResult compare(Event event, NewEvent found) {
         if (event.seq() > 1 && found.selfParent() == Dag.NONE) {
             return new Rejected(
                     Rule.SELF_PARENT_FIRST,
@@ -65,8 +64,8 @@ final class Examination {
         return found;
     }
 
-    /** Checks creator and parents, and derives the rest from them. */
-    Examined ofParents(long creatorId, List<EventId> parentIds) {
+    /** Checks the creator and parents, and derives seq and Lamport time from them. */
+    CheckResult ofParents(long creatorId, List<EventId> parentIds) {
         int creator = validators.indexOf(creatorId);
         if (creator == Validators.NOT_A_VALIDATOR) {
             return new Rejected(
@@ -95,7 +94,7 @@ final class Examination {
                 Rule.PARENTS_KNOWN, unknown.size() + " of " + parentIds.size() + " parents are not known yet", unknown);
     }
 
-    private Examined ofKnownParents(int creator, int[] parents) {
+    private CheckResult ofKnownParents(int creator, int[] parents) {
         int lamport = 0;
         for (int i = 0; i < parents.length; i++) {
             lamport = Math.max(lamport, dag.lamport(parents[i]));
@@ -106,7 +105,7 @@ final class Examination {
                         List.of(dag.id(parents[i])));
             }
         }
-        int twice = firstDouble(parents);
+        int twice = firstDuplicate(parents);
         if (twice != Dag.NONE) {
             return new Rejected(
                     Rule.PARENTS_DISTINCT, "parent " + dag.id(twice) + " is named twice", List.of(dag.id(twice)));
@@ -116,7 +115,7 @@ final class Examination {
         return new NewEvent(creator, dag.seq(selfParent) + 1, lamport + 1, parents, selfParent);
     }
 
-    private static int firstDouble(int[] parents) {
+    private static int firstDuplicate(int[] parents) {
         int[] sorted = parents.clone();
         Arrays.sort(sorted);
         for (int i = 1; i < sorted.length; i++) {

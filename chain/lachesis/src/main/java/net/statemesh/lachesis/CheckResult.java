@@ -1,0 +1,5 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.lachesis;
+
+/** The result of checking an event's fields and parents. */
+sealed interface CheckResult permits NewEvent, Rejected {}
