@@ -12,11 +12,11 @@ import net.statemesh.evm.type.Word;
 import net.statemesh.ledger.block.SystemCall;
 
 /**
- * What a chain begins with. Two chains with the same genesis have the same first block, whose hash names them.
+ * The initial state of a chain. It determines block 0, whose hash identifies the chain.
  *
- * @param baseFee in wei a gas
- * @param difficulty 0 but for imported chains
- * @param calls made on the accounts, which set up the chain's own contracts
+ * @param baseFee in wei per gas
+ * @param difficulty 0, except for imported chains
+ * @param calls system calls that initialize the system contracts
  */
 public record Genesis(
         long chainId,
@@ -32,7 +32,7 @@ public record Genesis(
         calls = List.copyOf(calls);
     }
 
-    /** Tells it from every other one, without making its first block. */
+    /** Returns a hash that identifies this genesis without building its block. */
     Word fingerprint() {
         RlpWriter out = new RlpWriter();
         out.number(chainId).number(timestampSeconds).number(gasLimit).number(baseFee);
@@ -49,7 +49,7 @@ public record Genesis(
         return Keccak256.hash(out.toList());
     }
 
-    /** An account that is there from the start. */
+    /** An account that exists at genesis. */
     public record Allocation(long nonce, Word balance, Bytes code, Map<Word, Word> storage) {
         public Allocation {
             storage = Map.copyOf(storage);

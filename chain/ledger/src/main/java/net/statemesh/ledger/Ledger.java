@@ -36,8 +36,9 @@ import net.statemesh.ledger.store.Table;
 import net.statemesh.ledger.store.Writes;
 
 /**
- * The chain's book: blocks are appended, one atomic write each, and can be taken back. One thread at a time; others read through
- * {@link KeyValueStore#pin} and {@link BlockStore}.
+ * Appends, rolls back and prunes the blocks of a chain. A block and its state changes are one atomic write.
+ *
+ * <p>It is not thread-safe. Other threads read through {@link KeyValueStore#pin} and {@link BlockStore}.
  */
 public final class Ledger {
     private static final byte[] HEAD = Keys.of("head");
@@ -60,9 +61,9 @@ public final class Ledger {
     }
 
     /**
-     * Opens the book, which begins with the genesis when it is empty.
+     * Opens the ledger, and writes the genesis block if the store is empty.
      *
-     * @throws WrongChainException when it is another chain's
+     * @throws WrongChainException if the store has another genesis
      */
     public static Ledger open(KeyValueStore store, Engine engine, Genesis genesis) throws WrongChainException {
         Header known = BlockStore.header(store, 0);
@@ -82,7 +83,7 @@ public final class Ledger {
     }
 
     private static Header first(Engine engine, Genesis genesis, Writes writes) {
-        StoredWorld world = new StoredWorld(new Emptiness(), StoredWorld.HEAD);
+        StoredWorld world = new StoredWorld(new EmptyStore(), StoredWorld.HEAD);
         genesis.accounts().forEach((address, allocation) -> {
             Bytes code = allocation.code();
             Word codeHash = Keccak256.hash(code.shared());
@@ -139,7 +140,7 @@ public final class Ledger {
         return header;
     }
 
-    /** The newest block of a store that has one. */
+    /** Returns the latest block's header. The store must not be empty. */
     public static Header headOf(Reading reading) {
         byte[] number = reading.get(Table.META, HEAD);
         Header head = number == null ? null : BlockStore.header(reading, Keys.number(number, 0));
@@ -149,7 +150,7 @@ public final class Ledger {
         return head;
     }
 
-    /** The first block whose state can still be read. */
+    /** Returns the oldest block whose state can still be read. */
     public static long oldestState(Reading reading) {
         byte[] number = reading.get(Table.META, OLDEST_STATE);
         return number == null ? 0 : Keys.number(number, 0);
@@ -165,7 +166,10 @@ public final class Ledger {
         return head;
     }
 
-    /** Executes the plan and writes its block, with what {@code also} adds to the same write; one that is not wanted is not written. */
+    /**
+     * Executes the plan and, if {@code isWanted} accepts the block, stores it atomically with the writes that
+     * {@code also} adds.
+     */
     public ExecutedBlock append(
             BlockPlan plan, Predicate<ExecutedBlock> isWanted, BiConsumer<ExecutedBlock, Writes> also) {
         Writes writes = new Writes();
@@ -181,9 +185,9 @@ public final class Ledger {
     }
 
     /**
-     * What a contract answers the chain itself after the newest block; nothing is kept of the call.
+     * Makes a system call on the latest state, discards its changes, and returns its output.
      *
-     * @throws IllegalArgumentException when it fails
+     * @throws IllegalArgumentException if the call fails
      */
     public Bytes ask(Address contract, Bytes input) {
         Journal journal = new Journal(new StoredWorld(store, StoredWorld.HEAD));
@@ -193,7 +197,7 @@ public final class Ledger {
                 .begin(head.parentBeaconRoot(), List.of(new SystemCall(contract, Word.ZERO, input)))
                 .getFirst();
         if (outcome.halt().isPresent()) {
-            throw new IllegalArgumentException(contract + " does not answer " + input + ": "
+            throw new IllegalArgumentException("the call to " + contract + " with " + input + " failed: "
                     + outcome.halt().get());
         }
         return outcome.output();
@@ -203,7 +207,6 @@ public final class Ledger {
         return hash(store, number);
     }
 
-    /** The hash of a block that exists. */
     public static Word hash(Reading reading, long number) {
         return stored(reading, number).hash();
     }
@@ -216,15 +219,15 @@ public final class Ledger {
         return header;
     }
 
-    /** Takes back the newest block, together with what else belongs to that. */
+    /** Rolls back the latest block in one durable write that includes {@code together}. */
     public void removeHead(Writes together) {
         Header parent = BlockStore.header(store, head.number() - 1);
         if (parent == null || head.number() <= oldestState(store)) {
-            throw new IllegalStateException("the state before block " + head.number() + " is not known any more");
+            throw new IllegalStateException("the state before block " + head.number() + " is no longer available");
         }
         Word root = StateUndo.write(store, head.number(), together);
         if (!root.equals(parent.stateRoot())) {
-            throw new IllegalStateException("taking back block " + head.number() + " leads to the state root " + root
+            throw new IllegalStateException("rolling back block " + head.number() + " leads to the state root " + root
                     + "; block " + parent.number() + " has " + parent.stateRoot());
         }
         BlockStore.remove(store, head, together);
@@ -234,7 +237,7 @@ public final class Ledger {
         head = parent;
     }
 
-    /** Forgets the oldest states, at most {@code most} of them, so that those from {@code block} on stay. */
+    /** Prunes at most {@code most} of the oldest states before {@code block}. */
     public void forgetStatesBefore(long block, int most) {
         long oldest = oldestState(store);
         long last = Math.min(Math.min(block, head.number()), oldest + most);

@@ -5,7 +5,7 @@ import net.statemesh.evm.interpreter.HaltReason;
 import net.statemesh.evm.type.Address;
 import net.statemesh.evm.type.Bytes;
 
-/** A contract refuses the call by which the genesis sets it up. */
+/** Thrown when a system call of the genesis block fails. */
 public final class RefusedGenesisException extends IllegalArgumentException {
     private final transient Address contract;
     private final transient Bytes output;
@@ -20,7 +20,6 @@ public final class RefusedGenesisException extends IllegalArgumentException {
         return contract;
     }
 
-    /** What the contract has answered. */
     public Bytes output() {
         return output;
     }

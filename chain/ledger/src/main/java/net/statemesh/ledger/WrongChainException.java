@@ -3,7 +3,7 @@ package net.statemesh.ledger;
 
 import net.statemesh.evm.type.Word;
 
-/** The store belongs to another chain than the genesis that it is opened with. */
+/** Thrown when a store is opened with the genesis of another chain. */
 public final class WrongChainException extends Exception {
     WrongChainException(Word stored, Word expected) {
         super("the folder has the chain that begins with block " + stored

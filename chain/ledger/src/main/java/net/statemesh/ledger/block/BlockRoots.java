@@ -8,7 +8,7 @@ import net.statemesh.evm.trie.ListRoot;
 import net.statemesh.evm.type.Bytes;
 import net.statemesh.evm.type.Word;
 
-/** What a header says of a block's transactions and receipts. */
+/** The header fields that commit to a block's transactions and receipts. */
 public record BlockRoots(Word transactions, Word receipts, Bytes logsBloom) {
     public static BlockRoots of(List<SignedTransaction> transactions, List<Receipt> receipts) {
         Bloom.Hashes hashes = new Bloom.Hashes();
@@ -28,7 +28,7 @@ public record BlockRoots(Word transactions, Word receipts, Bytes logsBloom) {
                 all.toBytes());
     }
 
-    /** Receipts as the root has them (EIP-2718). */
+    /** Returns the receipts in their consensus encoding (EIP-2718). */
     public static List<byte[]> consensusReceipts(List<SignedTransaction> transactions, List<Receipt> receipts) {
         return IntStream.range(0, receipts.size())
                 .mapToObj(i -> {

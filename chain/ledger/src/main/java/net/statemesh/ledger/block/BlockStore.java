@@ -20,9 +20,8 @@ import net.statemesh.ledger.store.Table;
 import net.statemesh.ledger.store.Writes;
 import org.jspecify.annotations.Nullable;
 
-/** Blocks with what is needed to find them, their transactions and their logs. */
+/** Stores blocks and receipts, with indexes by block hash, transaction hash and log address. */
 public final class BlockStore {
-    /** Where a transaction is. */
     public record Position(long block, int index) {}
 
     private BlockStore() {}
@@ -148,7 +147,7 @@ public final class BlockStore {
         return packed == null ? 0 : PackedList.count(packed);
     }
 
-    /** The transaction at a place that exists. */
+    /** The position must exist. */
     public static SignedTransaction transaction(Reading reading, Position position) {
         return decode(PackedList.item(packed(reading, Table.BODIES, position), position.index()));
     }
@@ -162,7 +161,7 @@ public final class BlockStore {
         return receipts;
     }
 
-    /** The receipt at a place that exists. */
+    /** The position must exist. */
     public static Receipt receipt(Reading reading, Position position) {
         return Receipt.decode(PackedList.item(packed(reading, Table.RECEIPTS, position), position.index()));
     }
@@ -183,7 +182,7 @@ public final class BlockStore {
                         Keys.number(position, 0), ByteBuffer.wrap(position).getInt(Long.BYTES));
     }
 
-    /** Blocks from {@code first} to {@code last} in which the address has logged something. */
+    /** Returns the blocks from {@code first} to {@code last}, inclusive, that have logs of this address. */
     public static List<Long> blocksWithLogsOf(Reading reading, Address address, long first, long last) {
         List<Long> blocks = new ArrayList<>();
         reading.scan(Table.LOGGERS, logger(address, first), logger(address, last + 1), (key, value) -> {
@@ -193,7 +192,7 @@ public final class BlockStore {
         return blocks;
     }
 
-    /** Removes a block and all that leads to it. */
+    /** Removes a block and its index entries. */
     public static void remove(Reading reading, Header header, Writes writes) {
         byte[] number = Keys.of(header.number());
         for (SignedTransaction transaction : transactions(reading, header.number())) {

@@ -9,13 +9,13 @@ import net.statemesh.evm.type.Address;
 import net.statemesh.evm.type.Bytes;
 import net.statemesh.evm.type.Word;
 
-/** 2048 bits that tell which addresses and topics are surely not in a block's logs. Source: yellow paper, 4.3.1. */
+/** The 2048-bit Bloom filter over log addresses and topics (Yellow Paper, 4.3.1). */
 public final class Bloom {
     public static final int BYTES = 256;
 
     private static final int BIT_MASK = 8 * BYTES - 1;
 
-    /** The hashes of what a block's logs have in common, such as the contract and the kind of event. */
+    /** Caches the hashes of addresses and topics, which repeat within a block. */
     static final class Hashes {
         private final Map<Address, Word> addresses = new HashMap<>();
         private final Map<Word, Word> topics = new HashMap<>();
@@ -49,7 +49,7 @@ public final class Bloom {
         }
     }
 
-    /** The lowest 11 bits of the first three pairs of bytes. */
+    /** Returns the low 11 bits of one of the hash's first three byte pairs. */
     private static int bit(Word hash, int pair) {
         return (int) (hash.w3() >>> (48 - 16 * pair)) & BIT_MASK;
     }

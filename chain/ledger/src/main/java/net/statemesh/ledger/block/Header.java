@@ -12,12 +12,11 @@ import net.statemesh.evm.type.Bytes;
 import net.statemesh.evm.type.Word;
 
 /**
- * A block's header, as Ethereum's has been since Cancun; uncles and nonce are those of a chain without mining.
+ * A block header in Ethereum's Cancun format. The uncles hash and the nonce are constant.
  *
- * @param difficulty 0 but for the first block of some imported chains
- * @param extraData the atropos on StateMesh's chain
- * @param prevRandao the block's randomness
- * @param baseFee in wei a gas
+ * @param difficulty 0, except in block 0 of some imported chains
+ * @param extraData the atropos on a StateMesh chain
+ * @param baseFee in wei per gas
  */
 public record Header(
         Word parentHash,
@@ -38,7 +37,7 @@ public record Header(
         long blobGasUsed,
         long excessBlobGas,
         Word parentBeaconRoot) {
-    /** Hash of an empty list. */
+    /** The hash of an empty list. */
     public static final Word NO_UNCLES = Keccak256.hash(new RlpWriter().toList());
 
     private static final byte[] NONCE = new byte[8];
@@ -69,12 +68,10 @@ public record Header(
                 .toList();
     }
 
-    /** Names the block. */
     public Word hash() {
         return Keccak256.hash(encode());
     }
 
-    /** Reads what {@link #encode} wrote. */
     public static Header decode(byte[] encoded) throws RlpException {
         if (!(RlpReader.decode(encoded) instanceof RlpItem.Sequence(List<RlpItem> items)) || items.size() != FIELDS) {
             throw new RlpException("a header has " + FIELDS + " fields");

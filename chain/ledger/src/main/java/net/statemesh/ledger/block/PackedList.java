@@ -5,7 +5,10 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
 
-/** Byte strings in one, of which any can be read without the others: their count, where each ends, then they themselves. */
+/**
+ * Packs byte strings into one array with random access. The layout is the count, each item's end offset, then the
+ * items.
+ */
 final class PackedList {
     private static final int INT = Integer.BYTES;
 

@@ -14,10 +14,10 @@ import net.statemesh.evm.type.Bytes;
 import net.statemesh.evm.type.Word;
 
 /**
- * What became of a transaction in its block.
+ * The result of a transaction in its block.
  *
- * @param cumulativeGasUsed by the block up to and with this transaction
- * @param firstLogIndex how many logs the block has before this transaction's
+ * @param cumulativeGasUsed the block's gas up to and including this transaction
+ * @param firstLogIndex the number of earlier logs in the block
  */
 public record Receipt(boolean isSuccess, long gasUsed, long cumulativeGasUsed, int firstLogIndex, List<Log> logs) {
     public Receipt {
@@ -34,7 +34,7 @@ public record Receipt(boolean isSuccess, long gasUsed, long cumulativeGasUsed, i
         return bloom;
     }
 
-    /** As the receipts' root wants it (EIP-2718). */
+    /** Returns the encoding that the receipts root uses (EIP-2718). */
     byte[] consensusForm(TransactionType type, Bloom bloom) {
         return type.envelope(new RlpWriter()
                 .number(isSuccess ? 1 : 0)

@@ -9,14 +9,14 @@ import net.statemesh.evm.type.Address;
 import net.statemesh.evm.type.Bytes;
 import net.statemesh.evm.type.Word;
 
-/** A transaction with its bytes and the sender that its signature names. */
+/** A transaction with its encoding and its recovered sender. */
 public record SignedTransaction(Transaction transaction, Bytes encoded, Address sender) {
-    /** Reads and checks a transaction as far as that goes without any state. */
+    /** Decodes a transaction and runs the checks that need no state. */
     public static SignedTransaction read(Bytes encoded, SenderChecks checks) throws InvalidTransactionException {
         return of(TransactionReader.read(encoded), encoded, checks);
     }
 
-    /** The same for one whose bytes are read already. */
+    /** Runs the stateless checks on a decoded transaction. */
     public static SignedTransaction of(Transaction transaction, Bytes encoded, SenderChecks checks)
             throws InvalidTransactionException {
         return new SignedTransaction(transaction, encoded, checks.sender(transaction));

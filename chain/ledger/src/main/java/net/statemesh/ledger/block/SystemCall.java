@@ -17,15 +17,15 @@ import net.statemesh.evm.type.Bytes;
 import net.statemesh.evm.type.Word;
 
 /**
- * What the chain itself calls, before any transaction of the block; it costs nobody anything.
+ * A call that the protocol itself makes before a block's transactions. It pays no fee.
  *
- * @param minted wei that are made for the call and go with it
+ * @param minted the wei that are minted and sent as the call's value
  */
 public record SystemCall(Address to, Word minted, Bytes input) {
-    /** Who calls; nobody has its key. */
+    /** The sender of system calls, for which no key is known. */
     public static final Address CALLER = Address.ofHex("fffffffffffffffffffffffffffffffffffffffe");
 
-    /** Enough for the end of an epoch whatever users do; no rule of the chain changes it. */
+    /** The fixed gas limit of a call. It suffices to seal an epoch, whatever users have done. */
     public static final long GAS = 1_000_000_000;
 
     /**

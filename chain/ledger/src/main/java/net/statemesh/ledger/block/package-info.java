@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Blocks, transactions with their senders, receipts. */
+/** Blocks, transactions and receipts, and their storage. */
 @NullMarked
 package net.statemesh.ledger.block;
 

@@ -22,11 +22,11 @@ import net.statemesh.ledger.state.StoredWorld;
 import net.statemesh.ledger.store.Reading;
 import net.statemesh.ledger.store.Writes;
 
-/** Executes a plan on top of the newest block and says what has to be written. */
+/** Executes a plan on the latest state and collects the writes that store the block. */
 public final class BlockBuilder {
     private BlockBuilder() {}
 
-    /** The block with this number; {@code hashes} are those of the blocks before. */
+    /** Builds a block. {@code hashes} returns the hashes of earlier blocks. */
     public static ExecutedBlock build(
             Engine engine, Reading reading, long number, BlockPlan plan, LongFunction<Word> hashes, Writes writes) {
         StoredWorld world = new StoredWorld(reading, StoredWorld.HEAD);

@@ -32,9 +32,11 @@ import net.statemesh.ledger.block.Upgrade;
 import net.statemesh.ledger.block.Withdrawal;
 import org.jspecify.annotations.Nullable;
 
-/** One block's way through the machine, step by step; replays and traces take the same steps. One thread at a time. */
+/**
+ * Runs the steps of one block on the EVM. Block building, replays and traces share these steps. It is not thread-safe.
+ */
 public final class BlockExecution {
-    /** EIP-4788: a contract that remembers the roots of beacon blocks, where a chain has it. */
+    /** The beacon roots contract (EIP-4788), which is called only if the chain has it. */
     private static final Address BEACON_ROOTS = Address.ofHex("000f3df6d732807ef1319fb7b8bb8522d0beac02");
 
     private static final long BEACON_ROOTS_GAS = 30_000_000;
@@ -106,7 +108,7 @@ public final class BlockExecution {
         journal.replaceCode(account, code);
     }
 
-    /** What comes before the transactions. */
+    /** Makes the system calls that precede the transactions. */
     public List<CallOutcome> begin(Word parentBeaconRoot, List<SystemCall> calls) {
         if (journal.account(BEACON_ROOTS).hasCode()) {
             call(SystemCall.CALLER, BEACON_ROOTS, Word.ZERO, Bytes.wrap(parentBeaconRoot.toBytes()), BEACON_ROOTS_GAS);
@@ -118,7 +120,6 @@ public final class BlockExecution {
         return outcomes;
     }
 
-    /** Makes one system call. */
     public CallOutcome call(SystemCall call) {
         if (!call.minted().isZero()) {
             AccountState caller = journal.account(SystemCall.CALLER);
@@ -134,7 +135,7 @@ public final class BlockExecution {
                 new TransactionContext(from, Word.ZERO, List.of()));
         if (!result.isSuccess() && !value.isZero()) {
             AccountState caller = journal.account(from);
-            journal.setBalance(caller, caller.balance().minus(value)); // what was made for the call goes with it
+            journal.setBalance(caller, caller.balance().minus(value)); // A failed call burns what was minted for it.
         }
         journal.endTransaction();
         return new CallOutcome(result.halt(), result.output(), result.logs(), result.gasLeft());
@@ -143,7 +144,7 @@ public final class BlockExecution {
     /**
      * Executes the next transaction.
      *
-     * @throws InvalidTransactionException when the block cannot contain it; nothing has changed then
+     * @throws InvalidTransactionException if the block cannot include it; the state is then unchanged
      */
     public Receipt execute(SignedTransaction transaction) throws InvalidTransactionException {
         TransactionResult result = trace(transaction);
@@ -158,12 +159,12 @@ public final class BlockExecution {
         return receipt;
     }
 
-    /** The same, for whoever wants to know more than a receipt tells. */
+    /** Executes a transaction and returns its full result instead of a receipt. */
     public TransactionResult trace(SignedTransaction transaction) throws InvalidTransactionException {
         return transactions.execute(transaction.transaction(), transaction.sender());
     }
 
-    /** What comes after the transactions. */
+    /** Credits the withdrawals after the transactions. */
     void end(List<Withdrawal> withdrawals) {
         for (Withdrawal withdrawal : withdrawals) {
             AccountState account = journal.account(withdrawal.address());
@@ -180,7 +181,7 @@ public final class BlockExecution {
         return gasUsed;
     }
 
-    /** Whether a transaction could be part of another block, but not of this one any more. */
+    /** Returns whether a transaction exceeds this block's remaining gas but would fit an empty block. */
     static boolean belongsToNextBlock(InvalidTransactionException refusal, SignedTransaction transaction, long limit) {
         return refusal.rejection() == Rejection.GAS_LIMIT_ABOVE_BLOCK
                 && Long.compareUnsigned(transaction.transaction().gasLimit(), limit) <= 0;

@@ -13,11 +13,11 @@ import net.statemesh.ledger.block.Withdrawal;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the next block is to be made of.
+ * The inputs from which the next block is built.
  *
- * @param baseFee in wei a gas
- * @param calls made before the transactions
- * @param transactions in their order; those that the state does not allow are left out
+ * @param baseFee in wei per gas
+ * @param calls the system calls, which precede the transactions
+ * @param transactions in execution order; invalid ones are skipped
  * @param upgrade null if the block keeps the rules and the code of its parent
  */
 public record BlockPlan(
@@ -40,7 +40,7 @@ public record BlockPlan(
         withdrawals = List.copyOf(withdrawals);
     }
 
-    /** Without the things that only Ethereum has. */
+    /** Creates a plan without a beacon root, blobs or withdrawals. */
     public BlockPlan(
             long timestampSeconds,
             Address coinbase,
@@ -65,7 +65,6 @@ public record BlockPlan(
                 MerkleTrie.EMPTY_ROOT);
     }
 
-    /** A block without an upgrade. */
     public BlockPlan(
             long timestampSeconds,
             Address coinbase,

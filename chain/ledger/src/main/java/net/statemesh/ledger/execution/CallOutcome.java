@@ -7,5 +7,5 @@ import net.statemesh.evm.interpreter.HaltReason;
 import net.statemesh.evm.state.Log;
 import net.statemesh.evm.type.Bytes;
 
-/** How a call that is no transaction ended; {@code halt} is empty after success. */
+/** The result of a system call. {@code halt} is empty on success. */
 public record CallOutcome(Optional<HaltReason> halt, Bytes output, List<Log> logs, long gasLeft) {}

@@ -5,5 +5,5 @@ import net.statemesh.evm.interpreter.CodeCache;
 import net.statemesh.evm.precompile.Precompiles;
 import net.statemesh.evm.transaction.SenderChecks;
 
-/** What all blocks of a chain are executed with. One thread at a time, for the codes' sake. */
+/** The components that execute all blocks of a chain. It is not thread-safe, because its code cache is not. */
 public record Engine(long chainId, SenderChecks checks, Precompiles precompiles, CodeCache codes) {}

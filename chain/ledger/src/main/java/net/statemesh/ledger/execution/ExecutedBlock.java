@@ -9,11 +9,11 @@ import net.statemesh.ledger.block.Receipt;
 import net.statemesh.ledger.block.SignedTransaction;
 
 /**
- * A block as it has become.
+ * The result of executing a plan.
  *
- * @param calls how the chain's own calls ended
- * @param skipped transactions that the state did not allow
- * @param taken how many of the plan's transactions were looked at: the rest did not fit and belongs into the next block
+ * @param calls the outcomes of the system calls
+ * @param skipped transactions that were invalid in this state
+ * @param taken how many of the plan's transactions were included or skipped; the rest belong in the next block
  */
 public record ExecutedBlock(
         Header header,
@@ -23,6 +23,5 @@ public record ExecutedBlock(
         List<Receipt> receipts,
         List<Skipped> skipped,
         int taken) {
-    /** A transaction that is not part of the block, and why. */
     public record Skipped(SignedTransaction transaction, Rejection why) {}
 }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** From a plan to a block: everything that a block does, in its order. */
+/** Executes a block plan to produce a block. */
 @NullMarked
 package net.statemesh.ledger.execution;
 

@@ -10,7 +10,7 @@ import net.statemesh.evm.state.Account;
 import net.statemesh.evm.trie.MerkleTrie;
 import net.statemesh.evm.type.Word;
 
-/** An account as its leaf in the trie has it: [nonce, balance, storage root, code hash]. */
+/** An account as stored in its trie leaf: [nonce, balance, storage root, code hash]. */
 public record AccountRecord(Account account, Word storageRoot) {
     static final AccountRecord EMPTY = new AccountRecord(Account.EMPTY, MerkleTrie.EMPTY_ROOT);
 
@@ -33,7 +33,7 @@ public record AccountRecord(Account account, Word storageRoot) {
         } catch (RlpException | IllegalArgumentException | IndexOutOfBoundsException e) {
             throw new IllegalStateException("the store has an account that is damaged", e);
         }
-        throw new IllegalStateException("the store has an account that is no list");
+        throw new IllegalStateException("the store has an account that is not a list");
     }
 
     private static Word word(RlpItem item) {

@@ -10,8 +10,9 @@ import net.statemesh.ledger.store.Writes;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What accounts and slots were before each block: enough to read the state of any block, and to go back to it. An entry is found by the key
- * that changed; which keys a block changed stands in one list, so that a block's entries can be dropped or undone together.
+ * The undo log of the state: the value of each changed account and slot before each block. It serves historical reads
+ * and rollback. Entries are indexed by key and block. Each block also lists its changed keys, so that its entries can
+ * be pruned or undone together.
  */
 public final class History {
     private static final byte ACCOUNT = 'a';
@@ -20,7 +21,7 @@ public final class History {
 
     private History() {}
 
-    /** What stood there after {@code block}: an empty array for nothing, null when it has not changed since. */
+    /** Returns the value after {@code block}: empty if the key was absent, or null if it has not changed since. */
     static byte @Nullable [] valueAfter(Reading reading, Table table, byte[] key, long block) {
         byte[] prefix = prefix(table, key);
         Found found = new Found();
@@ -42,7 +43,7 @@ public final class History {
         return prefix;
     }
 
-    /** The changes of one block. */
+    /** Records the changes of one block. */
     static final class Recorder {
         private static final int FIRST_CAPACITY_BYTES = 1024;
 
@@ -55,7 +56,7 @@ public final class History {
             this.writes = writes;
         }
 
-        /** Sets a value (null removes it) and keeps the one before. */
+        /** Sets a value, or removes it if {@code after} is null, and records the previous one. */
         void change(Table table, byte[] key, byte @Nullable [] before, byte @Nullable [] after) {
             byte[] prefix = prefix(table, key);
             writes.put(Table.HISTORY, Keys.join(prefix, Keys.of(block)), before == null ? NOTHING : before);
@@ -75,12 +76,12 @@ public final class History {
         }
     }
 
-    /** Hears of a key that a block has changed, and of what stood there before; an empty array for nothing. */
+    /** Receives a changed key and its previous value, which is empty if the key was absent. */
     interface Undo {
         void restore(Table table, byte[] key, byte[] before);
     }
 
-    /** All that a block changed. */
+    /** Visits every key that the block changed. */
     static void visit(Reading reading, long block, Undo undo) {
         byte[] keys = reading.get(Table.CHANGES, Keys.of(block));
         if (keys == null) {
@@ -92,7 +93,7 @@ public final class History {
             byte[] prefix = Arrays.copyOfRange(keys, at, end);
             byte[] before = reading.get(Table.HISTORY, Keys.join(prefix, Keys.of(block)));
             if (before == null) {
-                throw new IllegalStateException("the store has lost what stood before block " + block);
+                throw new IllegalStateException("the store has lost an undo entry of block " + block);
             }
             undo.restore(
                     isAccount ? Table.ACCOUNTS : Table.STORAGE, Arrays.copyOfRange(prefix, 1, prefix.length), before);
@@ -100,7 +101,7 @@ public final class History {
         }
     }
 
-    /** Forgets what stood before this block, the oldest of which that is known: the states before it cannot be read any more. */
+    /** Deletes a block's undo entries, after which the states before it cannot be read. */
     public static void forget(Reading reading, long block, Writes writes) {
         visit(
                 reading,

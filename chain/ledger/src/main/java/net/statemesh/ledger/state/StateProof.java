@@ -16,9 +16,9 @@ import net.statemesh.ledger.store.Reading;
 import net.statemesh.ledger.store.Table;
 
 /**
- * An account and slots of it with the nodes that lead to them, as of eth_getProof.
+ * The Merkle proofs of an account and some of its slots, for eth_getProof.
  *
- * @param storageProofs one for each slot asked for, in that order
+ * @param storageProofs one per requested slot, in order
  */
 public record StateProof(
         Account account,
@@ -27,7 +27,7 @@ public record StateProof(
         List<Word> values,
         List<List<Bytes>> storageProofs) {
 
-    /** Proves the state after {@code block}; the changes since then are taken back in memory, so that it costs more the older the block. */
+    /** Proves the state after {@code block}. Later changes are undone in memory, so older blocks cost more. */
     public static StateProof of(Reading reading, long head, long block, Address address, List<Word> slots) {
         Map<Word, Bytes> accounts = new HashMap<>();
         Map<Word, Bytes> storage = new HashMap<>();

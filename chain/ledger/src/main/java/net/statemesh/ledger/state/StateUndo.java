@@ -11,11 +11,11 @@ import net.statemesh.ledger.store.Reading;
 import net.statemesh.ledger.store.Table;
 import net.statemesh.ledger.store.Writes;
 
-/** Takes back what the newest block did to the state. */
+/** Reverts the state changes of the latest block. */
 public final class StateUndo {
     private StateUndo() {}
 
-    /** Adds the writes and answers the state root that they lead to: that of the block before. */
+    /** Adds the reverting writes and returns the resulting state root. */
     public static Word write(Reading reading, long block, Writes writes) {
         Map<Word, Bytes> accounts = new HashMap<>();
         Map<Address, Map<Word, Bytes>> storage = new HashMap<>();

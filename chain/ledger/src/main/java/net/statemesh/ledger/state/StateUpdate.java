@@ -16,7 +16,7 @@ import net.statemesh.ledger.store.Table;
 import net.statemesh.ledger.store.Writes;
 import org.jspecify.annotations.Nullable;
 
-/** Turns what a block did to accounts into writes: values, tries, and what stood there before. */
+/** Turns a block's state changes into writes of values, trie nodes and history. */
 public final class StateUpdate {
     private final Reading reading;
     private final Writes writes;
@@ -29,7 +29,7 @@ public final class StateUpdate {
         history = new History.Recorder(block, writes);
     }
 
-    /** Adds the changes of the world as those of this block, and answers the new state root. */
+    /** Adds the writes for the world's changes and returns the new state root. */
     public static Word write(StoredWorld world, long block, Writes writes) {
         StateUpdate update = new StateUpdate(world.reading(), block, writes);
         world.codes().forEach((hash, code) -> writes.put(Table.CODE, hash.toBytes(), code.shared()));
@@ -70,7 +70,7 @@ public final class StateUpdate {
         }
     }
 
-    /** Removes all slots but those that are written anew, whose old values are looked at where that happens. */
+    /** Removes the storage trie, and all slots except those in {@code written}, whose history the caller records. */
     private void wipe(Address address, Map<Word, Word> written) {
         byte[] prefix = address.toBytes();
         byte @Nullable [] end = Keys.behind(prefix);

@@ -13,11 +13,11 @@ import net.statemesh.ledger.store.Table;
 import net.statemesh.ledger.store.Writes;
 import org.jspecify.annotations.Nullable;
 
-/** A trie whose nodes stand in a table by their places: that of all accounts, or that of one account's storage. */
+/** The account trie or one account's storage trie, with each node stored under its path. */
 final class StoredTrie implements NodeSource {
     private final Reading reading;
     private final Table table;
-    /** What the keys of its nodes begin with. */
+    /** The key prefix of this trie's nodes. */
     private final byte[] owner;
 
     private StoredTrie(Reading reading, Table table, byte[] owner) {
@@ -35,32 +35,32 @@ final class StoredTrie implements NodeSource {
     }
 
     @Override
-    public @Nullable Bytes node(Bytes place) {
-        byte[] encoding = reading.get(table, key(place));
+    public @Nullable Bytes node(Bytes path) {
+        byte[] encoding = reading.get(table, key(path));
         return encoding == null ? null : Bytes.wrap(encoding);
     }
 
-    private byte[] key(Bytes place) {
-        return Keys.join(owner, place.shared());
+    private byte[] key(Bytes path) {
+        return Keys.join(owner, path.shared());
     }
 
-    /** Sets the entries, as {@link TrieUpdate} has them, and answers the new root. */
+    /** Applies entries in the form of {@link TrieUpdate} and returns the new root. */
     Word update(Map<Word, Bytes> entries, Writes writes) {
         return update(this, entries, writes);
     }
 
-    /** The same for a trie that was emptied before. */
+    /** Builds the trie from these entries alone. The caller removes the old nodes. */
     Word replace(Map<Word, Bytes> entries, Writes writes) {
-        return update(place -> null, entries, writes);
+        return update(path -> null, entries, writes);
     }
 
     private Word update(NodeSource before, Map<Word, Bytes> entries, Writes writes) {
         TrieUpdate.Result result = TrieUpdate.of(before, entries);
-        result.nodes().forEach((place, encoding) -> {
+        result.nodes().forEach((path, encoding) -> {
             if (encoding.isEmpty()) {
-                writes.remove(table, key(place));
+                writes.remove(table, key(path));
             } else {
-                writes.put(table, key(place), encoding.shared());
+                writes.put(table, key(path), encoding.shared());
             }
         });
         return result.root();

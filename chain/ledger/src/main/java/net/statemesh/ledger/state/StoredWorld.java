@@ -14,15 +14,17 @@ import net.statemesh.ledger.store.Reading;
 import net.statemesh.ledger.store.Table;
 import org.jspecify.annotations.Nullable;
 
-/** The state that a block left. What is put here stays in memory until {@link StateUpdate} writes it. One thread at a time. */
+/**
+ * The world state after a block. Changes stay in memory until {@link StateUpdate} writes them. It is not thread-safe.
+ */
 public final class StoredWorld implements WorldState {
-    /** The newest block. */
+    /** Selects the latest block. */
     public static final long HEAD = Long.MAX_VALUE;
 
     static final int ACCOUNT_KEY_BYTES = Address.BYTES;
     static final int SLOT_KEY_BYTES = Address.BYTES + Word.BYTES;
 
-    /** What a block does to an account; {@code account} is null where it goes. */
+    /** The pending changes of an account. {@code account} is null if it is deleted. */
     static final class Change {
         @Nullable
         Account account;
@@ -37,7 +39,7 @@ public final class StoredWorld implements WorldState {
     private final Map<Address, Change> changes = new HashMap<>();
     private final Map<Word, Bytes> codes = new HashMap<>();
 
-    /** The state after {@link #HEAD}, or after an earlier block whose history is still there. */
+    /** Opens the state after {@link #HEAD}, or after an earlier block whose history is not pruned. */
     public StoredWorld(Reading reading, long block) {
         this.reading = reading;
         this.block = block;
@@ -53,7 +55,7 @@ public final class StoredWorld implements WorldState {
         return record == null ? null : record.account();
     }
 
-    /** As it was before any change; null where there was none. */
+    /** Returns the stored account without pending changes, or null. */
     public @Nullable AccountRecord record(Address address) {
         if (records.containsKey(address)) {
             return records.get(address);

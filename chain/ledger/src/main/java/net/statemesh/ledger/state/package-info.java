@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Accounts and their storage at any block, with the tries that prove them. */
+/** Accounts and their storage at any block, with their Merkle tries. */
 @NullMarked
 package net.statemesh.ledger.state;
 

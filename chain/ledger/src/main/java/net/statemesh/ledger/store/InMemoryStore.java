@@ -8,7 +8,7 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** For tests and simulations. One thread at a time; {@link #pin} copies everything. */
+/** A store for tests and simulations. It is not thread-safe, and {@link #pin} copies everything. */
 public final class InMemoryStore implements KeyValueStore, Pinned {
     private final Map<Table, NavigableMap<byte[], byte[]>> tables = new EnumMap<>(Table.class);
 
@@ -58,7 +58,6 @@ public final class InMemoryStore implements KeyValueStore, Pinned {
         return copy();
     }
 
-    /** Another store with the same content. */
     public InMemoryStore copy() {
         InMemoryStore copy = new InMemoryStore();
         tables.forEach((table, entries) -> copy.table(table).putAll(entries));
@@ -67,6 +66,6 @@ public final class InMemoryStore implements KeyValueStore, Pinned {
 
     @Override
     public void close() {
-        // the memory goes with the object
+        // There is nothing to release.
     }
 }

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.ledger.store;
 
-/** Sorted keys and their values. One thread writes at a time; any may read. */
+/** A sorted key-value store. One thread at a time may write, and any thread may read. */
 public interface KeyValueStore extends Reading, AutoCloseable {
-    /** All of it or nothing, also when the process or the machine dies in between. Later writes are never there without earlier ones. */
+    /** Applies a batch atomically, even across a crash or power failure. No batch survives without all earlier ones. */
     void write(Writes writes, Durability durability);
 
     Pinned pin();
@@ -11,11 +11,11 @@ public interface KeyValueStore extends Reading, AutoCloseable {
     @Override
     void close();
 
-    /** What a write survives. */
+    /** The failure that a write survives. */
     enum Durability {
-        /** The end of the process. */
+        /** A process crash. */
         PROCESS,
-        /** A power cut; so do all writes before it. */
+        /** A power failure. All earlier writes become durable too. */
         POWER
     }
 }

@@ -8,7 +8,7 @@ import net.statemesh.evm.type.Address;
 import net.statemesh.evm.type.Word;
 import org.jspecify.annotations.Nullable;
 
-/** How keys are made. */
+/** Builds and parses the keys of the store. */
 public final class Keys {
     private Keys() {}
 
@@ -16,7 +16,7 @@ public final class Keys {
         return ByteBuffer.allocate(Long.BYTES).putLong(number).array();
     }
 
-    /** What keys begin with whose first four bytes are this number. */
+    /** Returns a four-byte big-endian key prefix. */
     public static byte[] prefix(int number) {
         return ByteBuffer.allocate(Integer.BYTES).putInt(number).array();
     }
@@ -42,12 +42,12 @@ public final class Keys {
         return key;
     }
 
-    /** The first key behind this one. */
+    /** Returns the smallest key after this one. */
     public static byte[] next(byte[] key) {
         return Arrays.copyOf(key, key.length + 1);
     }
 
-    /** The first key behind all that begin so; null where there is none. */
+    /** Returns the smallest key after all keys with this prefix, or null if there is none. */
     public static byte @Nullable [] behind(byte[] prefix) {
         for (int last = prefix.length - 1; last >= 0; last--) {
             if (prefix[last] != (byte) 0xff) {

@@ -3,17 +3,17 @@ package net.statemesh.ledger.store;
 
 import org.jspecify.annotations.Nullable;
 
-/** Values as they are, or as they were at one moment. */
+/** Read access to a store or to a snapshot of it. */
 public interface Reading {
-    /** Hears of entries in the order of their keys. */
+    /** Receives entries in key order. */
     @FunctionalInterface
     interface Visitor {
-        /** Whether to go on. */
+        /** Returns whether to continue the scan. */
         boolean visit(byte[] key, byte[] value);
     }
 
     byte @Nullable [] get(Table table, byte[] key);
 
-    /** Entries from a key on, up to another one that does not belong to them; null: up to the last one. */
+    /** Visits the keys from {@code from}, inclusive, to {@code to}, exclusive, or to the end if that is null. */
     void scan(Table table, byte[] from, byte @Nullable [] to, Visitor visitor);
 }

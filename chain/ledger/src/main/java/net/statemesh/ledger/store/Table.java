@@ -1,40 +1,43 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.ledger.store;
 
-/** What is kept apart. Numbers in keys are big-endian, so that keys sort as numbers do. Names and layouts are a format: docs/formats.md. */
+/**
+ * The tables of the store. Numbers in keys are big-endian, so that they sort numerically. Names and layouts are a
+ * stored format; see docs/formats.md.
+ */
 public enum Table {
-    /** Name: what the newest block left of everything else. */
+    /** Name to metadata, such as the latest block's number. */
     META,
-    /** Address: the account as the trie has it. */
+    /** Address to account record. */
     ACCOUNTS,
-    /** Address and slot: a value without leading zeros. */
+    /** Address and slot to value, without leading zeros. */
     STORAGE,
-    /** Hash: code. */
+    /** Code hash to code. */
     CODE,
-    /** Place: a node. */
+    /** Path to trie node. */
     ACCOUNT_TRIE,
-    /** Address and place: a node. */
+    /** Address and path to trie node. */
     STORAGE_TRIE,
-    /** Key of an account or a slot, and a block: what stood there before that block. */
+    /** Account or slot key, and block, to the value before that block. */
     HISTORY,
-    /** Block: the keys that it changed. */
+    /** Block to the keys that it changed. */
     CHANGES,
-    /** Block: header. */
+    /** Block to header. */
     HEADERS,
-    /** Block: transactions with their senders. */
+    /** Block to transactions with their senders. */
     BODIES,
-    /** Block: receipts. */
+    /** Block to receipts. */
     RECEIPTS,
-    /** Block: what the chain itself called in it, if anything. */
+    /** Block to system calls, if it has any. */
     SYSTEM_CALLS,
-    /** Block: its withdrawals, which only imported chains have. */
+    /** Block to withdrawals, which only imported chains have. */
     WITHDRAWALS,
-    /** Hash of a block: its number. */
+    /** Block hash to number. */
     HASHES,
-    /** Hash of a transaction: block and index. */
+    /** Transaction hash to block and index. */
     TRANSACTIONS,
-    /** Address and block: that it logged something there. */
+    /** Address and block, present if the address emitted a log in that block. */
     LOGGERS,
-    /** Id: an event of the consensus. */
+    /** Event ID to consensus event. */
     EVENTS
 }

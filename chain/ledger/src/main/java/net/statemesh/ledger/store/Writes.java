@@ -5,9 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Changes that belong together. Of two to one key the later one counts. */
+/** A batch of writes that is applied atomically. The last write to a key wins. */
 public final class Writes {
-    /** One of them; a value of null removes the key. */
+    /** A write. A null value removes the key. */
     @SuppressWarnings("ArrayRecordComponent") // never compared
     public record Write(Table table, byte[] key, byte @Nullable [] value) {}
 
@@ -23,7 +23,7 @@ public final class Writes {
         return this;
     }
 
-    /** Removes the first entries between two keys, as {@link Reading#scan} has them; at most so many. */
+    /** Returns a batch that removes the first {@code most} entries of a {@link Reading#scan} range. */
     public static Writes removing(Reading reading, Table table, byte[] from, byte @Nullable [] to, int most) {
         Writes writes = new Writes();
         reading.scan(table, from, to, (key, value) -> {
@@ -33,7 +33,7 @@ public final class Writes {
         return writes;
     }
 
-    /** In the order in which they were made. */
+    /** Returns the writes in insertion order. */
     public List<Write> all() {
         return all;
     }

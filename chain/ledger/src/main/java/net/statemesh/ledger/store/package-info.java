@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Where keys and values are kept. */
+/** The key-value store interface and its table layout. */
 @NullMarked
 package net.statemesh.ledger.store;
 

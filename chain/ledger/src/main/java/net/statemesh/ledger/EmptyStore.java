@@ -5,8 +5,8 @@ import net.statemesh.ledger.store.Reading;
 import net.statemesh.ledger.store.Table;
 import org.jspecify.annotations.Nullable;
 
-/** What stood before the first block. */
-final class Emptiness implements Reading {
+/** An empty store, on which the genesis block is built. */
+final class EmptyStore implements Reading {
     @Override
     public byte @Nullable [] get(Table table, byte[] key) {
         return null;
@@ -14,6 +14,6 @@ final class Emptiness implements Reading {
 
     @Override
     public void scan(Table table, byte[] from, byte @Nullable [] to, Visitor visitor) {
-        // nothing to visit
+        // There are no entries.
     }
 }
