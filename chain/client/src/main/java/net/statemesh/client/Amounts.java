@@ -8,7 +8,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import net.statemesh.api.error.StateMeshException;
 
-/** Money as people write it: {@code 1.5}, {@code 20gwei}, {@code 7wei}. */
+/** Parses and formats amounts such as {@code 1.5}, {@code 20gwei} and {@code 7wei}. */
 public final class Amounts {
     private static final int COIN_DIGITS = 18;
     private static final int GWEI_DIGITS = 9;
@@ -17,7 +17,7 @@ public final class Amounts {
 
     private Amounts() {}
 
-    /** In wei. */
+    /** Returns wei. The default unit is MESH. */
     public static BigInteger parse(String text) {
         Matcher parts = FORM.matcher(text.strip());
         if (parts.matches()) {
@@ -26,7 +26,7 @@ public final class Amounts {
             try {
                 return new BigDecimal(parts.group(1)).movePointRight(digits).toBigIntegerExact();
             } catch (ArithmeticException e) {
-                // less than a wei: refused below
+                // Fractions of a wei are rejected below.
             }
         }
         throw new StateMeshException(
@@ -37,7 +37,7 @@ public final class Amounts {
                 List.of());
     }
 
-    /** In MESH, without zeros at its end. */
+    /** Formats in MESH, without trailing zeros. */
     public static String text(BigInteger wei) {
         String text = new BigDecimal(wei, COIN_DIGITS).stripTrailingZeros().toPlainString();
         return text + " MESH";

@@ -19,16 +19,16 @@ import java.util.function.Supplier;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.evm.type.Address;
 
-/** Asks a node of the chain by JSON-RPC. */
+/** A blocking JSON-RPC client for one chain node. */
 public final class ChainClient {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final int CONNECT_MILLIS = 5_000;
-    private static final int ANSWER_MILLIS = 30_000;
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final int READ_MILLIS = 30_000;
+    private static final Duration RECEIPT_TIMEOUT = Duration.ofSeconds(60);
     private static final long POLL_NANOS = 50_000_000;
 
-    /** Twice a block that is full of data. */
-    private static final int MAX_ANSWER_BYTES = 100 << 20;
+    /** Twice the size of a block that is full of data. */
+    private static final int MAX_RESPONSE_BYTES = 100 << 20;
 
     private final String url;
 
@@ -40,16 +40,16 @@ public final class ChainClient {
         return url;
     }
 
-    /** The result, which may be null's node; {@link ChainClientErrors#REFUSED} with the node's own words. */
+    /** Returns the result, which may be JSON null. An error response throws {@link ChainClientErrors#REFUSED}. */
     public JsonNode call(String method, Object... params) {
-        JsonNode answer = exchange(method, params);
-        if (answer.hasNonNull("error")) {
-            throw Refusals.of(answer.get("error"), method + " at " + url);
+        JsonNode response = exchange(method, params);
+        if (response.hasNonNull("error")) {
+            throw Refusals.of(response.get("error"), method + " at " + url);
         }
-        return answer.path("result");
+        return response.path("result");
     }
 
-    /** The whole response, for callers that decode errors themselves. */
+    /** Returns the whole response, for callers that decode errors themselves. */
     public JsonNode exchange(String method, Object... params) {
         ObjectNode request =
                 JSON.createObjectNode().put("jsonrpc", "2.0").put("id", 1).put("method", method);
@@ -57,37 +57,37 @@ public final class ChainClient {
         return post(request);
     }
 
-    /** Waits until a transaction is final; {@link ChainClientErrors#NOT_IN_TIME} after a minute. */
+    /** Waits until a transaction is final, or throws {@link ChainClientErrors#NOT_IN_TIME} after a minute. */
     public JsonNode awaitReceipt(String hash) {
-        return poll(() -> call("eth_getTransactionReceipt", hash), receipt -> !receipt.isNull(), PATIENCE)
+        return poll(() -> call("eth_getTransactionReceipt", hash), receipt -> !receipt.isNull(), RECEIPT_TIMEOUT)
                 .orElseThrow(() -> new StateMeshException(
                         ChainClientErrors.NOT_IN_TIME,
-                        "The transaction was not included in a block within " + PATIENCE.toSeconds() + " seconds.",
+                        "The transaction was not included in a block within " + RECEIPT_TIMEOUT.toSeconds() + " seconds.",
                         List.of(hash),
                         List.of("statemesh chain tx " + hash, "statemesh chain status")));
     }
 
-    /** Waits until blocks have all that an account has sent; false when they have not after {@code patience}. */
-    public boolean awaitNonePending(Address sender, Duration patience) {
+    /** Waits until the sender's pending transactions are in blocks. Returns false on timeout. */
+    public boolean awaitNonePending(Address sender, Duration timeout) {
         BigInteger sent = number("eth_getTransactionCount", sender.toString(), "pending");
         return poll(
                         () -> number("eth_getTransactionCount", sender.toString(), "latest"),
                         taken -> taken.compareTo(sent) >= 0,
-                        patience)
+                        timeout)
                 .isPresent();
     }
 
-    private static <T> Optional<T> poll(Supplier<T> question, Predicate<T> isAwaited, Duration patience) {
-        long deadline = System.nanoTime() + patience.toNanos();
-        T answer = question.get();
-        while (!isAwaited.test(answer)) {
+    private static <T> Optional<T> poll(Supplier<T> query, Predicate<T> isAwaited, Duration timeout) {
+        long deadline = System.nanoTime() + timeout.toNanos();
+        T response = query.get();
+        while (!isAwaited.test(response)) {
             if (System.nanoTime() - deadline > 0) {
                 return Optional.empty();
             }
             LockSupport.parkNanos(POLL_NANOS);
-            answer = question.get();
+            response = query.get();
         }
-        return Optional.of(answer);
+        return Optional.of(response);
     }
 
     private JsonNode post(ObjectNode request) {
@@ -95,14 +95,14 @@ public final class ChainClient {
             HttpURLConnection connection =
                     (HttpURLConnection) URI.create(url).toURL().openConnection();
             connection.setConnectTimeout(CONNECT_MILLIS);
-            connection.setReadTimeout(ANSWER_MILLIS);
+            connection.setReadTimeout(READ_MILLIS);
             connection.setDoOutput(true);
             connection.setRequestProperty("Content-Type", "application/json");
             try (OutputStream out = connection.getOutputStream()) {
                 out.write(JSON.writeValueAsBytes(request));
             }
             try (InputStream in = connection.getInputStream()) {
-                return JSON.readTree(in.readNBytes(MAX_ANSWER_BYTES));
+                return JSON.readTree(in.readNBytes(MAX_RESPONSE_BYTES));
             }
         } catch (IOException | IllegalArgumentException | ClassCastException e) {
             throw new StateMeshException(

@@ -18,11 +18,11 @@ import net.statemesh.evm.type.Bytes;
 import net.statemesh.evm.type.Word;
 
 /**
- * The chain after one block, as one node has it. Whatever is asked of it fits together, however many blocks come meanwhile.
+ * A view of the chain at one block. All its queries read that block, so they are consistent with each other.
  *
- * @param genesis the hash of the first block, which tells chains apart
- * @param time of the block
- * @param epochEnd at the latest, by the chain's clock
+ * @param genesis the hash of block 0, which identifies the chain
+ * @param time the block's timestamp
+ * @param epochEnd the latest end of the epoch, in chain time
  */
 public record ChainState(
         ChainClient node,
@@ -34,7 +34,7 @@ public record ChainState(
         Instant epochEnd,
         Duration epochLength) {
 
-    /** The newest that a node has; one that knows it is behind the others does not count as an answer. */
+    /** Returns the node's latest state. Throws {@link ChainClientErrors#NO_CHAIN} if the node is still syncing. */
     public static ChainState at(ChainClient node) {
         JsonNode status = node.call("statemesh_status");
         if (!status.has("genesis") || status.path("behind").asBoolean()) {
@@ -58,7 +58,7 @@ public record ChainState(
                 epochLength);
     }
 
-    /** Its questions fail with {@link ChainClientErrors#NO_TOWERS} on a chain without them. */
+    /** Returns the tower queries, which throw {@link ChainClientErrors#NO_TOWERS} on a chain without towers. */
     public TowerViews towers() {
         return new TowerViews(input -> {
             Bytes output = tryOut(Address.ZERO, input);
@@ -74,22 +74,20 @@ public record ChainState(
         });
     }
 
-    /** What the towers' contract would answer a sender; {@link ChainClientErrors#REFUSED} with its error. */
+    /** Simulates a call to the tower contract. A revert throws {@link ChainClientErrors#REFUSED}. */
     public Bytes tryOut(Address sender, Bytes input) {
         return tryOut(sender, Word.ZERO, input);
     }
 
-    /** The same for a call with a value. */
     public Bytes tryOut(Address sender, Word valueWei, Bytes input) {
         return call(sender, ContractsV2.TIME_TOWERS, valueWei, input);
     }
 
-    /** Whether version 2 of the system contracts is installed. The account of a contract has a nonce of at least 1. */
+    /** Returns whether version 2 of the system contracts is installed. A contract account's nonce is at least 1. */
     public boolean hasRegistry() {
         return nonce(ContractsV2.REGISTRY.address()) > 0;
     }
 
-    /** This state, or {@link ChainClientErrors#NOT_UPGRADED}. */
     public ChainState requireRegistry() {
         if (!hasRegistry()) {
             throw new StateMeshException(
@@ -102,12 +100,12 @@ public record ChainState(
         return this;
     }
 
-    /** This needs {@link #hasRegistry}. */
+    /** Requires {@link #hasRegistry}. */
     public RegistryViews registry() {
         return new RegistryViews(input -> call(Address.ZERO, ContractsV2.REGISTRY, Word.ZERO, input));
     }
 
-    /** This needs {@link #hasRegistry}. */
+    /** Requires {@link #hasRegistry}. */
     public StakeViews stakes() {
         return new StakeViews(input -> call(Address.ZERO, ContractsV2.STAKING, Word.ZERO, input));
     }

@@ -41,7 +41,7 @@ public final class KeyFile {
 
     private KeyFile() {}
 
-    /** The key in this file. A missing file is created with a new, unencrypted key. */
+    /** Reads the key. A missing file is created with a new, unencrypted key. */
     public static SigningKey readOrMake(Path file) {
         if (Files.exists(file)) {
             return read(file);
@@ -86,7 +86,7 @@ public final class KeyFile {
         }
     }
 
-    /** The first line of this file, which is read when the password is needed. */
+    /** Returns a supplier that reads the file's first line when the password is needed. */
     public static Supplier<String> passwordIn(Path file) {
         return () -> {
             try {

@@ -2,12 +2,11 @@
 package net.statemesh.client;
 
 /**
- * Where a tower stands after its zone's latest election.
+ * A tower's status after its zone's latest election.
  *
- * @param why with the numbers that decided it
+ * @param why an explanation with the deciding numbers
  */
 public record Standing(State state, String why) {
-    /** One word for it. */
     public enum State {
         ELECTED,
         NEW,

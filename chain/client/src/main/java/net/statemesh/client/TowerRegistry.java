@@ -6,10 +6,13 @@ import java.util.List;
 import java.util.function.LongSupplier;
 import net.statemesh.api.error.StateMeshException;
 
-/** The registry of towers, by way of several nodes of the chain: it stays with one until that fails or stands still. One thread at a time. */
+/**
+ * Reads the chain's state from one of several nodes, and fails over when that node fails or stops advancing. It is not
+ * thread-safe.
+ */
 public final class TowerRegistry {
-    /** Longer than a chain that lives goes without a block. */
-    private static final Duration STANDSTILL = Duration.ofSeconds(6);
+    /** Longer than the block interval of a live chain. */
+    private static final Duration STALL_TIMEOUT = Duration.ofSeconds(6);
 
     private final List<ChainClient> nodes;
     private final LongSupplier nanos;
@@ -17,7 +20,7 @@ public final class TowerRegistry {
     private long block = -1;
     private long movedNanos;
 
-    /** @param urls of JSON-RPC; at least one */
+    /** Creates a reader for one or more JSON-RPC URLs. */
     public TowerRegistry(List<String> urls) {
         this(urls, System::nanoTime);
     }
@@ -27,15 +30,15 @@ public final class TowerRegistry {
         this.nanos = nanos;
     }
 
-    /** The newest state; the failure of the last node when none answers. */
+    /** Returns the latest state. If all nodes fail, it throws the last failure. */
     public ChainState now() {
         for (int left = nodes.size() - 1; ; left--) {
             try {
                 ChainState state = ChainState.at(nodes.get(current));
-                notice(state.block());
+                trackProgress(state.block());
                 return state;
             } catch (StateMeshException e) {
-                takeNext();
+                failOver();
                 if (left == 0) {
                     throw e;
                 }
@@ -43,16 +46,16 @@ public final class TowerRegistry {
         }
     }
 
-    private void notice(long newest) {
+    private void trackProgress(long newest) {
         if (newest > block) {
             block = newest;
             movedNanos = nanos.getAsLong();
-        } else if (nanos.getAsLong() - movedNanos > STANDSTILL.toNanos()) {
-            takeNext();
+        } else if (nanos.getAsLong() - movedNanos > STALL_TIMEOUT.toNanos()) {
+            failOver();
         }
     }
 
-    private void takeNext() {
+    private void failOver() {
         current = (current + 1) % nodes.size();
     }
 }

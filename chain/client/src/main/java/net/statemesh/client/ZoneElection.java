@@ -15,13 +15,13 @@ import net.statemesh.contracts.TowerRules;
 import net.statemesh.contracts.TowerViews;
 import net.statemesh.evm.type.Address;
 
-/** A zone's latest election, with all that explains it. */
+/** A zone's latest election, with the clock and rules that explain its result. */
 public record ZoneElection(Election election, TowerClock clock, TowerRules rules) {
     public static ZoneElection of(TowerViews towers, String zone) {
         return new ZoneElection(towers.electionOf(zone), towers.clock(), towers.rules());
     }
 
-    /** Whether some towers of the zone may have a newer verdict than its node set. */
+    /** Returns whether some of the zone's towers may have a verdict newer than its node set. */
     public boolean isUnderWay() {
         return clock.isJudging() && election.epoch() < clock.epoch();
     }
@@ -30,12 +30,12 @@ public record ZoneElection(Election election, TowerClock clock, TowerRules rules
         return clock.slot() - tower.lastSlot();
     }
 
-    /** Whether the slot after its latest proof is lost for good. */
+    /** Returns whether the slot after the tower's latest proof can no longer be filled. */
     public boolean missesSlots(Tower tower) {
         return slotsSinceProof(tower) > rules.graceSlots() + 1;
     }
 
-    /** Why a tower of the zone is elected, or why not. */
+    /** Explains why a tower is or is not elected. */
     public Standing standing(Tower tower) {
         Tower.Judgement found = tower.judgement();
         int slots = clock.judgedSlots();
@@ -101,13 +101,13 @@ public record ZoneElection(Election election, TowerClock clock, TowerRules rules
                 + rules.proofsToServe(slots) + " of " + slots;
     }
 
-    /** The end of an epoch, if none ends early. */
+    /** The expected end of an epoch, if no epoch ends early. */
     public record Chance(long epoch, Instant time) {}
 
-    /** The earliest election in which a tower can be a candidate, if it misses no proof from now on. */
+    /** Returns the earliest election in which a tower can be a candidate, if it misses no further proof. */
     public Chance nextChance(Tower tower, ChainState chain) {
         long settledSlot = Math.max(tower.lastSlot(), clock.slot() - rules.graceSlots() - 1);
-        // at best, its proofs since the last judgement are one run with those to come
+        // At best, its proofs since the last judgement and its future proofs are consecutive.
         long lastMissed = settledSlot - (tower.height() - tower.judgement().height());
         long judgedSlot = clock.judgedSlot();
         int sentence = tower.judgement().sentenceEpochs();
