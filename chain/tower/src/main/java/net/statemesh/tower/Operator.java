@@ -22,27 +22,31 @@ import net.statemesh.evm.type.Bytes;
 import net.statemesh.evm.type.Word;
 
 /**
- * The keys of one machine's tower, and what is done with them on the chain.
+ * Holds the keys of one machine's tower and sends its transactions.
  *
- * <p>A transaction takes the nonce of the state that it answers. So all that ever answer one state exclude each other, be they sent after a crash,
- * by a copy of the machine, or by way of a node that is behind: one is executed, and the others cost nothing.
+ * <p>A transaction uses the nonce of the chain state that prompted it. Transactions for the same state therefore
+ * exclude each other, even if they are sent after a crash, by a cloned machine or through a lagging node. One is
+ * executed, and the others cost nothing.
  */
 public final class Operator {
-    /** In the tower's folder: the key of the account that pays and earns. */
+    /** The key file, in the tower's folder, of the account that pays and earns. */
     public static final String OPERATOR_KEY = "operator.key";
 
-    /** In the tower's folder: the key by which the zone knows the machine. */
+    /** The key file, in the tower's folder, that identifies the machine to the zone. */
     public static final String NODE_KEY = "node.key";
 
-    /** Enough for the longest names, and for a proof over the longest discriminant; only what is used is paid. */
+    /** Covers the longest names, and a proof over the longest discriminant. Unused gas costs nothing. */
     private static final long GAS_LIMIT = 1_500_000;
 
     private static final Duration STUCK_AFTER = Duration.ofSeconds(5);
 
-    /** How much of its fee a transaction offers as a tip. It rises with the price: a replacement needs more of both. */
+    /**
+     * The share of the maximum fee that is offered as a tip. The tip rises with the fee, because a replacement must
+     * raise both.
+     */
     enum Bid {
         USUAL(1),
-        /** Gets ahead in full blocks, and takes the place of a payment of the same key that is stuck below the base fee. */
+        /** Gets priority in full blocks, and replaces a transaction that is stuck below the base fee. */
         URGENT(100);
 
         private final int tipPercent;
@@ -60,14 +64,13 @@ public final class Operator {
     private final SigningKey key;
     private final SigningKey nodeKey;
 
-    /** Keys that are missing are made. */
+    /** Loads the keys and creates missing ones. */
     public Operator(TowerConfig config) {
         this.config = config;
         key = KeyFile.readOrMake(config.folder().resolve(OPERATOR_KEY));
         nodeKey = KeyFile.readOrMake(config.folder().resolve(NODE_KEY));
     }
 
-    /** The account that pays and earns. */
     public Address address() {
         return key.address();
     }
@@ -76,7 +79,10 @@ public final class Operator {
         return nodeKey.address();
     }
 
-    /** The latest tower of the key, also when it has left; {@link TowerErrors#OTHER_TOWER} when it stands for another machine. */
+    /**
+     * Returns the account's latest tower, even if deregistered. Throws {@link TowerErrors#OTHER_TOWER} if it is
+     * registered for another machine.
+     */
     public Optional<Tower> tower(ChainState chain) {
         Optional<Tower> found = chain.towers().towerOf(address());
         found.filter(Tower::stands).ifPresent(this::requireOwn);
@@ -99,21 +105,21 @@ public final class Operator {
         }
     }
 
-    /** Begins a tower unless one stands, also after one has left, and waits until that is final. */
+    /** Registers a new tower unless one is registered, and waits until that is final. */
     public void register(ChainState chain) {
         if (tower(chain).filter(Tower::stands).isEmpty()) {
             transact(chain, registration(chain), bondWei(chain));
         }
     }
 
-    /** Ends the tower if one stands, and waits until that is final. Its service has to be stopped before. */
+    /** Deregisters the tower, if any, and waits until that is final. Its service must be stopped first. */
     public void leave(ChainState chain) {
         if (tower(chain).filter(Tower::stands).isPresent()) {
             transact(chain, TowerCalls.deregister(), Word.ZERO);
         }
     }
 
-    /** What the account has to own for {@link #register}: the minimum balance, the bond, and the gas that is taken from it meanwhile. */
+    /** Returns the balance that {@link #register} needs: the minimum balance, the bond and the maximum gas cost. */
     public static BigInteger neededWei(ChainState chain) {
         BigInteger gas = maxFee(chain).multiply(BigInteger.valueOf(GAS_LIMIT));
         return chain.towers()
@@ -124,7 +130,7 @@ public final class Operator {
                 .add(gas);
     }
 
-    /** What has to happen before the node may build its tower, as one line. It is empty if the node is admitted. */
+    /** Returns the steps that remain before the node may build its tower, or empty if it is admitted. */
     public Optional<String> missingAdmission(ChainState chain) {
         return tower(chain)
                 .filter(Tower::stands)
@@ -159,12 +165,12 @@ public final class Operator {
         return TowerCalls.register(chain.chainId(), address(), config.zone(), config.node(), nodeKey);
     }
 
-    /** Hands in what the contract takes in this state; it may be called again and again. */
+    /** Sends a transaction without waiting for its receipt. Repeating it for the same state is safe. */
     void offer(ChainState chain, Bytes input, Word valueWei, Bid bid) {
         try {
             send(chain, input, valueWei, chain.nonce(address()), bid);
         } catch (StateMeshException e) {
-            // the words that all of Ethereum's nodes have for "one with this nonce is ahead of it"
+            // These standard Ethereum errors mean that a transaction already has this nonce.
             if (Stream.of("already known", "replacement transaction underpriced", "nonce too low")
                     .noneMatch(e.sentence()::contains)) {
                 throw e;
@@ -172,7 +178,7 @@ public final class Operator {
         }
     }
 
-    /** Behind whatever the service has sent last, or in the place of what no block takes. */
+    /** Sends a transaction after the pending ones, or replaces a stuck one, and waits for its receipt. */
     private void transact(ChainState chain, Bytes input, Word valueWei) {
         Bid bid = chain.node().awaitNonePending(address(), STUCK_AFTER) ? Bid.USUAL : Bid.URGENT;
         ChainState now = ChainState.at(chain.node());
@@ -187,7 +193,7 @@ public final class Operator {
     }
 
     private String send(ChainState chain, Bytes input, Word valueWei, long nonce, Bid bid) {
-        chain.tryOut(address(), valueWei, input); // what would fail in a block costs gas
+        chain.tryOut(address(), valueWei, input); // Simulate first, because a reverted transaction costs gas.
         BigInteger maxFee = maxFee(chain);
         Bytes signed = new TransactionDraft(
                         chain.chainId(),

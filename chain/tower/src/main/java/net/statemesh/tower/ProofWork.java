@@ -15,28 +15,31 @@ import net.statemesh.vdf.Verifier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Makes the proof of a task, from where the folder says that it was. A disk that fails does not stop it: a tower that stands still is jailed. */
+/**
+ * Computes the proof of a task, reusing a stored proof or checkpoint if possible. Disk errors are only logged, because
+ * a tower that stops growing is jailed.
+ */
 final class ProofWork {
     private static final Logger LOG = LoggerFactory.getLogger(ProofWork.class);
 
-    /** Squarings between two looks up from the work: some milliseconds. */
+    /** The squarings between cancellation checks, which take a few milliseconds. */
     private static final int STEP = 1_000;
 
-    /** A checkpoint has up to 56 MiB: more often would wear disks out. */
+    /** A checkpoint has up to 56 MiB, so more frequent writes would wear out disks. */
     private static final Duration BETWEEN_CHECKPOINTS = Duration.ofMinutes(2);
 
     private final TowerFolder folder;
     private final TowerTask task;
     private final BooleanSupplier isWanted;
 
-    /** @param isWanted asked between steps; when it is not, the work ends with a checkpoint and a CancellationException */
+    /** Creates the job. Once {@code isWanted} returns false, it saves a checkpoint and throws CancellationException. */
     ProofWork(TowerFolder folder, TowerTask task, BooleanSupplier isWanted) {
         this.folder = folder;
         this.task = task;
         this.isWanted = isWanted;
     }
 
-    /** A proof that verifies. */
+    /** Returns a verified proof. */
     byte[] proof() {
         Verifier verifier = new Verifier(task.statement().discriminant());
         Optional<byte[]> kept =
@@ -68,7 +71,7 @@ final class ProofWork {
     private byte[] compute(Evaluation evaluation) {
         long keptNanos = System.nanoTime();
         while (!evaluation.isDone()) {
-            endUnlessWanted(evaluation);
+            cancelUnlessWanted(evaluation);
             if (System.nanoTime() - keptNanos > BETWEEN_CHECKPOINTS.toNanos()) {
                 write(() -> folder.keepCheckpoint(evaluation.checkpoint()));
                 keptNanos = System.nanoTime();
@@ -77,13 +80,13 @@ final class ProofWork {
         }
         ProofGeneration generation = evaluation.prove();
         while (!generation.isDone()) {
-            endUnlessWanted(evaluation);
+            cancelUnlessWanted(evaluation);
             generation.advance(STEP);
         }
         return generation.proof();
     }
 
-    private void endUnlessWanted(Evaluation evaluation) {
+    private void cancelUnlessWanted(Evaluation evaluation) {
         if (!isWanted.getAsBoolean()) {
             write(() -> folder.keepCheckpoint(evaluation.checkpoint()));
             throw new CancellationException();

@@ -12,11 +12,14 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One thread that makes proofs and gives way to all other work. It works on while the chain is away. */
+/** Computes proofs on one low-priority thread, which keeps working while the chain is unreachable. */
 final class Prover implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Prover.class);
 
-    /** A tenth of an ordinary thread's share. The lowest priority has a seventieth, with which a busy machine's tower starves and is jailed. */
+    /**
+     * Gives a tenth of a normal thread's CPU share. The lowest priority gives a seventieth, which would get a busy
+     * machine's tower jailed.
+     */
     private static final int NICENESS = 10;
 
     private final ExecutorService thread =
@@ -26,18 +29,18 @@ final class Prover implements AutoCloseable {
 
     Prover(TowerFolder folder) {
         this.folder = folder;
-        thread.execute(Prover::giveWay);
+        thread.execute(Prover::lowerPriority);
     }
 
-    /** Gives up what it was at. */
+    /** Starts a proof and cancels work on any other task. */
     Future<byte[]> begin(TowerTask task) {
         wanted = task;
         return thread.submit(new ProofWork(folder, task, () -> task.equals(wanted))::proof);
     }
 
-    /** Java's own priorities mean nothing on Linux, where nice(2) concerns the calling thread alone. */
+    /** Calls nice(2), which on Linux affects only the calling thread. Java's thread priorities have no effect there. */
     @SuppressWarnings("restricted")
-    private static void giveWay() {
+    private static void lowerPriority() {
         try {
             Linker linker = Linker.nativeLinker();
             linker.downcallHandle(
@@ -49,7 +52,7 @@ final class Prover implements AutoCloseable {
         }
     }
 
-    /** Waits for the checkpoint. */
+    /** Cancels the work and waits until its checkpoint is saved. */
     @Override
     public void close() {
         wanted = null;

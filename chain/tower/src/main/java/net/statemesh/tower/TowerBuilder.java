@@ -24,15 +24,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One turn of the service: looks at the chain, and does what the tower lacks there. The chain alone says what the tower is and what time it is:
- * there is no state here that could fork it, and no clock that could jump. One thread at a time.
+ * Reconciles the tower: each turn reads the chain, then registers the tower or submits a due proof. The chain alone
+ * determines the tower and the time, so no local state can fork it and no clock jump affects it. It is not thread-safe.
  */
 final class TowerBuilder {
     private static final Logger LOG = LoggerFactory.getLogger(TowerBuilder.class);
-    private static final int LOOKS_PER_SLOT = 10;
+    private static final int POLLS_PER_SLOT = 10;
     private static final long MAX_PAUSE_MILLIS = 5_000;
 
-    /** What never changes on a chain. */
+    /** The values that never change on a chain. */
     private record Constants(String genesis, TowerRules rules, Discriminant discriminant) {}
 
     private record Work(TowerTask task, Future<byte[]> proof) {}
@@ -43,8 +43,8 @@ final class TowerBuilder {
     private @Nullable Constants constants;
     private @Nullable Work work;
 
-    /** Until another block comes, asking again would change nothing. */
-    private long answeredBlock = -1;
+    /** The last block reconciled. Another attempt is useless until a new block exists. */
+    private long reconciledBlock = -1;
 
     TowerBuilder(Operator operator, Function<TowerTask, Future<byte[]>> prover, TowerHealth health) {
         this.operator = operator;
@@ -52,22 +52,22 @@ final class TowerBuilder {
         this.health = health;
     }
 
-    /** How long to rest until the next turn. */
+    /** Reconciles once and returns the delay until the next turn. */
     Duration turn(ChainState chain) throws InterruptedException, ExecutionException {
         Constants known = constants(chain);
-        long pauseMillis = Math.min(MAX_PAUSE_MILLIS, known.rules.slotSeconds() * 1000L / LOOKS_PER_SLOT);
-        if (chain.block() != answeredBlock) {
+        long pauseMillis = Math.min(MAX_PAUSE_MILLIS, known.rules.slotSeconds() * 1000L / POLLS_PER_SLOT);
+        if (chain.block() != reconciledBlock) {
             try {
-                answer(chain, known, pauseMillis);
-                answeredBlock = chain.block();
+                reconcile(chain, known, pauseMillis);
+                reconciledBlock = chain.block();
             } catch (TimeoutException e) {
-                return Duration.ZERO; // waiting for the proof was the rest
+                return Duration.ZERO; // Waiting for the proof was the delay.
             }
         }
         return Duration.ofMillis(pauseMillis);
     }
 
-    private void answer(ChainState chain, Constants known, long patienceMillis)
+    private void reconcile(ChainState chain, Constants known, long timeoutMillis)
             throws InterruptedException, ExecutionException, TimeoutException {
         Tower tower = operator.tower(chain).orElse(null);
         if (tower == null) {
@@ -89,7 +89,7 @@ final class TowerBuilder {
         if (openSlots > 0) {
             Operator.Bid bid = openSlots > 1 ? Operator.Bid.URGENT : Operator.Bid.USUAL;
             try {
-                operator.offer(chain, TowerCalls.submit(next.task, proof(next, patienceMillis)), Word.ZERO, bid);
+                operator.offer(chain, TowerCalls.submit(next.task, proof(next, timeoutMillis)), Word.ZERO, bid);
             } catch (StateMeshException e) {
                 throw MissingAdmission.of(chain, tower)
                         .map(MissingAdmission::toException)
@@ -106,10 +106,10 @@ final class TowerBuilder {
         return work;
     }
 
-    private byte[] proof(Work next, long patienceMillis)
+    private byte[] proof(Work next, long timeoutMillis)
             throws InterruptedException, ExecutionException, TimeoutException {
         try {
-            return next.proof.get(patienceMillis, TimeUnit.MILLISECONDS);
+            return next.proof.get(timeoutMillis, TimeUnit.MILLISECONDS);
         } catch (ExecutionException e) {
             work = null;
             throw e;

@@ -21,12 +21,12 @@ import net.statemesh.machine.ListenAddress;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the Tower Service is started with; JSON with the same names.
+ * The JSON configuration of the Tower Service.
  *
- * @param folder for its keys and its proofs
- * @param rpc URLs of nodes of the chain; the next one is asked when one fails or stands still
+ * @param folder holds its keys and proofs
+ * @param rpc URLs of chain nodes; the next is used when one fails or stalls
  * @param node the machine's name in the zone
- * @param statusListen {@code address:port} of {@code /readyz} and {@code /metrics}; absent: none
+ * @param statusListen {@code address:port} of {@code /readyz} and {@code /metrics}; null disables them
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record TowerConfig(
@@ -61,7 +61,6 @@ public record TowerConfig(
         rpc = List.copyOf(rpc);
     }
 
-    /** Reads a file; the error names what is wrong in it. */
     public static TowerConfig read(Path file) {
         try {
             TowerConfig config = JSON.readValue(Files.readAllBytes(file), TowerConfig.class);
@@ -76,14 +75,13 @@ public record TowerConfig(
         }
     }
 
-    /** The configuration as {@link #read} takes it. */
     public String toJson() {
         return JSON.valueToTree(this).toPrettyString();
     }
 
     private static <T> void check(String field, @Nullable T value, Predicate<T> isGood, String accepted) {
         if (value == null || !isGood.test(value)) {
-            throw wrong(field + " is " + (value == null ? "missing" : "'" + value + "'") + "; accepted is " + accepted);
+            throw wrong(field + " is " + (value == null ? "missing" : "'" + value + "'") + "; it must be " + accepted);
         }
     }
 

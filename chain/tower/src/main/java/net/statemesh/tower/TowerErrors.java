@@ -4,12 +4,12 @@ package net.statemesh.tower;
 import net.statemesh.api.error.ErrorCode;
 import net.statemesh.api.error.ErrorKind;
 
-/** What keeps a tower from growing. */
+/** The error codes of the Tower Service. */
 public final class TowerErrors {
     /** The configuration of the Tower Service cannot be used. */
     public static final ErrorCode BAD_CONFIG = new ErrorCode("SM-TOWER-003", ErrorKind.USER);
 
-    /** The tower's folder is in use, or cannot be written, or is of a later version. */
+    /** The tower's folder is in use, is not writable, or has a newer format. */
     public static final ErrorCode BAD_FOLDER = new ErrorCode("SM-TOWER-004", ErrorKind.PLATFORM);
 
     /** The operator's account has less than the minimum balance. */
@@ -18,7 +18,7 @@ public final class TowerErrors {
     /** The operator's key has a tower for another node or zone. */
     public static final ErrorCode OTHER_TOWER = new ErrorCode("SM-TOWER-006", ErrorKind.USER);
 
-    /** The operator has ended the tower. */
+    /** The operator has deregistered the tower. */
     public static final ErrorCode HAS_LEFT = new ErrorCode("SM-TOWER-007", ErrorKind.USER);
 
     private TowerErrors() {}

@@ -18,15 +18,15 @@ import net.statemesh.evm.type.Word;
 import net.statemesh.machine.AtomicFile;
 
 /**
- * A tower on disk, for one service at a time: its proofs, and how far the next one is ({@code docs/formats.md}). Nothing that is read from here is
- * believed without a check, so that damage costs time and nothing else.
+ * Stores a tower's proofs and the next proof's checkpoint ({@code docs/formats.md}). A file lock admits one service at
+ * a time. Callers verify everything that they read, so corruption only costs time.
  */
 final class TowerFolder implements AutoCloseable {
     private static final byte[] FORMAT = "StateMesh tower 1\n".getBytes(StandardCharsets.US_ASCII);
     private static final Pattern ANY_FORMAT = Pattern.compile("StateMesh tower \\d+\n?");
 
-    /** In a record beside y and π: the tip, the proof's length and its head. */
-    private static final int RECORD_HEAD_BYTES = 68;
+    /** The bytes of a record besides y and π: the tip, and the proof's length and header. */
+    private static final int RECORD_HEADER_BYTES = 68;
 
     private final Path checkpoint;
     private final RandomAccessFile proofs;
@@ -62,16 +62,16 @@ final class TowerFolder implements AutoCloseable {
         if (proofs.getChannel().tryLock() == null) {
             throw new OverlappingFileLockException();
         }
-        byte[] head = read(0, FORMAT.length);
-        if (!Arrays.equals(head, FORMAT)) {
-            if (ANY_FORMAT.matcher(new String(head, StandardCharsets.US_ASCII)).matches()) {
+        byte[] header = read(0, FORMAT.length);
+        if (!Arrays.equals(header, FORMAT)) {
+            if (ANY_FORMAT.matcher(new String(header, StandardCharsets.US_ASCII)).matches()) {
                 throw new IOException("its proofs were written by a later version of StateMesh");
             }
             write(0, FORMAT);
         }
     }
 
-    /** What was kept as the proof of this task. */
+    /** Returns the stored, unverified proof of this task. */
     Optional<byte[]> proof(TowerTask task) throws IOException {
         ByteBuffer record = ByteBuffer.wrap(read(offset(task), recordBytes(task)));
         if (!Word.read(record).equals(task.tip())) {
@@ -106,14 +106,14 @@ final class TowerFolder implements AutoCloseable {
     }
 
     private static int recordBytes(TowerTask task) {
-        return RECORD_HEAD_BYTES + 2 * task.statement().discriminant().bits() / Byte.SIZE;
+        return RECORD_HEADER_BYTES + 2 * task.statement().discriminant().bits() / Byte.SIZE;
     }
 
     private static long offset(TowerTask task) {
         return FORMAT.length + (task.height() - 1) * recordBytes(task);
     }
 
-    /** Zeros past the end. */
+    /** Bytes past the end of the file read as zeros. */
     private byte[] read(long offset, int length) throws IOException {
         byte[] bytes = new byte[length];
         proofs.seek(offset);

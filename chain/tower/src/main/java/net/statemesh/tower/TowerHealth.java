@@ -16,27 +16,30 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** How the tower is, for the log, {@code /readyz} and {@code /metrics}. One thread tells it, any may ask. */
+/**
+ * Reports the tower's health to the log, {@code /readyz} and {@code /metrics}. One thread updates it, and any thread
+ * may read it.
+ */
 final class TowerHealth implements MeterBinder {
     private static final Logger LOG = LoggerFactory.getLogger(TowerHealth.class);
 
-    private record Sight(Tower tower, Standing.State state, long slotsBehind, boolean missesSlots) {}
+    private record Observation(Tower tower, Standing.State state, long slotsBehind, boolean missesSlots) {}
 
-    private volatile @Nullable Sight sight;
+    private volatile @Nullable Observation observation;
     private volatile String trouble = "";
 
     void saw(Tower tower, ZoneElection zone) {
-        Sight before = sight;
+        Observation before = observation;
         Standing standing = zone.standing(tower);
         long behind = zone.slotsSinceProof(tower);
-        Sight now = new Sight(tower, standing.state(), behind, zone.missesSlots(tower));
+        Observation now = new Observation(tower, standing.state(), behind, zone.missesSlots(tower));
         if (before == null || before.state != now.state) {
             LOG.info("event=standing state={} height={} why=\"{}\"", now.state, tower.height(), standing.why());
         }
         if (now.missesSlots && (before == null || !before.missesSlots)) {
             LOG.warn("event=slots-missed height={} slotsSinceProof={}", tower.height(), behind);
         }
-        sight = now;
+        observation = now;
     }
 
     void failed(StateMeshException problem) {
@@ -60,7 +63,7 @@ final class TowerHealth implements MeterBinder {
     }
 
     StatusPages.Page readiness() {
-        Sight last = sight;
+        Observation last = observation;
         String problem = trouble;
         if (!problem.isEmpty() || last == null) {
             return StatusPages.Page.verdict(
@@ -83,13 +86,13 @@ final class TowerHealth implements MeterBinder {
                 "sentence.epochs",
                 "Epochs of jail still to serve",
                 last -> last.tower.judgement().sentenceEpochs());
-        gauge(registry, "behind.slots", "Slots since the last accepted proof", Sight::slotsBehind);
+        gauge(registry, "behind.slots", "Slots since the last accepted proof", Observation::slotsBehind);
     }
 
-    private void gauge(MeterRegistry registry, String name, String meaning, Function<Sight, Number> value) {
+    private void gauge(MeterRegistry registry, String name, String meaning, Function<Observation, Number> value) {
         Gauge.builder(
                         "statemesh.tower." + name,
-                        () -> Optional.ofNullable(sight).map(value).orElse(Double.NaN))
+                        () -> Optional.ofNullable(observation).map(value).orElse(Double.NaN))
                 .description(meaning)
                 .register(registry);
     }

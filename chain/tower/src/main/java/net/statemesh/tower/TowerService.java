@@ -17,12 +17,12 @@ import net.statemesh.daemon.StatusPages;
 import net.statemesh.machine.ListenAddress;
 import net.statemesh.machine.Parts;
 
-/** The Tower Service, running: registers the tower when the account can afford it, and adds a proof in every slot. */
+/** The Tower Service. It registers the tower once the account can afford it, and submits a proof in every slot. */
 public final class TowerService implements AutoCloseable {
-    /** How {@code /readyz} begins while the service lacks nothing but the chain's word. */
+    /** The prefix of the {@code /readyz} message while the service only waits for the chain. */
     public static final String WAITS = "waiting for the chain";
 
-    /** No back-off: slots count from the moment at which the chain is back, however long it was away. */
+    /** The retry delay. It has no backoff, because slots count as soon as the chain returns from an outage. */
     private static final Duration AFTER_TROUBLE = Duration.ofSeconds(1);
 
     private final Parts parts = new Parts();
@@ -47,7 +47,7 @@ public final class TowerService implements AutoCloseable {
         }
     }
 
-    /** Runs from now on, whether the chain answers or not. */
+    /** Starts the service, even if the chain is unreachable. */
     public static TowerService start(TowerConfig config) {
         try {
             return new TowerService(config);
@@ -73,7 +73,6 @@ public final class TowerService implements AutoCloseable {
         }
     }
 
-    /** What {@code /readyz} says. */
     StatusPages.Page readiness() {
         return health.readiness();
     }

@@ -35,7 +35,7 @@ class TowerConfigTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            http://        | ''   | rpc is '[127.0.0.1:8545]'; accepted is a list of URLs
+            http://        | ''   | rpc is '[127.0.0.1:8545]'; it must be a list of URLs
             eu-1           | EU 1 | zone is 'EU 1'
             "box.example"  | null | node is missing
             127.0.0.1:9650 | 9650 | statusListen is '9650'
