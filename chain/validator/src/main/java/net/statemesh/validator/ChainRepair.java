@@ -20,11 +20,13 @@ import net.statemesh.validator.node.Snapshots;
 import net.statemesh.validator.node.ValidatorNode;
 import net.statemesh.validator.store.RocksStore;
 
-/** What can be done to the store of a node that does not run. */
+/** Offline repairs of a stopped node's store. */
 public final class ChainRepair {
     private ChainRepair() {}
 
-    /** Whether nobody else validates, so that no other node makes up for events that are removed here. */
+    /**
+     * Returns whether this node is the only validator, so that no other node can restore events that are removed here.
+     */
     public static boolean isAlone(ValidatorConfig config) {
         Path key = config.validatorKey();
         if (key == null) {
@@ -43,7 +45,7 @@ public final class ChainRepair {
         }
     }
 
-    /** Goes back to the beginning of an epoch; answers the newest block that is left. */
+    /** Rolls back to the start of an epoch and returns the number of the latest remaining block. */
     public static long rollBack(ValidatorConfig config, int epoch) {
         Network network = NetworkFile.read(config.network()).network();
         boolean isAlone = isAlone(config);

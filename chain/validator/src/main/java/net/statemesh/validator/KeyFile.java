@@ -4,11 +4,7 @@ package net.statemesh.validator;
 import java.nio.file.Path;
 import net.statemesh.evm.crypto.SigningKey;
 
-/**
- * Keys in files, under the name of earlier versions.
- *
- * @deprecated it is {@link net.statemesh.client.KeyFile} now
- */
+/** Reads key files. @deprecated use {@link net.statemesh.client.KeyFile} */
 @Deprecated
 public final class KeyFile {
     private KeyFile() {}

@@ -20,21 +20,22 @@ import net.statemesh.validator.gossip.PeerAddress;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a node of the chain is started with; JSON with the same names.
+ * The JSON configuration of a chain node.
  *
- * @param folder for its keys and its store
- * @param network description of the network, the same file for all nodes
- * @param validatorKey file with the key that signs a validator's events, created on first use; absent for a node that is no validator
- * @param gossipListen {@code address:port} for other nodes; absent: all addresses, port 5050
- * @param advertisedHost by which other nodes reach it; absent for a node that only dials
- * @param peers {@code ID@HOST:PORT} of nodes to begin with; the others are learned from them
- * @param rpcListen {@code address:port} of the JSON-RPC, or several with commas between them; absent: {@code 127.0.0.1:8545}
- * @param rpcMethods modules and methods that it answers; absent: all but those that cost much
- * @param statusListen health and metrics, on loopback; absent: none
- * @param statesKept so many blocks back the state can be read; absent: all
- * @param epochsKept so many epochs back others can follow from this node; absent: all
- * @param snapshotEpochs after how many epochs a copy of the store is made, for new nodes to begin with; absent: never
- * @param blocksKept how many recent blocks are kept, with their transactions and receipts; absent: all
+ * @param folder holds its keys and its store
+ * @param network the network file, which must be the same on all nodes
+ * @param validatorKey file with the key that signs events, created on first use; absent if the node does not
+ *     validate
+ * @param gossipListen {@code address:port} for other nodes; default: all addresses, port 5050
+ * @param advertisedHost the host at which other nodes reach it; absent for a node that only dials
+ * @param peers bootstrap nodes as {@code ID@HOST:PORT}, through which it discovers others
+ * @param rpcListen comma-separated {@code address:port} list for JSON-RPC; default: {@code 127.0.0.1:8545}
+ * @param rpcMethods the enabled modules and methods; default: {@link #DEFAULT_METHODS}
+ * @param statusListen {@code address:port} for health and metrics; default: disabled
+ * @param statesKept how many recent blocks have a readable state; default: all
+ * @param epochsKept how many recent epochs other nodes can sync; default: all
+ * @param snapshotEpochs the epochs between snapshots of the store; default: no snapshots
+ * @param blocksKept how many recent blocks are kept, with their transactions and receipts; default: all
  * @param nextValidatorKey file with the key that takes over when the validator changes its signer
  */
 @JsonInclude(JsonInclude.Include.NON_DEFAULT)
@@ -53,7 +54,7 @@ public record ValidatorConfig(
         int snapshotEpochs,
         long blocksKept,
         @Nullable Path nextValidatorKey) {
-    /** Tracing runs blocks again, as often as somebody asks. */
+    /** Excludes tracing, which re-executes blocks on every request. */
     public static final String DEFAULT_METHODS = "eth,net,web3,rpc,txpool,statemesh";
 
     private static final ObjectMapper JSON = JsonMapper.builder()
@@ -187,7 +188,6 @@ public record ValidatorConfig(
                         () -> wrong(field + " is '" + text + "'; it must be address:port, for example " + otherwise));
     }
 
-    /** Reads a file; the error names what is wrong in it. */
     public static ValidatorConfig read(Path file) {
         try {
             return JSON.readValue(Files.readAllBytes(file), ValidatorConfig.class);
@@ -201,7 +201,6 @@ public record ValidatorConfig(
         }
     }
 
-    /** The configuration as {@link #read} takes it. */
     public String toJson() {
         try {
             return JSON.writerWithDefaultPrettyPrinter().writeValueAsString(this);

@@ -5,18 +5,18 @@ import net.statemesh.api.error.ErrorCode;
 import net.statemesh.api.error.ErrorKind;
 import net.statemesh.client.ChainClientErrors;
 
-/** What can go wrong before a node of the chain runs. */
+/** The error codes for starting and repairing a chain node. */
 public final class ValidatorErrors {
-    /** The configuration of a node of the chain cannot be used. */
+    /** The node's configuration is invalid. */
     public static final ErrorCode BAD_CONFIG = new ErrorCode("SM-CHAIN-001", ErrorKind.USER);
-    /** The description of a network cannot be used. */
+    /** The network file cannot be used. */
     public static final ErrorCode BAD_NETWORK = new ErrorCode("SM-CHAIN-002", ErrorKind.USER);
-    /** The folder holds another chain, or is in use, or damaged. */
+    /** The store holds another chain, is in use, or is damaged. */
     public static final ErrorCode BAD_STORE = new ErrorCode("SM-CHAIN-003", ErrorKind.PLATFORM);
     /** A validator's key cannot be used. */
     public static final ErrorCode BAD_KEY = ChainClientErrors.BAD_KEY;
 
-    /** A node cannot go back to that epoch. */
+    /** The node cannot roll back to that epoch. */
     public static final ErrorCode NO_WAY_BACK = new ErrorCode("SM-CHAIN-011", ErrorKind.USER);
     /** Another version of StateMesh has written the chain's store. */
     public static final ErrorCode OTHER_FORMAT = new ErrorCode("SM-CHAIN-012", ErrorKind.USER);

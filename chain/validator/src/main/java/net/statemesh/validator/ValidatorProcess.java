@@ -30,9 +30,9 @@ import net.statemesh.validator.node.ValidatorNode;
 import net.statemesh.validator.rpc.Dispatcher;
 import net.statemesh.validator.rpc.RpcServer;
 
-/** A node of the chain with its RPC and the pages about itself. */
+/** A chain node together with its JSON-RPC server and its status endpoints. */
 public final class ValidatorProcess implements AutoCloseable {
-    /** What {@code /readyz} says of a node that only lacks time. */
+    /** The {@code /readyz} message of a healthy node that is still syncing. */
     public static final String CATCHING_UP = "catching up";
 
     private static final String VERSION = "StateMesh/0.1.0/java";
@@ -90,7 +90,7 @@ public final class ValidatorProcess implements AutoCloseable {
         return network;
     }
 
-    /** A refused event alone does not make a node unfit: it may be the fault of him who sent it. */
+    /** A rejected event alone does not make the node unready, because its sender may be at fault. */
     static StatusPages.Page readiness(NodeStatus status) {
         String trouble = status.trouble();
         String text = trouble != null ? trouble : status.isBehind() ? CATCHING_UP : "ok";
@@ -99,7 +99,6 @@ public final class ValidatorProcess implements AutoCloseable {
                 text.equals("ok"), disagreement == null ? text : text + "\nrefused: " + disagreement);
     }
 
-    /** Runs from now on. */
     public static ValidatorProcess start(ValidatorConfig config) {
         try {
             return new ValidatorProcess(config);
@@ -125,7 +124,6 @@ public final class ValidatorProcess implements AutoCloseable {
         }
     }
 
-    /** Where the JSON-RPC answers. */
     public InetSocketAddress rpc() {
         return rpc.address();
     }
@@ -134,7 +132,7 @@ public final class ValidatorProcess implements AutoCloseable {
         return node;
     }
 
-    /** Ends with what a part of it has failed with; the process has to start again then. */
+    /** Completes exceptionally if the core fails. The process must then restart. */
     public CompletableFuture<Void> failure() {
         return node.failure();
     }

@@ -12,7 +12,10 @@ import net.statemesh.contracts.StakingCalls.ElectedValidator;
 import net.statemesh.contracts.StakingCalls.Performance;
 import net.statemesh.validator.event.SignedEvent;
 
-/** What the validators of an epoch have done so far, as the confirmed events tell it: the same for every node. */
+/**
+ * Tracks the validators' participation and the consensus time in an epoch. It uses only confirmed events, so all nodes
+ * compute the same values.
+ */
 final class Activity {
     /** How much later than an empty block a decision may come before the pause counts as downtime. */
     private static final long LATE_MILLIS = 10_000;
@@ -36,7 +39,7 @@ final class Activity {
         reachedMillis = epoch.startMillis();
     }
 
-    /** The events that a decision has confirmed. */
+    /** Records the events that a decided frame confirmed. */
     void confirm(List<SignedEvent> events) {
         frames++;
         Set<Long> active = new HashSet<>();
@@ -58,7 +61,10 @@ final class Activity {
                 : runningMillis;
     }
 
-    /** The time that half of the weight has reached: neither a third of liars nor a broken clock moves it far. */
+    /**
+     * Returns the weighted median of the validators' latest event times, which a Byzantine third or a wrong clock
+     * cannot move far.
+     */
     long medianMillis() {
         List<ElectedValidator> byTime = new ArrayList<>(epoch.validators());
         byTime.sort(Comparator.comparingLong(each -> latestMillis.getOrDefault(each.id(), epoch.startMillis())));

@@ -6,13 +6,14 @@ import net.statemesh.evm.transaction.Exponential;
 import net.statemesh.evm.type.Word;
 
 /**
- * The price of gas: the lowest one times e to the excess, which is gas used beyond the target since the chain began, as far as it was not made
- * up for. It follows time and not blocks, of which there may be many in a second or none.
+ * Computes the base fee, which grows exponentially from its minimum with the excess gas. Used gas adds to the excess,
+ * and time drains it at the target rate. It follows time rather than blocks, because a second may have many blocks or
+ * none.
  */
 final class BaseFee {
-    /** After how long at twice the target the price is e times as high. */
+    /** The time at twice the target rate after which the fee has grown by a factor of e. */
     private static final long GROWTH_SECONDS = 128;
-    /** Beyond e^40 the price would be of no use to anybody. */
+    /** Caps the factor at e^40, beyond which no user could pay. */
     private static final int MAX_EXPONENT = 40;
 
     private BaseFee() {}
@@ -24,7 +25,7 @@ final class BaseFee {
         return Word.of(Exponential.of(rules.minBaseFee().toBigInteger(), excess, denominator));
     }
 
-    /** What is left of the excess after some time without any gas. */
+    /** Returns the excess that remains after an idle period. */
     static long excessAfter(ChainRules rules, long excessGas, long millis) {
         long made = rules.targetGasPerSecond() / 1000 * Math.min(millis, Integer.MAX_VALUE);
         return Math.max(0, excessGas - made);

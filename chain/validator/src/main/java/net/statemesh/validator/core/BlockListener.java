@@ -4,10 +4,10 @@ package net.statemesh.validator.core;
 import java.util.List;
 import net.statemesh.ledger.execution.ExecutedBlock;
 
-/** Hears of blocks, after they are written, on the thread that makes them. */
+/** Receives blocks on the core thread after they are stored. */
 public interface BlockListener {
     void appended(ExecutedBlock block);
 
-    /** These were ordered, but could not be part of a block. */
+    /** Receives transactions that consensus ordered but that could not be executed. */
     void skipped(List<ExecutedBlock.Skipped> transactions);
 }

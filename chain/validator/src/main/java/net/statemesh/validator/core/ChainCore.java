@@ -27,8 +27,19 @@ import net.statemesh.validator.pool.TransactionPool;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node of the chain as a state machine: messages, transactions and the time go in; messages and blocks come out. One thread at a time, which
- * brings the time. All that must outlive it is in the store.
+ * A chain node as a state machine. Its inputs are peer messages, transactions and the time, and its outputs are
+ * messages and blocks.
+ *
+ * <p>{@link #receive} passes events to {@link Consensus}, which validates and stores them and executes the blocks of
+ * decided frames. An event with missing parents waits in {@link EventFetcher}. {@link #tick} does the timed work: it lets
+ * {@link Emission} sign this validator's next event, unless a trusted peer is ahead, and requests missing events by ID
+ * or in bulk. Every 500 ms it also sends this node's status to peers, tidies the pool and prunes history.
+ *
+ * <p>Sealing an epoch discards the waiting events and makes unconfirmed transactions available again. The chain's
+ * durable state is in the store, and the constructor resumes by replaying the current epoch's events.
+ *
+ * <p>The class has no threads and is not thread-safe. One thread makes all calls and supplies the time, so a simulation
+ * can run it in virtual time. The listener and the outbox are called on that thread.
  */
 public final class ChainCore {
     private static final long STANDING_MILLIS = 500;
@@ -36,7 +47,7 @@ public final class ChainCore {
 
     private static final int MAX_IDS = EventArchive.MAX_IDS;
 
-    /** What the core needs of the world around it. */
+    /** The dependencies of the core. */
     public record Surroundings(
             KeyValueStore store,
             Engine engine,
@@ -55,34 +66,34 @@ public final class ChainCore {
     private final Ledger ledger;
     private final Consensus consensus;
     private final List<Emission> emissions;
-    private final Exchange exchange = new Exchange();
-    private final CatchingUp catchingUp = new CatchingUp();
-    private final Belief belief;
+    private final EventFetcher fetcher = new EventFetcher();
+    private final BulkSync bulkSync = new BulkSync();
+    private final SyncClaimTrust claimTrust;
     private final ChainClock clock;
     private final Diagnosis diagnosis;
     private final Certification certification;
     private final EpochPruning pruning;
     private final Set<Long> connected = new HashSet<>();
-    /** How far they are, as far as they have said so. */
+    /** The last status that each peer reported. */
     private final Map<Long, Message.Standing> peers = new HashMap<>();
 
-    private final Set<EventId> fresh = new HashSet<>();
+    private final Set<EventId> unannounced = new HashSet<>();
     private @Nullable Emission emission;
-    private long toldMillis;
+    private long announcedMillis;
     private @Nullable String disagreement;
     private long refusedEvents;
 
     /**
-     * Opens the chain in the store, or begins it there, without a slashing-protection record.
+     * Opens or creates the chain in the store, without a slashing-protection record.
      *
-     * @param signer null for a node that is no validator
+     * @param signer null if the node does not validate
      */
     public ChainCore(Surroundings around, Network network, @Nullable Signer signer, Pace pace, long nowMillis)
             throws WrongChainException {
         this(around, network, new Participation(signer, SigningLog.NONE, pace, false, Protocol.LATEST), nowMillis);
     }
 
-    /** Opens the chain in the store, or begins it there. */
+    /** Opens or creates the chain in the store. */
     public ChainCore(Surroundings around, Network network, Participation participation, long nowMillis)
             throws WrongChainException {
         store = around.store;
@@ -112,7 +123,7 @@ public final class ChainCore {
         FrameExecution execution = new FrameExecution(store, ledger, around.engine, network, both);
         consensus = new Consensus(around, rules, execution, epoch, participation.supportedVersion());
         consensus.unconfirmed().forEach(event -> taken(event, nowMillis));
-        belief = new Belief(consensus.progress().blockMillis(), nowMillis);
+        claimTrust = new SyncClaimTrust(consensus.progress().blockMillis(), nowMillis);
         clock = new ChainClock(nowMillis);
         diagnosis = new Diagnosis(store, network, consensus, clock);
         pruning = new EpochPruning(store);
@@ -136,31 +147,29 @@ public final class ChainCore {
         pool.taken(consensus.vote().signal().strip(event), nowMillis);
     }
 
-    /** Starts to collect the signatures of a block; {@link Certificate#of} has them once a quorum has answered. */
+    /** Starts to collect the signatures of a block. {@link Certificate#of} has them once a quorum has responded. */
     public void certify(long block) {
         certification.request(block, Certification.CLIENTS, Certification.MAX_HOPS);
     }
 
-    /** A peer is there. */
+    /** Registers a newly connected peer and sends it this node's status. */
     public void joined(long peer) {
         connected.add(peer);
         outbox.send(peer, standing());
     }
 
-    /** A peer has gone. */
     public void left(long peer) {
         connected.remove(peer);
         peers.remove(peer);
-        catchingUp.left(peer);
+        bulkSync.left(peer);
         certification.left(peer);
     }
 
-    /** A client's transaction. */
+    /** Adds a local client's transaction to the pool. */
     public void submit(SignedTransaction transaction, long nowMillis) throws RefusedTransactionException {
         pool.add(transaction, nowMillis, true);
     }
 
-    /** A peer says something. */
     public void receive(long peer, Message message, long nowMillis) {
         switch (message) {
             case Message.Standing standing -> peers.put(peer, standing);
@@ -168,7 +177,7 @@ public final class ChainCore {
             case Message.Known known ->
                 known.ids().forEach(id -> {
                     if (id.epoch() == consensus.epoch().number() && !consensus.knows(id)) {
-                        exchange.want(id, peer, clock.uptimeMillis());
+                        fetcher.want(id, peer, clock.uptimeMillis());
                     }
                 });
             case Message.Wanted wanted -> {
@@ -189,7 +198,7 @@ public final class ChainCore {
                 if (emission != null) {
                     emission.sync().received(peer, part);
                 }
-                catchingUp
+                bulkSync
                         .goOn(peer, part, peers.get(peer), consensus.epoch(), consensus.known())
                         .ifPresent(next -> outbox.send(next.getKey(), next.getValue()));
             }
@@ -198,13 +207,13 @@ public final class ChainCore {
                     try {
                         pool.add(each, nowMillis, false);
                     } catch (RefusedTransactionException e) {
-                        // the peer may know less than this node, or more: its client hears of it there
+                        // The peer's state may differ from ours, and it reports errors to its own client.
                     }
                 });
         }
     }
 
-    /** What the RPC refuses is not taken from a peer either. */
+    /** Applies the RPC's limits to transactions from peers. */
     private boolean couldRun(SignedTransaction signed) {
         return signed.encoded().size() <= PoolLimits.MAX_TRANSACTION_BYTES
                 && Long.compareUnsigned(signed.transaction().gasLimit(), rules.blockGasLimit()) <= 0
@@ -216,7 +225,7 @@ public final class ChainCore {
         Set<EventId> released = new HashSet<>();
         while (!next.isEmpty()) {
             SignedEvent event = next.removeFirst();
-            if (exchange.isWaiting(event.id())) {
+            if (fetcher.isWaiting(event.id())) {
                 continue;
             }
             int epoch = consensus.epoch().number();
@@ -232,17 +241,17 @@ public final class ChainCore {
                         if (consensus.isUnconfirmed(event.id())) {
                             taken(event, nowMillis);
                         }
-                        fresh.add(event.id());
-                        for (SignedEvent child : exchange.release(event.id())) {
+                        unannounced.add(event.id());
+                        for (SignedEvent child : fetcher.release(event.id())) {
                             released.add(child.id());
                             next.addFirst(child);
                         }
                     }
                 }
                 case Consensus.Verdict.Incomplete incomplete ->
-                    exchange.await(event, incomplete.missing(), peer, clock.uptimeMillis());
+                    fetcher.await(event, incomplete.missing(), peer, clock.uptimeMillis());
                 case Consensus.Verdict.OfNoUse ofNoUse -> {
-                    // it came twice, or late
+                    // The event is a duplicate or belongs to another epoch.
                 }
                 case Consensus.Verdict.Refused refused -> {
                     disagreement = refused.why();
@@ -258,25 +267,25 @@ public final class ChainCore {
 
     private void nextEpoch() {
         emission = electedEmission();
-        exchange.clear();
-        fresh.clear();
+        fetcher.clear();
+        unannounced.clear();
         pool.releaseAll();
     }
 
-    /** To be called every few milliseconds. */
+    /** Runs the timed work. The caller must call it every few milliseconds. */
     public void tick(long nowMillis) {
         clock.advance(nowMillis, consensus.progress());
         diagnosis.look(ledger.head().number());
         boolean isClaimed = isAnyPeerAhead();
-        belief.look(isClaimed, consensus.progress().blockMillis(), nowMillis);
-        if (!isClaimed || !belief.holds()) {
-            speak();
+        claimTrust.look(isClaimed, consensus.progress().blockMillis(), nowMillis);
+        if (!isClaimed || !claimTrust.holds()) {
+            emit();
         }
-        if (nowMillis - toldMillis >= STANDING_MILLIS || nowMillis < toldMillis) {
-            toldMillis = nowMillis;
+        if (nowMillis - announcedMillis >= STANDING_MILLIS || nowMillis < announcedMillis) {
+            announcedMillis = nowMillis;
             connected.forEach(peer -> outbox.send(peer, standing()));
             pool.tidy(nowMillis, BaseFee.of(rules, consensus.progress().excessGas()));
-            tell();
+            announce();
             housekeeping.run(store, ledger, consensus.epoch().number());
             pruning.run();
             if (emission != null) {
@@ -288,26 +297,26 @@ public final class ChainCore {
         if (consensus.isOutdated()) {
             return;
         }
-        exchange.questions(connected, clock.uptimeMillis())
+        fetcher.questions(connected, clock.uptimeMillis())
                 .forEach((peer, ids) ->
                         outbox.send(peer, new Message.Wanted(ids.subList(0, Math.min(MAX_IDS, ids.size())))));
-        catchingUp
+        bulkSync
                 .next(
                         peers,
                         consensus.epoch(),
                         consensus.highestLamport(),
                         consensus.known(),
-                        exchange.holderOfMany(),
+                        fetcher.holderOfMany(),
                         nowMillis)
-                .ifPresent(question -> outbox.send(question.getKey(), question.getValue()));
+                .ifPresent(request -> outbox.send(request.getKey(), request.getValue()));
     }
 
-    private void speak() {
+    private void emit() {
         if (emission == null || diagnosis.stop() != null) {
             return;
         }
         int epoch = consensus.epoch().number();
-        Optional<SignedEvent> event = emission.speak(peers);
+        Optional<SignedEvent> event = emission.emit(peers);
         event.ifPresent(diagnosis::heard);
         event.ifPresent(own -> connected.forEach(peer -> outbox.send(peer, new Message.Events(List.of(own)))));
         if (consensus.epoch().number() != epoch) {
@@ -315,13 +324,13 @@ public final class ChainCore {
         }
     }
 
-    /** Tells peers what they may have missed, and hands transactions on towards validators, if this node is none. */
-    private void tell() {
-        if (!fresh.isEmpty()) {
+    /** Announces new events to peers. A node that does not validate also forwards its transactions. */
+    private void announce() {
+        if (!unannounced.isEmpty()) {
             Message.Known known =
-                    new Message.Known(fresh.stream().limit(MAX_IDS).toList());
+                    new Message.Known(unannounced.stream().limit(MAX_IDS).toList());
             connected.forEach(peer -> outbox.send(peer, known));
-            fresh.clear();
+            unannounced.clear();
         }
         if (emission == null || emission.self() == null || emission.restraint() != null) {
             List<SignedTransaction> untold = connected.isEmpty() ? List.of() : pool.untold();
@@ -339,17 +348,17 @@ public final class ChainCore {
                 ledger.head().hash());
     }
 
-    /** Whether a peer has gone further. */
+    /** Returns whether a peer claims to be ahead and the claim is not disproved. */
     public boolean isBehind() {
-        return isAnyPeerAhead() && !belief.isRefuted(rules.emptyBlockMillis());
+        return isAnyPeerAhead() && !claimTrust.isRefuted(rules.emptyBlockMillis());
     }
 
     private boolean isAnyPeerAhead() {
         return peers.values().stream()
-                .anyMatch(peer -> CatchingUp.isAhead(peer, consensus.epoch(), consensus.highestLamport()));
+                .anyMatch(peer -> BulkSync.isAhead(peer, consensus.epoch(), consensus.highestLamport()));
     }
 
-    /** What keeps this node from its work, in words for people; null as long as all is well. */
+    /** Describes what keeps this node from working, or returns null if it is healthy. */
     public @Nullable String trouble() {
         boolean isBehind = isBehind();
         boolean isStarting = isBehind || clock.uptimeMillis() <= InitialSync.PATIENCE_MILLIS + STANDING_MILLIS;
@@ -358,7 +367,7 @@ public final class ChainCore {
                         diagnosis.stop(),
                         emission == null ? null : emission.restraint(),
                         consensus.split(),
-                        isBehind ? catchingUp.trouble(consensus.epoch()) : null,
+                        isBehind ? bulkSync.trouble(consensus.epoch()) : null,
                         obstacle == null ? null : "this validator does not sign, because " + obstacle,
                         diagnosis.halt(connected.size()))
                 .filter(Objects::nonNull)
@@ -370,12 +379,11 @@ public final class ChainCore {
         return diagnosis.condition();
     }
 
-    /** The latest event that was refused, and why; null if there was none. */
+    /** Returns why the last rejected event was rejected, or null. */
     public @Nullable String disagreement() {
         return disagreement;
     }
 
-    /** How many events of others were refused since the start. */
     public long refusedEvents() {
         return refusedEvents;
     }
@@ -384,7 +392,7 @@ public final class ChainCore {
         return consensus.epoch();
     }
 
-    /** How far the peers say they are, by peer. */
+    /** Returns the last status that each peer reported. */
     public Map<Long, Message.Standing> peers() {
         return Map.copyOf(peers);
     }

@@ -10,20 +10,20 @@ import net.statemesh.ledger.store.Table;
 import net.statemesh.ledger.store.Writes;
 import org.jspecify.annotations.Nullable;
 
-/** Where the consensus' own records are. */
+/** Reads and writes the epoch and progress records in the store's metadata. */
 public final class ChainRecords {
     private static final byte[] EPOCH = Keys.of("epoch");
     private static final byte[] PROGRESS = Keys.of("progress");
 
     private ChainRecords() {}
 
-    /** The running epoch; null in a store without any. */
+    /** Returns the current epoch, or null for a new store. */
     public static @Nullable EpochRecord epoch(Reading reading) {
         byte[] number = reading.get(Table.META, EPOCH);
         return number == null ? null : epoch(reading, Keys.number(number, 0));
     }
 
-    /** Null for epochs that have not begun. */
+    /** Returns null for an epoch that has not begun or is pruned. */
     public static @Nullable EpochRecord epoch(Reading reading, long number) {
         byte[] encoded = reading.get(Table.META, epochKey(number));
         return encoded == null ? null : EpochRecord.decode(encoded);
@@ -59,7 +59,7 @@ public final class ChainRecords {
         write(epoch.start(), writes);
     }
 
-    /** Goes back to the beginning of this epoch. */
+    /** Resets the records to the start of this epoch. */
     static void goBackTo(EpochRecord epoch, int newest, Writes writes) {
         for (long each = epoch.number() + 1L; each <= newest; each++) {
             writes.remove(Table.META, epochKey(each));
@@ -70,7 +70,7 @@ public final class ChainRecords {
     static Progress progress(Reading reading) {
         byte[] encoded = reading.get(Table.META, PROGRESS);
         if (encoded == null) {
-            throw new IllegalStateException("the store has lost how far its blocks are");
+            throw new IllegalStateException("the store has no progress record");
         }
         return Progress.read(ByteBuffer.wrap(encoded));
     }

@@ -4,14 +4,13 @@ package net.statemesh.validator.core;
 import net.statemesh.evm.type.Word;
 
 /**
- * What all nodes of a network agree on from the start.
+ * The consensus parameters that are fixed at genesis.
  *
- * @param epochMillis how long an epoch lasts
- * @param epochGas after how much gas it ends earlier
- * @param emptyBlockMillis how long nothing happens before there is a block all the same
- * @param targetGasPerSecond above it gas gets dearer, below it cheaper
- * @param minBaseFee in wei a gas
- * @param rewardPerSecond wei that are minted for validators
+ * @param epochGas the gas after which an epoch ends early
+ * @param emptyBlockMillis the idle time after which an empty block is produced
+ * @param targetGasPerSecond the base fee rises above this rate and falls below it
+ * @param minBaseFee in wei per gas
+ * @param rewardPerSecond the wei minted for validators
  */
 public record ChainRules(
         long epochMillis,

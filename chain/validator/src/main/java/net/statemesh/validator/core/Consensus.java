@@ -33,19 +33,25 @@ import net.statemesh.validator.event.MalformedEventException;
 import net.statemesh.validator.event.SignedEvent;
 import org.jspecify.annotations.Nullable;
 
-/** The events of the running epoch, on disk and in the consensus, and the blocks that follow from them. */
+/**
+ * Validates and stores the events of the current epoch, feeds them to Lachesis, and executes the decided frames.
+ * Execution is synchronous, so accepting an event can append blocks and begin a new epoch.
+ */
 final class Consensus {
-    /** What became of an event. */
+    /** The result of accepting an event. */
     sealed interface Verdict {
         record Member(SignedEvent event) implements Verdict {}
 
-        /** Its parents must come first. */
+        /** Some parents are missing. */
         record Incomplete(List<EventId> missing) implements Verdict {}
 
-        /** Known already, or of another epoch. */
+        /** The event is already known, or belongs to another epoch or protocol version. */
         record OfNoUse() implements Verdict {}
 
-        /** It is invalid if no honest node relays it; otherwise its sender may just have other blocks. */
+        /**
+         * The event was rejected. {@code isInvalid} means that no honest node relays it; otherwise its sender may just
+         * have other blocks.
+         */
         record Refused(String why, boolean isInvalid) implements Verdict {
             /** A refusal for which the sender is not at fault. */
             public Refused(String why) {
@@ -72,21 +78,21 @@ final class Consensus {
     private @Nullable SignedEvent unstored;
 
     private final Map<EventId, SignedEvent> unconfirmed = new HashMap<>();
-    /** Read again at a start: their transactions are read when a block needs them. */
+    /** Replayed events whose transactions are not decoded until a block needs them. */
     private final Set<EventId> withoutPayload = new HashSet<>();
 
     private final Map<Long, SignedEvent> latest = new HashMap<>();
-    /** Each validator's events by sequence number; of a fork the branch that came first. */
+    /** Each validator's events by sequence number. For a fork, it holds the event that arrived first. */
     private final Map<Long, List<EventId>> chains = new HashMap<>();
 
-    /** Validators whose epoch began behind another block than here. */
-    private final Set<Long> elsewhere = new HashSet<>();
+    /** Validators whose events name a different anchor than this node's. */
+    private final Set<Long> otherAnchor = new HashSet<>();
 
     private int highestLamport;
     private int payloadsUnconfirmed;
     private @Nullable String halt;
 
-    /** Continues after the last event on disk. */
+    /** Resumes by replaying the epoch's stored events. */
     Consensus(
             ChainCore.Surroundings around,
             ChainRules rules,
@@ -114,25 +120,24 @@ final class Consensus {
         });
         for (EventId id : ids) {
             if (epoch.number() != replayed) {
-                return; // the last events have ended the epoch, and those behind them count for nothing
+                return; // The epoch was sealed, so its remaining events are void.
             }
             SignedEvent event = codec.readHead(stored(id));
             withoutPayload.add(id);
             add(event);
         }
         withoutPayload.clear();
-        unconfirmed.replaceAll((id, head) -> whole(head));
+        unconfirmed.replaceAll((id, head) -> withPayload(head));
         payloadsUnconfirmed = (int) unconfirmed.values().stream()
                 .filter(event -> !event.transactions().isEmpty())
                 .count();
     }
 
-    /** The weight that agrees for all. */
     int quorum() {
         return weights.quorum();
     }
 
-    /** What was waiting for a decision when this node stopped. */
+    /** Returns the events that no block has confirmed yet. */
     Collection<SignedEvent> unconfirmed() {
         return unconfirmed.values();
     }
@@ -145,7 +150,7 @@ final class Consensus {
         return Bytes.wrap(encoded);
     }
 
-    /** Checks an event, and enters and stores it if it is valid; blocks may follow. */
+    /** Validates an event, adds it to the DAG and stores it. */
     Verdict acceptAndKeep(SignedEvent event) {
         unstored = event;
         Verdict verdict = accept(event);
@@ -163,7 +168,7 @@ final class Consensus {
         }
     }
 
-    /** Checks an event and enters it; blocks may follow. */
+    /** Validates an event and adds it to the DAG without storing it. */
     Verdict accept(SignedEvent event) {
         if (isOutdated()
                 || event.protocolVersion() != epoch.protocolVersion()
@@ -174,14 +179,14 @@ final class Consensus {
         ElectedValidator creator = epoch.validator(event.event().creator());
         if (creator == null || !creator.signer().equals(event.signer())) {
             return new Verdict.Refused(
-                    "event " + event.id() + " is signed by " + event.signer() + ", who does not sign for validator "
+                    "event " + event.id() + " is signed by " + event.signer() + ", which is not the signer of validator "
                             + event.event().creator(),
                     event.anchor().equals(epoch.anchor()));
         }
         if (!event.anchor().equals(epoch.anchor())) {
-            elsewhere.add(creator.id());
+            otherAnchor.add(creator.id());
             return new Verdict.Refused(
-                    "validator " + creator.id() + " says that epoch " + epoch.number() + " began behind block "
+                    "validator " + creator.id() + " says that epoch " + epoch.number() + " began after block "
                             + event.anchor() + "; here it is " + epoch.anchor(),
                     false);
         }
@@ -216,8 +221,8 @@ final class Consensus {
             }
             case Halted halted -> {
                 halt = "validators with weight " + halted.cheatersWeight()
-                        + " have signed twice, which is more than the " + halted.toleratedWeight()
-                        + " that agreement bears: " + halted.cheaters();
+                        + " have signed twice, which exceeds the weight of " + halted.toleratedWeight()
+                        + " that consensus tolerates: " + halted.cheaters();
                 yield new Verdict.Refused("the chain has stopped: " + halt);
             }
         };
@@ -240,7 +245,7 @@ final class Consensus {
         }
     }
 
-    /** Keeps an event that was accepted; one of this node's own must be kept before anybody else sees it. */
+    /** Stores an event. This node's own events must be stored before they are sent. */
     void keep(SignedEvent event, Durability durability) {
         store.write(
                 new Writes()
@@ -248,7 +253,9 @@ final class Consensus {
                 durability);
     }
 
-    /** Called by the consensus for each decision, in order. */
+    /**
+     * Executes a decided frame, unless it was executed before a restart. Lachesis calls this once per frame, in order.
+     */
     private Optional<Validators> validatorsAfter(Block frame, Validators validators) {
         boolean isNew = frame.number() >= execution.progress().frame();
         List<SignedEvent> confirmed = new ArrayList<>();
@@ -261,7 +268,7 @@ final class Consensus {
             if (!event.transactions().isEmpty()) {
                 payloadsUnconfirmed--;
             }
-            confirmed.add(isHeadOnly && isNew ? whole(event) : event);
+            confirmed.add(isHeadOnly && isNew ? withPayload(event) : event);
         }
         activity.confirm(confirmed);
         if (!isNew) {
@@ -273,11 +280,11 @@ final class Consensus {
         return next.map(begun -> weights);
     }
 
-    private SignedEvent whole(SignedEvent head) {
+    private SignedEvent withPayload(SignedEvent head) {
         try {
             return codec.read(head.encoded());
         } catch (MalformedEventException e) {
-            throw new IllegalStateException("the store has event " + head.id() + " in another form than it came", e);
+            throw new IllegalStateException("the stored event " + head.id() + " cannot be decoded", e);
         }
     }
 
@@ -292,7 +299,7 @@ final class Consensus {
         withoutPayload.clear();
         latest.clear();
         chains.clear();
-        elsewhere.clear();
+        otherAnchor.clear();
         highestLamport = 0;
         payloadsUnconfirmed = 0;
         if (!isOutdated()) {
@@ -322,14 +329,14 @@ final class Consensus {
         return epoch;
     }
 
-    /** How many events of each validator are here. */
+    /** Returns how many events of each validator this node has. */
     Map<Long, Integer> known() {
         Map<Long, Integer> known = new HashMap<>();
         chains.forEach((creator, chain) -> known.put(creator, chain.size()));
         return known;
     }
 
-    /** What somebody lacks who knows so many of each validator's events, parents first. */
+    /** Returns the events that a peer with these counts lacks, parents first. */
     List<EventId> beyond(Map<Long, Integer> known) {
         List<EventId> missing = new ArrayList<>();
         chains.forEach((creator, chain) ->
@@ -342,12 +349,12 @@ final class Consensus {
         return highestLamport;
     }
 
-    /** The newest event of each validator. */
+    /** Returns the latest event of each validator. */
     Map<Long, SignedEvent> latest() {
         return latest;
     }
 
-    /** Whether transactions wait for a decision. */
+    /** Returns whether any unconfirmed event has transactions. */
     boolean hasUnconfirmedPayload() {
         return payloadsUnconfirmed > 0;
     }
@@ -364,20 +371,20 @@ final class Consensus {
         return execution.progress();
     }
 
-    /** Why nothing is decided any more; null as long as all is well. */
+    /** Returns why consensus has halted, or null. */
     @Nullable
     String halt() {
         return halt;
     }
 
-    /** Why this node can come to no decision with the others; null as long as those who have the same blocks are enough. */
+    /** Describes a chain split if the validators with this node's anchor lack a quorum; otherwise returns null. */
     @Nullable
     String split() {
-        if (elsewhere.isEmpty()) {
+        if (otherAnchor.isEmpty()) {
             return null;
         }
         int weight = epoch.validators().stream()
-                .filter(each -> elsewhere.contains(each.id()))
+                .filter(each -> otherAnchor.contains(each.id()))
                 .mapToInt(ElectedValidator::weight)
                 .sum();
         return weights.totalWeight() - weight >= weights.quorum()

@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 import net.statemesh.ledger.block.SignedTransaction;
 import net.statemesh.ledger.block.SystemCall;
 
-/** What a block is to do: the chain's own calls, then transactions. */
+/** The content of a block: system calls, then transactions. */
 record Content(List<SystemCall> calls, List<SignedTransaction> transactions) {
     static final Content NONE = new Content(List.of(), List.of());
 

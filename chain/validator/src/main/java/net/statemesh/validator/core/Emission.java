@@ -23,8 +23,12 @@ import net.statemesh.validator.pool.TransactionPool;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes this validator's events. It speaks when there is something to decide: transactions, a block that is due, the epoch's end; then as soon as
- * it has heard from a quorum since its last word. In between it is silent.
+ * Creates and signs this validator's events.
+ *
+ * <p>It emits only while there is something to decide: transactions, a due empty block, or the end of the epoch. It
+ * then emits as soon as it has new events from a quorum, or after a timeout, within the limits of {@link Pace}. Each
+ * event is stored before it is sent. If another machine signs with the same key, emission stops until a restart. It
+ * runs on the core's thread.
  */
 final class Emission {
     private static final int MAX_PARENTS = 16;
@@ -32,11 +36,11 @@ final class Emission {
 
     /** Enough for the upgrade signal and the lengths of two transactions. */
     private static final int SPARE_BYTES = 256;
-    /** Own events without a decision after which it waits for its patience each time. */
+    /** After this many own events without a decision, each further event waits for at least the timeout. */
     private static final int MAX_UNDECIDED = 32;
 
     private static final long ALONE_MILLIS = 10;
-    /** How long a transaction of somebody else's waits for each validator before its turn passes to the next one. */
+    /** How long each validator has to include a relayed transaction before the next one may. */
     private static final long TURN_MILLIS = 3_000;
 
     private final Signer signer;
@@ -86,7 +90,7 @@ final class Emission {
         return sync;
     }
 
-    /** Why this validator has not begun to sign; null if it has, or if it is not elected. */
+    /** Returns why this validator has not begun to sign, or null if it has or is not elected. */
     @Nullable
     String obstacle() {
         if (self() == null) {
@@ -96,13 +100,13 @@ final class Emission {
         return missing != null ? missing : sync.obstacle();
     }
 
-    /** This node's place among the validators of the epoch; null when it has none. */
+    /** Returns this validator in the current epoch, or null if it is not elected. */
     @Nullable
     ElectedValidator self() {
         return consensus.epoch().signedBy(signer.address());
     }
 
-    /** Hears of events that came from others: one with this node's own signature means that its key is in use elsewhere. */
+    /** Inspects a received event. An unknown one with this node's signature means that the key is in use elsewhere. */
     void heard(SignedEvent event) {
         if (event.signer().equals(signer.address()) && ownEpoch == event.event().epoch() && !own.contains(event.id())) {
             restraint = "the key of validator " + event.event().creator() + " signs events on another machine, too: "
@@ -110,14 +114,14 @@ final class Emission {
         }
     }
 
-    /** Why this validator says nothing any more; null as long as all is well. */
+    /** Returns why this validator has stopped signing, or null. */
     @Nullable
     String restraint() {
         return restraint;
     }
 
-    /** The next event, if it is time for one. It is kept and accepted already. */
-    Optional<SignedEvent> speak(Map<Long, Message.Standing> peers) {
+    /** Returns the next event if one is due. It is already stored and accepted. */
+    Optional<SignedEvent> emit(Map<Long, Message.Standing> peers) {
         ElectedValidator self = self();
         if (self == null || restraint != null || consensus.halt() != null || consensus.isOutdated()) {
             return Optional.empty();
@@ -134,13 +138,13 @@ final class Emission {
             framesSeen = consensus.progress().frame();
             undecided = 0;
         }
-        if (!isReasonToSpeak(clock.chainMillis()) || !isTime(self, clock.machineMillis())) {
+        if (!hasReasonToEmit(clock.chainMillis()) || !isTime(self, clock.machineMillis())) {
             return Optional.empty();
         }
         return create(self);
     }
 
-    private boolean isReasonToSpeak(long nowMillis) {
+    private boolean hasReasonToEmit(long nowMillis) {
         return pool.hasReady()
                 || consensus.hasUnconfirmedPayload()
                 || nowMillis - consensus.progress().blockMillis() >= rules.emptyBlockMillis()
@@ -150,19 +154,19 @@ final class Emission {
     private boolean isTime(ElectedValidator self, long nowMillis) {
         long sinceMillis = nowMillis - lastMillis;
         if (sinceMillis < 0) {
-            return true; // the clock was set back
+            return true; // The clock was set back.
         }
-        // A validator that has backed off during a halt must answer promptly when the quorum returns.
+        // A validator that has backed off during a halt must respond promptly when the quorum returns.
         long leastMillis =
                 undecided >= MAX_UNDECIDED ? pace.patienceMillis() : isAlone() ? ALONE_MILLIS : pace.leastMillis();
-        return sinceMillis >= pace.patienceMillis(undecided) || (sinceMillis >= leastMillis && hasHeardQuorum(self));
+        return sinceMillis >= pace.patienceMillis(undecided) || (sinceMillis >= leastMillis && hasEventsFromQuorum(self));
     }
 
     private boolean isAlone() {
         return consensus.epoch().validators().size() == 1;
     }
 
-    private boolean hasHeardQuorum(ElectedValidator self) {
+    private boolean hasEventsFromQuorum(ElectedValidator self) {
         SignedEvent last = consensus.latest().get(self.id());
         if (last == null) {
             return true;
@@ -220,7 +224,7 @@ final class Emission {
         return payload;
     }
 
-    /** The own last event, and the newest ones of others that are not known through it already. */
+    /** Selects the self-parent, and the latest events of other validators that it does not already reference. */
     private List<EventId> parents(ElectedValidator self) {
         List<EventId> parents = new ArrayList<>();
         SignedEvent last = consensus.latest().get(self.id());
@@ -244,12 +248,15 @@ final class Emission {
         return parents;
     }
 
-    /** Each sender has an order of validators in each epoch; while the first one is silent, the next one takes over. */
+    /**
+     * Returns whether this validator may include a relayed transaction. A hash ranks the validators for each sender,
+     * and each turn admits one more.
+     */
     private boolean isTurn(ElectedValidator self, TransactionPool.Turn turn, long nowMillis) {
         long waitedTurns = (nowMillis - turn.arrivedMillis()) / TURN_MILLIS;
         Word own = rank(turn.sender(), self.id());
         long before = consensus.epoch().validators().stream()
-                // A validator with weight 1 is new or silent, so nobody waits for it.
+                // A validator with weight 1 is new or silent, so it gets no turn of its own.
                 .filter(other ->
                         other.weight() > 1 && rank(turn.sender(), other.id()).compareTo(own) < 0)
                 .count();

@@ -13,11 +13,11 @@ import net.statemesh.lachesis.Validators;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an epoch begins with.
+ * The state with which an epoch begins.
  *
- * @param anchor hash of the block before its first one
- * @param anchorBlock number of that block
- * @param start how far the consensus was then
+ * @param anchor the hash of the last block before the epoch
+ * @param anchorBlock the number of that block
+ * @param start the execution progress at that block
  * @param protocolVersion see {@link Protocol}
  */
 public record EpochRecord(
@@ -76,7 +76,6 @@ public record EpochRecord(
                 .toList());
     }
 
-    /** Null for an id that is no validator's. */
     @Nullable
     ElectedValidator validator(long id) {
         for (ElectedValidator each : validators) {
@@ -87,7 +86,7 @@ public record EpochRecord(
         return null;
     }
 
-    /** Null when this account signs for no validator. */
+    /** Returns the validator with this signer, or null. */
     @Nullable
     ElectedValidator signedBy(Address signer) {
         for (ElectedValidator each : validators) {

@@ -4,11 +4,11 @@ package net.statemesh.validator.core;
 import net.statemesh.evm.type.Word;
 import net.statemesh.ledger.store.Reading;
 
-/** What gas costs now, for those who ask. */
+/** Predicts the base fee for clients. */
 public final class Fees {
     private Fees() {}
 
-    /** In wei a gas, if the next block came now. */
+    /** Returns the base fee, in wei per gas, of a block that is created now. */
     public static Word next(Reading reading, ChainRules rules, long nowMillis) {
         Progress progress = ChainRecords.progress(reading);
         long elapsedMillis = Math.max(0, nowMillis - progress.blockMillis());

@@ -9,7 +9,7 @@ import net.statemesh.ledger.store.KeyValueStore;
 import net.statemesh.ledger.store.KeyValueStore.Durability;
 import net.statemesh.ledger.store.Writes;
 
-/** The epoch that a node goes on with; on a new chain the first one, whose validators stand in the genesis. */
+/** Finds the epoch in which a node starts. On a new chain, it creates epoch 1 with the genesis validators. */
 final class FirstEpoch {
 
     private FirstEpoch() {}

@@ -20,9 +20,11 @@ import net.statemesh.ledger.store.Reading;
 import net.statemesh.validator.event.SignedEvent;
 
 /**
- * Turns decisions of the consensus into blocks: one for a judgement of towers that is under way, as many as the transactions need, one without any
- * when there was none for long, and one more that ends the epoch when that is due. All of it follows from the decision and from what the last block
- * wrote, so that a node that died in between goes on as if it had not.
+ * Turns decided frames into blocks.
+ *
+ * <p>A frame yields one block for an unfinished tower judgement, and as many as its transactions need. It then yields
+ * the sealing block if the epoch is over, or an empty block if one is due. Everything follows from the frame and the
+ * stored {@link Progress}, so a node that crashes between two blocks resumes with the same result.
  */
 final class FrameExecution {
     private static final Address STAKING = SystemContracts.STAKING.address();
@@ -48,7 +50,7 @@ final class FrameExecution {
         return blocks.progress();
     }
 
-    /** The next epoch, if this decision ends the running one. */
+    /** Executes a frame, and returns the next epoch if it seals this one. */
     Optional<EpochRecord> execute(
             Block frame, List<SignedEvent> confirmed, EpochRecord epoch, Activity activity, UpgradeVote vote) {
         long nowMillis = activity.medianMillis();

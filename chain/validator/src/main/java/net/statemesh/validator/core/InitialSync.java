@@ -73,10 +73,10 @@ final class InitialSync {
                     attestations.ask(peer, self);
                 }
                 if (standing.epoch() == epoch.number()
-                        && !CatchingUp.isAhead(standing, epoch, consensus.highestLamport())
+                        && !BulkSync.isAhead(standing, epoch, consensus.highestLamport())
                         && syncedEpochs.computeIfAbsent(peer, _ -> 0) != epoch.number()) {
                     outbox.send(
-                            peer, new Message.StreamRequest(epoch.number(), CatchingUp.BEGINNING, consensus.known()));
+                            peer, new Message.StreamRequest(epoch.number(), BulkSync.BEGINNING, consensus.known()));
                 }
             });
         }

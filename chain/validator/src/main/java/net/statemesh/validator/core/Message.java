@@ -9,31 +9,31 @@ import net.statemesh.lachesis.EventId;
 import net.statemesh.ledger.block.SignedTransaction;
 import net.statemesh.validator.event.SignedEvent;
 
-/** What nodes tell each other. */
+/** A message between chain nodes. */
 public sealed interface Message {
-    /** How far the sender is: its epoch, the highest Lamport time in it, its newest block. */
+    /** The sender's status: its epoch, the highest Lamport time in it, and its latest block. */
     record Standing(int epoch, int lamport, long block, Word blockHash) implements Message {}
 
-    /** Events that are new to the sender, or were asked for. */
+    /** Events that the sender has created, or that were requested. */
     record Events(List<SignedEvent> events) implements Message {}
 
-    /** Events that the sender has and others may want. */
+    /** Announces events that the sender has. */
     record Known(List<EventId> ids) implements Message {}
 
-    /** Asks for events by name. */
+    /** Requests events by ID. */
     record Wanted(List<EventId> ids) implements Message {}
 
     /**
-     * Asks for events of an epoch behind this one, in the order of ids.
+     * Requests an epoch's events that follow {@code after} in ID order.
      *
-     * @param known so many of each validator's events the sender has: those are left out
+     * @param known how many events of each validator the sender has, which the response omits
      */
     record StreamRequest(int epoch, EventId after, Map<Long, Integer> known) implements Message {}
 
-    /** Answers it; {@code isEnd} when there are no more for now. */
+    /** The response to a {@link StreamRequest}. {@code isEnd} means that there are no more events for now. */
     record StreamPart(int epoch, List<SignedEvent> events, boolean isEnd) implements Message {}
 
-    /** Transactions for validators to take. */
+    /** Transactions that are forwarded towards validators. */
     record Transactions(List<SignedTransaction> transactions) implements Message {}
 
     /**
@@ -53,6 +53,6 @@ public sealed interface Message {
      */
     record AttestationWanted(long validator, long nonce) implements Message {}
 
-    /** That number, with the signature of the sender by its validator id. */
+    /** The response to {@link AttestationWanted}, with the sender's signature under its validator id. */
     record Attestation(int events, Map<Long, SigningKey.Signature> signatures) implements Message {}
 }

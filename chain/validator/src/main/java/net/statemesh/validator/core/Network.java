@@ -12,10 +12,10 @@ import net.statemesh.vdf.Discriminant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A chain: what it begins with, and what it goes by.
+ * The genesis and rules of a chain.
  *
- * @param towers null for a chain that began without Time Towers
- * @param protocolVersion that of the first epoch
+ * @param towers null for a chain without Time Towers
+ * @param protocolVersion the version of the first epoch
  * @param migration the calls that set up the system contracts of version 2
  */
 public record Network(
@@ -36,7 +36,7 @@ public record Network(
         this(name, genesis, rules, towers, Protocol.V1, migration(towers != null, Address.ZERO, List.of()), List.of());
     }
 
-    /** The calls of {@link ContractsV2#migration} as the ledger takes them. */
+    /** Returns the calls of {@link ContractsV2#migration} as system calls. */
     public static List<SystemCall> migration(
             boolean hasTowers, Address firstOwner, Collection<Address> foundingOperators) {
         return ContractsV2.migration(hasTowers, firstOwner, foundingOperators).stream()
@@ -44,15 +44,15 @@ public record Network(
                 .toList();
     }
 
-    /** One without Time Towers. */
+    /** A network without Time Towers. */
     public Network(String name, Genesis genesis, ChainRules rules) {
         this(name, genesis, rules, null);
     }
 
     /**
-     * What nodes know of Time Towers; the rest is the contract's.
+     * The Time Tower parameters that nodes need. The contract holds the rest.
      *
-     * @param rewardPerSlot wei that are minted for all towers together
+     * @param rewardPerSlot the wei minted for all towers together
      */
     public record Towers(int slotSeconds, Word rewardPerSlot, Discriminant discriminant) {}
 }

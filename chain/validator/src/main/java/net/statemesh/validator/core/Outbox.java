@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.validator.core;
 
-/** Where messages go. They may be lost, late or in another order. */
+/** Sends messages to peers. Messages may be lost, delayed or reordered. */
 public interface Outbox {
     void send(long peer, Message message);
 

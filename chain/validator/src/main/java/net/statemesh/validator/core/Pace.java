@@ -2,16 +2,19 @@
 package net.statemesh.validator.core;
 
 /**
- * When a validator speaks.
+ * The timing of a validator's events.
  *
- * @param leastMillis between two of its events, unless it is alone: more often would only make smaller blocks
- * @param patienceMillis after which it goes on without having heard from a quorum
- * @param quietMillis after a start, in which it listens for events that its own key has signed elsewhere
+ * @param leastMillis the minimum interval, unless it is the only validator; a shorter one would only make blocks
+ *     smaller
+ * @param patienceMillis the timeout after which it emits without new events from a quorum
+ * @param quietMillis how long it listens after a start for events that its key has signed elsewhere
  */
 public record Pace(long leastMillis, long patienceMillis, long quietMillis) {
     public static final Pace DEFAULT = new Pace(40, 120, 3_000);
 
-    /** Own events without a decision after which each further one waits longer: a stalled network must not drown in events. */
+    /**
+     * The timeout backs off beyond this many own events without a decision, so that a stalled network is not flooded.
+     */
     private static final int UNDECIDED_EVENTS = 64;
 
     private static final int DOUBLED_AFTER = 16;

@@ -4,14 +4,15 @@ package net.statemesh.validator.core;
 import java.nio.ByteBuffer;
 
 /**
- * How far the consensus has become blocks. Written with each block, so that a node that died goes on exactly there.
+ * How far decided frames have been executed. It is stored atomically with each block, so a node resumes exactly there
+ * after a crash.
  *
- * @param frame number of the consensus' latest decision that has given a block
- * @param taken how many of its transactions are done
- * @param blockMillis time of the newest block
+ * @param frame the number of the last decided frame that produced a block
+ * @param taken how many of its transactions are processed
+ * @param blockMillis the time of the latest block
  * @param excessGas see {@link BaseFee}
- * @param epochGas used in this epoch
- * @param isSealRequested whether a contract has asked for the epoch's end
+ * @param epochGas the gas used in this epoch
+ * @param isSealRequested whether a contract has requested the end of the epoch
  */
 record Progress(long frame, int taken, long blockMillis, long excessGas, long epochGas, boolean isSealRequested) {
     static final int BYTES = 4 * Long.BYTES + Integer.BYTES + 1;

@@ -11,8 +11,8 @@ import net.statemesh.ledger.store.Table;
 import net.statemesh.ledger.store.Writes;
 
 /**
- * Takes a node back to the beginning of an epoch. The events of that epoch stay, so that it goes on with them, and follows other nodes behind
- * them. One that was cut short is finished at the next start.
+ * Rolls a node back to the start of an epoch. That epoch's events are kept and replayed, and later ones are fetched
+ * from peers. An interrupted rollback is finished at the next start.
  */
 public final class Rollback {
     private static final byte[] UNDER_WAY = Keys.of("rollback");
@@ -21,9 +21,9 @@ public final class Rollback {
     private Rollback() {}
 
     /**
-     * Removes all blocks of that epoch and of later ones; answers the newest block that is left.
+     * Removes the blocks from that epoch on, and returns the number of the latest remaining block.
      *
-     * @throws IllegalArgumentException for an epoch to which there is no way back; the message says to which ones there is
+     * @throws IllegalArgumentException if the epoch is out of reach; the message gives the accepted range
      */
     public static long toEpoch(KeyValueStore store, Engine engine, Network network, int number)
             throws WrongChainException {
@@ -40,7 +40,7 @@ public final class Rollback {
             throw new IllegalArgumentException(
                     "cannot roll back to epoch " + number + "; accepted: " + first + " to " + last);
         }
-        Ledger ledger = Ledger.open(store, engine, network.genesis()); // first: another network's file changes nothing
+        Ledger ledger = Ledger.open(store, engine, network.genesis()); // This comes first, so that a wrong network file changes nothing.
         store.write(new Writes().put(Table.META, UNDER_WAY, Keys.of(number)), Durability.POWER);
         while (ledger.head().number() > target.anchorBlock()) {
             ledger.removeHead(new Writes());

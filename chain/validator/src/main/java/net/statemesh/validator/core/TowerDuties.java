@@ -19,11 +19,14 @@ import net.statemesh.ledger.block.SystemCall;
 import net.statemesh.ledger.execution.Engine;
 import org.jspecify.annotations.Nullable;
 
-/** What the chain does for Time Towers in the block after the newest one; nothing where it has none. */
+/** Provides the Time Tower calls for the next block. On a chain without towers, there are none. */
 final class TowerDuties {
     private static final Address TOWERS = SystemContracts.TIME_TOWERS.address();
 
-    /** Chosen, not computed: the sender follows from it and the transaction, and nobody has its key. 1 is the x of a point of the curve. */
+    /**
+     * A made-up signature, so no key is known for the sender that it recovers to. 1 is the x coordinate of a curve
+     * point.
+     */
     private static final SigningKey.Signature KEYLESS = new SigningKey.Signature(0, Word.ONE, Word.ONE);
 
     private final Ledger ledger;
@@ -40,7 +43,7 @@ final class TowerDuties {
         views = new TowerViews(input -> ledger.ask(TOWERS, input));
     }
 
-    /** For every block. However much time has passed since the one before, it is one slot at most. */
+    /** Begins a slot if the block's time is in a new one. A block advances at most one slot, however long the gap. */
     Content slot(long blockSeconds) {
         return towers == null
                         || blockSeconds / towers.slotSeconds()
@@ -49,7 +52,7 @@ final class TowerDuties {
                 : Content.of(new SystemCall(TOWERS, towers.rewardPerSlot(), TowerCalls.beginSlot()));
     }
 
-    /** For the last block of an epoch. */
+    /** Returns the content for an epoch's last block. */
     Content seal(long epoch, Word baseFee) {
         return towers == null
                 ? Content.NONE
@@ -57,12 +60,15 @@ final class TowerDuties {
                         .then(views.listedTowers() == 0 ? Content.NONE : judgement(baseFee));
     }
 
-    /** Whether a judgement did not fit the blocks so far. */
+    /** Returns whether a judgement needs more blocks. */
     boolean isJudging() {
         return towers != null && views.clock().isJudging();
     }
 
-    /** As much of the judgement as a block has gas for, as an ordinary transaction: only those have receipts in which people find events. */
+    /**
+     * Returns one block's worth of the judgement. It is an ordinary transaction, so that its events appear in a
+     * receipt.
+     */
     Content judgement(Word baseFee) {
         Bytes encoded = new TransactionDraft(
                         engine.chainId(),
@@ -75,10 +81,10 @@ final class TowerDuties {
                         TowerCalls.judge(ledger.head().hash()))
                 .with(KEYLESS);
         try {
-            SignedTransaction clerks = SignedTransaction.read(encoded, engine.checks());
-            Word fee = Word.of(SenderChecks.mostWei(clerks.transaction()));
+            SignedTransaction judging = SignedTransaction.read(encoded, engine.checks());
+            Word fee = Word.of(SenderChecks.mostWei(judging.transaction()));
             return new Content(
-                    List.of(new SystemCall(TOWERS, fee, TowerCalls.appoint(clerks.sender()))), List.of(clerks));
+                    List.of(new SystemCall(TOWERS, fee, TowerCalls.appoint(judging.sender()))), List.of(judging));
         } catch (InvalidTransactionException e) {
             throw new IllegalStateException("the chain's own transaction is not valid", e);
         }

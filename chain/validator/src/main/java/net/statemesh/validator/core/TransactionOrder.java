@@ -15,7 +15,10 @@ import net.statemesh.evm.type.Word;
 import net.statemesh.ledger.block.SignedTransaction;
 import net.statemesh.validator.event.SignedEvent;
 
-/** The transactions of confirmed events as blocks take them: each once, in the order of events, those of one sender by nonce. */
+/**
+ * Orders the transactions of confirmed events for execution: by event, without duplicates, and by nonce for each
+ * sender.
+ */
 final class TransactionOrder {
     private TransactionOrder() {}
 
@@ -32,7 +35,10 @@ final class TransactionOrder {
         return sorted(once);
     }
 
-    /** A sender keeps its places, and fills them by nonce: two validators may have taken its transactions at the same time. */
+    /**
+     * Sorts each sender's transactions by nonce within the positions that they occupy, because two validators may have
+     * included them concurrently.
+     */
     private static List<SignedTransaction> sorted(List<SignedTransaction> transactions) {
         Map<Address, List<SignedTransaction>> bySender = new HashMap<>();
         transactions.forEach(each -> bySender.computeIfAbsent(each.sender(), absent -> new ArrayList<>())

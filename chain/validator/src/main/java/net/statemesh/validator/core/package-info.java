@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-/** What a node of the chain decides, without clock, threads or network of its own: simulations run it in virtual time. Start at {@link net.statemesh.validator.core.ChainCore}. */
+/**
+ * The logic of a chain node. It has no clock, threads or network of its own, so simulations run it in virtual time.
+ * Start with {@link net.statemesh.validator.core.ChainCore}.
+ */
 @NullMarked
 package net.statemesh.validator.core;
 

@@ -20,8 +20,8 @@ import net.statemesh.lachesis.EventId;
 import net.statemesh.ledger.block.SignedTransaction;
 
 /**
- * Events as bytes. Signed is the hash of the head, which names the payload by its hash; the id is epoch, Lamport time and the first 24 bytes of
- * the same hash.
+ * Encodes, signs and decodes events. The signature covers the header ("head"), which includes the payload's
+ * hash. The ID is the epoch, the Lamport time and the first 24 bytes of the header's hash.
  *
  * <pre>
  *  head:      u8 protocol version, u32 epoch, seq, frame, creator, lamport, u64 milliseconds, 32 bytes anchor, u8 parents: { 32 bytes }, 32 bytes hash of the payload
@@ -30,10 +30,8 @@ import net.statemesh.ledger.block.SignedTransaction;
  * </pre>
  */
 public final class EventCodec {
-    /** Most bytes of transactions in an event. */
     public static final int MAX_PAYLOAD_BYTES = 4 << 20;
 
-    /** Most bytes of an event. */
     public static final int MAX_EVENT_BYTES = MAX_PAYLOAD_BYTES + (1 << 14);
 
     private static final int FIRST_VERSION = 1;
@@ -87,7 +85,7 @@ public final class EventCodec {
         return new SignedEvent(event, anchor, createdMillis, payload, signer.address(), Bytes.wrap(bytes));
     }
 
-    /** Reads an event with its transactions, checks all signatures and nothing else. */
+    /** Decodes an event and verifies its signatures. It does not check consensus rules. */
     public SignedEvent read(Bytes encoded) throws MalformedEventException {
         byte[] bytes = encoded.shared();
         if (bytes.length > MAX_EVENT_BYTES) {
@@ -96,7 +94,7 @@ public final class EventCodec {
         }
         try {
             ByteBuffer in = ByteBuffer.wrap(bytes);
-            Head head = head(encoded, in);
+            EventHeader head = head(encoded, in);
             Address signer = recovery.recover(head.hash, head.parity & 1, head.r, head.s)
                     .orElseThrow(() -> new MalformedEventException("an event has an invalid signature"));
             if (!Keccak256.hash(bytes, in.position(), in.remaining()).equals(head.payloadHash)) {
@@ -108,10 +106,12 @@ public final class EventCodec {
         }
     }
 
-    /** Reads an event that this node has kept after it was checked: without its transactions, and without asking for the signer. */
+    /**
+     * Decodes only the header of a stored event. The result has no transactions, and its signer is the zero address.
+     */
     public SignedEvent readHead(Bytes encoded) {
         try {
-            Head head = head(encoded, ByteBuffer.wrap(encoded.shared()));
+            EventHeader head = head(encoded, ByteBuffer.wrap(encoded.shared()));
             return new SignedEvent(head.event, head.anchor, head.createdMillis, List.of(), Address.ZERO, encoded);
         } catch (BufferUnderflowException | MalformedEventException e) {
             throw new IllegalStateException("the store has an event that is damaged", e);
@@ -128,10 +128,10 @@ public final class EventCodec {
         return FIXED_HEAD_BYTES + EventId.SIZE_BYTES * event.parents().size() + SIGNATURE_BYTES;
     }
 
-    private record Head(
+    private record EventHeader(
             Event event, Word anchor, long createdMillis, Word payloadHash, Word hash, int parity, Word r, Word s) {}
 
-    private static Head head(Bytes encoded, ByteBuffer in) throws MalformedEventException {
+    private static EventHeader head(Bytes encoded, ByteBuffer in) throws MalformedEventException {
         int version = in.get();
         if (version < FIRST_VERSION) {
             throw new MalformedEventException(
@@ -152,7 +152,7 @@ public final class EventCodec {
         Word payloadHash = Word.read(in);
         Word hash = Keccak256.hash(encoded.shared(), 0, in.position());
         EventId id = EventId.of(epoch, lamport, hash.toBytes());
-        return new Head(
+        return new EventHeader(
                 new Event(id, epoch, seq, creator, lamport, parents, frame),
                 anchor,
                 createdMillis,

@@ -11,12 +11,11 @@ import net.statemesh.lachesis.EventId;
 import net.statemesh.ledger.block.SignedTransaction;
 
 /**
- * An event with what its creator put into it.
+ * A consensus event with its payload and signer.
  *
- * @param anchor hash of the block that ended the epoch before: whoever has another one has another chain
+ * @param anchor the hash of the block that sealed the previous epoch; a different one means a different chain
  * @param createdMillis by the creator's clock
- * @param signer the account whose key has signed it
- * @param encoded as it is sent and kept
+ * @param encoded the bytes that are sent and stored
  */
 public record SignedEvent(
         Event event,
@@ -38,12 +37,12 @@ public record SignedEvent(
         return encoded.at(0);
     }
 
-    /** The size of its encoded transactions, even if only the head was decoded. */
+    /** The size of its encoded transactions, even if only the header was decoded. */
     public int payloadBytes() {
         return encoded.size() - EventCodec.payloadOffset(event);
     }
 
-    /** Whether this is its first transaction, even if only the head was decoded. */
+    /** Whether this is its first transaction, even if only the header was decoded. */
     public boolean startsWith(Bytes transaction) {
         int start = EventCodec.payloadOffset(event) + Integer.BYTES;
         int end = start + transaction.size();

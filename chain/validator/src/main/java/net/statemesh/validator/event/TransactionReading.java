@@ -5,7 +5,7 @@ import net.statemesh.evm.transaction.InvalidTransactionException;
 import net.statemesh.evm.type.Bytes;
 import net.statemesh.ledger.block.SignedTransaction;
 
-/** Reads transactions and finds their senders; may remember those that it has read before. */
+/** Decodes a transaction and recovers its sender, possibly from a cache. */
 @FunctionalInterface
 public interface TransactionReading {
     SignedTransaction read(Bytes encoded) throws InvalidTransactionException;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Events of the consensus as they are signed, sent and kept. */
+/** The encoding and signing of consensus events. */
 @NullMarked
 package net.statemesh.validator.event;
 

@@ -12,7 +12,7 @@ import net.statemesh.evm.type.Address;
 import net.statemesh.evm.type.Word;
 import net.statemesh.validator.core.ChainRules;
 
-/** Networks for trying things out: short epochs, and money that is worth nothing. */
+/** Describes development networks, which have short epochs and worthless coins. */
 public final class DevNetwork {
     /** "SM" in ASCII. */
     public static final long CHAIN_ID = 0x534d;
@@ -21,7 +21,10 @@ public final class DevNetwork {
     private static final ChainRules RULES =
             new ChainRules(60_000, 20_000_000_000L, 100_000_000, 4_000, 100_000_000, GWEI, coins(1));
 
-    /** Slots of 5 s, and proofs that take milliseconds: three towers share a machine with a whole zone. A proof earns 0.01 MESH. */
+    /**
+     * Slots last 5 s and proofs take milliseconds, because three towers share a machine with a whole zone. A proof
+     * earns 0.01 MESH.
+     */
     private static final NetworkDescription.Towers TOWERS = new NetworkDescription.Towers(
             512,
             coins(1),
@@ -29,18 +32,21 @@ public final class DevNetwork {
 
     private DevNetwork() {}
 
-    /** So many coins in wei. */
+    /** Converts MESH to wei. */
     public static Word coins(long count) {
         return Word.of(BigInteger.TEN.pow(18).multiply(BigInteger.valueOf(count)));
     }
 
-    /** A network of these validators, each the owner of its stake; the accounts get a million coins each, and the first one governs. */
+    /**
+     * Describes a network whose validators own their stakes. Each account gets a million MESH, and the first is the
+     * governor.
+     */
     public static NetworkDescription of(
             String name, long startSeconds, List<Address> validators, List<Address> accounts) {
         return of(name, startSeconds, validators, accounts, List.of());
     }
 
-    /** The same with operators of Time Towers, who get ten coins each. */
+    /** Also gives each tower operator ten MESH. */
     public static NetworkDescription of(
             String name, long startSeconds, List<Address> validators, List<Address> accounts, List<Address> operators) {
         Map<Address, Word> balances = new HashMap<>();

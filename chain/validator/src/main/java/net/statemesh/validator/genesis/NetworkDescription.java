@@ -30,12 +30,13 @@ import net.statemesh.vdf.HashedForm;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A network in the words of the people who begin it; its contracts follow from that.
+ * The content of a network file, from which {@link #network} derives the genesis.
  *
  * @param balances in wei
- * @param faucet null for networks whose money is worth something
- * @param towers null for networks without Time Towers
- * @param protocolVersion that of the first epoch; the genesis block itself always has the contracts of version 1
+ * @param faucet null for a network whose coins have value
+ * @param towers null for a network without Time Towers
+ * @param protocolVersion the version of the first epoch; the genesis block itself always has the contracts of
+ *     version 1
  * @param recoveries the only part that may be added to later, because the genesis does not depend on it
  * @param code the runtime code of further contracts in the genesis
  */
@@ -52,7 +53,9 @@ public record NetworkDescription(
         int protocolVersion,
         List<Recovery> recoveries,
         Map<Address, Bytes> code) {
-    /** A deployer that gives contracts the same address on every chain; tools expect it there. */
+    /**
+     * The deterministic deployment proxy, which gives contracts the same address on every chain. Tools expect it here.
+     */
     static final Address DEPLOYER = Address.ofHex("4e59b44847b379578588920ca78fbf26c0b4956c");
 
     private static final Bytes DEPLOYER_CODE =
@@ -92,7 +95,7 @@ public record NetworkDescription(
                 Map.of());
     }
 
-    /** One without Time Towers. */
+    /** A network without Time Towers. */
     public NetworkDescription(
             String name,
             long chainId,
@@ -106,10 +109,11 @@ public record NetworkDescription(
     }
 
     /**
-     * Time Towers.
+     * The Time Tower settings.
      *
-     * @param discriminantBits the discriminant itself is hashed from the description, so that nobody has chosen it
-     * @param rewardPerSlot wei that are minted for all towers together
+     * @param discriminantBits the size of the discriminant, which is hashed from the description so that the
+     *     founders cannot choose it
+     * @param rewardPerSlot the wei minted for all towers together
      */
     public record Towers(int discriminantBits, Word rewardPerSlot, TowerRules rules) {
         public Towers {
@@ -122,7 +126,6 @@ public record NetworkDescription(
         }
     }
 
-    /** The same network with other rules of time. */
     public NetworkDescription with(ChainRules otherRules, @Nullable Towers otherTowers) {
         return new NetworkDescription(
                 name,
@@ -191,10 +194,10 @@ public record NetworkDescription(
     }
 
     /**
-     * Gives money to whoever asks.
+     * A faucet that pays any account on request.
      *
-     * @param balance what it has to give, in wei
-     * @param amount what a recipient gets at a time, in wei
+     * @param balance its initial funds, in wei
+     * @param amount one payment, in wei
      */
     public record Faucet(Word balance, Word amount, long intervalSeconds) {}
 
@@ -220,13 +223,13 @@ public record NetworkDescription(
         Network.Towers begun = null;
         if (towers != null) {
             Address address = SystemContracts.TIME_TOWERS.address();
-            Discriminant discriminant = Discriminant.fromSeed(seal().toArray(), towers.discriminantBits());
+            Discriminant discriminant = Discriminant.fromSeed(rulesHash().toArray(), towers.discriminantBits());
             accounts.put(address, Genesis.Allocation.contract(Word.ZERO, SystemContracts.TIME_TOWERS.runtimeCode()));
             calls.add(new SystemCall(address, Word.ZERO, TowerCalls.initialize(towers.rules(), discriminant)));
             begun = new Network.Towers(towers.rules().slotSeconds(), towers.rewardPerSlot(), discriminant);
         }
         Genesis genesis = new Genesis(
-                chainId, startSeconds, rules.blockGasLimit(), rules.minBaseFee(), seal(), 0, accounts, calls);
+                chainId, startSeconds, rules.blockGasLimit(), rules.minBaseFee(), rulesHash(), 0, accounts, calls);
         // On a development network, the accounts of the genesis need no admission for their towers.
         List<SystemCall> migration = Network.migration(
                 towers != null,
@@ -236,10 +239,10 @@ public record NetworkDescription(
     }
 
     /**
-     * What would not show in the first block otherwise. It has to: nodes that decide by other rules know each other by another first block, and
-     * refuse each other at once, instead of an epoch later.
+     * Hashes the settings that the genesis block would not otherwise reflect. Nodes with different rules then reject
+     * each other immediately, instead of diverging an epoch later.
      */
-    private Bytes seal() {
+    private Bytes rulesHash() {
         RlpWriter out = new RlpWriter();
         out.text(name.getBytes(StandardCharsets.UTF_8));
         out.number(rules.epochMillis()).number(rules.epochGas());

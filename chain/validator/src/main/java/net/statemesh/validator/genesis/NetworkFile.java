@@ -37,7 +37,10 @@ import net.statemesh.ledger.RefusedGenesisException;
 import net.statemesh.validator.ValidatorErrors;
 import net.statemesh.validator.core.Protocol;
 
-/** A {@link NetworkDescription} as JSON with the same names. Amounts are decimal numbers of wei, as strings, since JSON's own are too short. */
+/**
+ * Reads and writes a {@link NetworkDescription} as JSON. Amounts are decimal strings of wei, because JSON numbers lack
+ * the precision.
+ */
 public final class NetworkFile {
     private static final ObjectMapper JSON = JsonMapper.builder()
             .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
@@ -60,7 +63,9 @@ public final class NetworkFile {
                     new Part("towers", SystemContracts.TIME_TOWERS))
             .collect(Collectors.toUnmodifiableMap(part -> part.contract().address(), part -> part));
 
-    /** Fields that their contract keeps in fewer bits than Java does; it would refuse a larger number without a word. */
+    /**
+     * The bit widths of fields that are narrower in their contract, which would reject a larger value without a reason.
+     */
     private static final Map<String, Integer> BITS = Map.ofEntries(
             Map.entry("/staking/maxCommissionBasisPoints", 16),
             Map.entry("/staking/slashBasisPoints", 16),
@@ -79,7 +84,7 @@ public final class NetworkFile {
 
     private NetworkFile() {}
 
-    /** Reads the file of an existing chain; the error names what is wrong in it. */
+    /** Reads the file of an existing chain. */
     public static NetworkDescription read(Path file) {
         return describe(file, parse(file, JSON.reader()), JSON.reader());
     }
@@ -124,7 +129,7 @@ public final class NetworkFile {
 
     private static NetworkDescription describe(Path file, ObjectNode fields, ObjectReader reader) {
         requireInRange(file, "", fields);
-        fields.putIfAbsent("towers", fields.nullNode()); // version 1 had none
+        fields.putIfAbsent("towers", fields.nullNode()); // Version 1 had no towers.
         fields.putIfAbsent("protocolVersion", fields.numberNode(Protocol.V1));
         fields.putIfAbsent("recoveries", fields.arrayNode());
         fields.putIfAbsent("code", fields.objectNode());
@@ -161,7 +166,7 @@ public final class NetworkFile {
         }
     }
 
-    /** The error for a file whose values one of the chain's contracts does not take. */
+    /** Returns the error for a file whose values a system contract rejects. */
     public static StateMeshException refused(Path file, RefusedGenesisException refusal) {
         Part part = Objects.requireNonNull(PARTS.get(refusal.contract()));
         return wrong(

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Networks as files. */
+/** Network files and the genesis that they describe. */
 @NullMarked
 package net.statemesh.validator.genesis;
 

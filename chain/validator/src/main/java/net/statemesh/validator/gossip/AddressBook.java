@@ -15,17 +15,18 @@ import net.statemesh.daemon.Backoff;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whom a node calls, and when. Those of its configuration are called as long as they are missing. The others are hearsay: they are called ever
- * more seldom while they do not answer, and give way to newer addresses then. Any thread may call.
+ * Tracks which peer addresses to dial, and when. Configured addresses are always due and never evicted. Addresses
+ * learned from peers are retried with backoff, and newer ones may replace them once they fail. It is thread-safe.
  */
 final class AddressBook {
-    /** Most addresses that peers have named. */
     static final int MAX_LEARNED = 256;
     /** Most addresses that the peers of one public subnet may contribute. */
     static final int MAX_PER_SOURCE = 64;
     /** Longer names are not valid in DNS, and passing them on would make this node's greeting too large for its peers. */
     private static final int MAX_HOST_BYTES = 253;
-    /** An address that has worked gives way only after about a day of failures, so that a short outage erases nothing. */
+    /**
+     * An address that has worked is evicted only after about a day of failures, so that a short outage erases nothing.
+     */
     private static final int MAX_FAILURES_OF_REACHED = 2_700;
 
     private static final Backoff PAUSES = new Backoff(Duration.ofMillis(500), Duration.ofSeconds(32));
@@ -116,7 +117,7 @@ final class AddressBook {
         }
     }
 
-    /** The configured ones first. */
+    /** Returns the addresses that may be dialed now, configured ones first. */
     synchronized List<PeerAddress> due(long nowMillis) {
         return entries.values().stream()
                 .filter(each -> each.dueMillis <= nowMillis)
@@ -124,7 +125,7 @@ final class AddressBook {
                 .toList();
     }
 
-    /** Those that are worth telling others. */
+    /** Returns addresses without recent failures, to share with peers. */
     synchronized List<PeerAddress> answering(int most) {
         return entries.values().stream()
                 .filter(each -> each.failures == 0)

@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Callers that have not said who they are yet. When there are too many, the oldest one of the busiest subnet goes: else connections that say
- * nothing would keep every node out. Any thread may call.
+ * Limits the inbound connections that are still in their handshake. Above the limit, the oldest one of the busiest
+ * subnet is evicted, so that idle connections cannot lock other nodes out. It is thread-safe.
  */
 final class Handshakes {
     static final int MOST = 256;
@@ -18,7 +18,7 @@ final class Handshakes {
     /** The subnet of each caller, oldest first. */
     private final Map<Socket, String> running = new LinkedHashMap<>();
 
-    /** Answers who has to go for it. */
+    /** Registers a connection and returns the evicted one, which the caller must close. */
     synchronized Optional<Socket> begin(Socket caller) {
         running.put(caller, Origin.of(caller.getInetAddress()).subnet());
         if (running.size() <= MOST) {

@@ -20,10 +20,12 @@ import net.statemesh.validator.event.SignatureCodec;
 import net.statemesh.validator.event.SignedEvent;
 import net.statemesh.validator.event.TransactionReading;
 
-/** Messages as bytes: a type and its fields, big-endian; lists as their count, byte strings as their length, before them. */
-@SuppressWarnings("ByteBufferBackingArray") // all are allocated here, as long as the message
+/**
+ * Encodes a message as a type byte and big-endian fields. Lists are prefixed with their count, and byte strings with
+ * their length.
+ */
+@SuppressWarnings("ByteBufferBackingArray") // Every buffer is allocated here with the message's exact size.
 final class MessageCodec {
-    /** Most bytes of a message. */
     static final int MAX_BYTES = 10 << 20;
 
     private static final int MAX_ITEMS = 20_000;
@@ -143,7 +145,7 @@ final class MessageCodec {
         return out.array();
     }
 
-    /** Reads a message and checks every signature in it. */
+    /** Decodes a message and verifies the signatures of its events and transactions. */
     Message decode(byte[] bytes) throws MalformedEventException, InvalidTransactionException {
         ByteBuffer in = ByteBuffer.wrap(bytes);
         try {

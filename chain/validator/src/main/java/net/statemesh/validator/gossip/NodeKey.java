@@ -24,8 +24,8 @@ import net.statemesh.identity.Identity;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who a node is to other nodes: a key of its own, named by the hash of its public half. Certificates say nothing else here, so that each node
- * signs its own; TLS proves that it has the key.
+ * A node's identity towards its peers: a key pair, whose ID is the SHA-256 of the public key. The certificate is
+ * self-signed, because TLS only has to prove possession of the key.
  */
 public final class NodeKey {
     private static final Duration VALIDITY = Duration.ofDays(36_500);
@@ -37,7 +37,7 @@ public final class NodeKey {
         this.identity = identity;
     }
 
-    /** The key in this folder, which is made when it is missing. */
+    /** Loads the key in this folder, or creates it. */
     public static NodeKey in(Path folder) {
         return new NodeKey(CertificateAuthority.loadOrCreate(
                         folder.resolve("node.crt"),
@@ -50,7 +50,7 @@ public final class NodeKey {
                 .identity());
     }
 
-    /** 64 hexadecimal digits. */
+    /** Returns the ID as 64 hexadecimal digits. */
     public String id() {
         return id(identity.certificate());
     }
@@ -122,7 +122,7 @@ public final class NodeKey {
         }
     }
 
-    /** Takes one self-signed certificate; who may connect is decided by its key, after the handshake. */
+    /** Accepts any single certificate. Peers are admitted by their key after the handshake. */
     private static final class AnyKey extends X509ExtendedTrustManager {
         private static void check(X509Certificate[] chain) throws CertificateException {
             if (chain.length != 1) {

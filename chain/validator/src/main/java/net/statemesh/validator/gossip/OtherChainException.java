@@ -4,7 +4,7 @@ package net.statemesh.validator.gossip;
 import java.io.IOException;
 import net.statemesh.evm.type.Word;
 
-/** A node is of another network, or its network's file says something else than this one's. */
+/** Thrown when a peer has a different genesis hash, and thus another network file. */
 final class OtherChainException extends IOException {
     private static final long serialVersionUID = 1;
 

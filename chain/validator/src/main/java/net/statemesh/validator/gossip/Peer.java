@@ -23,18 +23,21 @@ import net.statemesh.validator.event.MalformedEventException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A connection to another node: one virtual thread reads, one writes. A peer that takes too slowly is dropped, so that it holds up nobody. */
+/**
+ * A TLS connection to another node, with one virtual thread for reading and one for writing. A peer that reads too
+ * slowly is dropped, so that it blocks no sender.
+ */
 final class Peer implements AutoCloseable {
-    /** What may wait for a peer before it counts as too slow. */
+    /** The send queue size above which a peer is dropped. */
     static final long MAX_WAITING_BYTES = 64L << 20;
 
-    /** From which a peer's bytes are worth counting together with those of others. */
+    /** The size above which a peer's buffers trigger a check of the limit that all peers share. */
     static final int LARGE_BYTES = 128 << 10;
 
     private static final Logger LOG = LoggerFactory.getLogger(Peer.class);
     private static final int PROTOCOL = 1;
     private static final int MAX_GREETING_BYTES = 1 << 14;
-    private static final int SILENCE_MILLIS = 20_000;
+    private static final int READ_TIMEOUT_MILLIS = 20_000;
     private static final int BUFFER_BYTES = 1 << 16;
 
     final long number;
@@ -54,7 +57,7 @@ final class Peer implements AutoCloseable {
         this.socket = socket;
         this.isIncoming = isIncoming;
         origin = Origin.of(socket.getInetAddress());
-        socket.setSoTimeout(SILENCE_MILLIS);
+        socket.setSoTimeout(READ_TIMEOUT_MILLIS);
         socket.setTcpNoDelay(true);
         socket.startHandshake();
         id = NodeKey.id(socket.getSession().getPeerCertificates()[0]);
@@ -62,7 +65,7 @@ final class Peer implements AutoCloseable {
         out = new DataOutputStream(new BufferedOutputStream(socket.getOutputStream(), BUFFER_BYTES));
     }
 
-    /** Both say which chain they mean, where they listen, and which other nodes they know; answers what the other one says of that. */
+    /** Exchanges the protocol version, genesis hash and known addresses. Returns the addresses that the peer sent. */
     List<PeerAddress> greet(Word genesis, List<PeerAddress> known) throws IOException {
         byte[] own = known.stream()
                 .map(PeerAddress::toString)
@@ -98,18 +101,18 @@ final class Peer implements AutoCloseable {
         return socket.getRemoteSocketAddress().toString();
     }
 
-    /** Hears of messages, on the reading thread; may take its time. */
-    interface Hearer {
-        void heard(Message message, int bytes) throws InterruptedException;
+    /** Receives messages on the reading thread, and may block. */
+    interface Receiver {
+        void received(Message message, int bytes) throws InterruptedException;
     }
 
-    /** What the message that is being read and those that wait take of this node's memory. */
+    /** Returns the memory used by the message being read and by the send queue. */
     long heldBytes() {
         return isDropped.get() ? 0 : readingBytes + waitingBytes.get();
     }
 
-    /** Reads until the connection ends, and says why it does. */
-    void read(MessageCodec codec, Runnable beforeLarge, Consumer<String> onMalformed, Hearer hearer)
+    /** Reads until the connection closes, and logs the reason. */
+    void read(MessageCodec codec, Runnable beforeLarge, Consumer<String> onMalformed, Receiver receiver)
             throws InterruptedException {
         try {
             while (true) {
@@ -126,7 +129,7 @@ final class Peer implements AutoCloseable {
                 if (message.length < length) {
                     throw new EOFException("it closed the connection in the middle of a message");
                 }
-                hearer.heard(codec.decode(message), length);
+                receiver.received(codec.decode(message), length);
                 readingBytes = 0;
             }
         } catch (MalformedEventException | InvalidTransactionException e) {
@@ -140,7 +143,7 @@ final class Peer implements AutoCloseable {
         }
     }
 
-    /** Writes what is sent, until the connection ends. */
+    /** Writes queued messages until the connection closes. */
     void write() throws InterruptedException {
         try {
             while (true) {
@@ -159,20 +162,23 @@ final class Peer implements AutoCloseable {
         }
     }
 
-    /** Never waits. */
+    /** Queues a message without blocking. */
     void send(byte[] message) {
         if (isDropped.get()) {
             return;
         }
         if (waitingBytes.addAndGet(message.length) > MAX_WAITING_BYTES) {
-            LOG.warn("event=peer-dropped peer={} reason=\"{} bytes wait for it\"", remote(), MAX_WAITING_BYTES);
+            LOG.warn("event=peer-dropped peer={} reason=\"its send queue exceeds {} bytes\"", remote(), MAX_WAITING_BYTES);
             drop();
             return;
         }
         waiting.add(message);
     }
 
-    /** Closes without waiting. TLS says goodbye first, and would wait for ever behind a write to somebody who does not read. */
+    /**
+     * Closes without blocking. The TLS close_notify would otherwise wait forever behind a write to a peer that does not
+     * read.
+     */
     void drop() {
         if (isDropped.compareAndSet(false, true)) {
             waiting.clear();
@@ -190,7 +196,7 @@ final class Peer implements AutoCloseable {
     @Override
     public void close() {
         try (socket) {
-            socket.setSoTimeout(0); // else TLS waits that long for the other side's goodbye
+            socket.setSoTimeout(0); // Otherwise, TLS waits for the peer's close_notify until the timeout.
         } catch (IOException e) {
             LOG.debug("event=peer-unclosable peer={}", remote(), e);
         }

@@ -6,18 +6,18 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Where another node listens.
+ * The address of another node.
  *
- * @param id of its {@link NodeKey}; whoever answers with another key is not that node
+ * @param id the ID of its {@link NodeKey}; a connection with another key is rejected
  */
 public record PeerAddress(String id, String host, int port) {
     private static final Pattern FORM = Pattern.compile("([0-9a-f]{64})@\\[?([^\\[\\]@/]+)]?:([1-9]\\d{0,4})");
     private static final int MAX_PORT = 65_535;
 
     /**
-     * Reads {@code ID@HOST:PORT}.
+     * Parses {@code ID@HOST:PORT}.
      *
-     * @throws IllegalArgumentException that says what is accepted
+     * @throws IllegalArgumentException with a message that gives the accepted form
      */
     public static PeerAddress of(String text) {
         Matcher parts = FORM.matcher(text.strip());

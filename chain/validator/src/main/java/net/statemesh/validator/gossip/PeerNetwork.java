@@ -31,31 +31,37 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Keeps connections to other nodes: those it was told of, and those that they know. */
+/**
+ * Maintains connections to configured and discovered peers, at most one per node ID. Each connection runs on its own
+ * virtual threads. Configured peers are exempt from bans and from the shared limits.
+ */
 public final class PeerNetwork implements Outbox, AutoCloseable {
-    /** Most connections at a time. Only configured peers and the reserved outbound connections go beyond it. */
+    /** The connection limit. Only configured peers and the reserved outbound connections may exceed it. */
     public static final int MAX_PEERS = PeerLimits.MAX_PEERS;
     /** The name of the file, in the folder of a node, with the addresses of peers that it has reached. */
     public static final String SAVED_ADDRESSES = "peers.txt";
 
-    /** Most bytes on their way from and to nodes that the configuration does not name. Beyond them, who has the most is dropped. */
+    /** The limit on bytes buffered for all unconfigured peers. Above it, the peer with the most is dropped. */
     static final long MAX_STRANGERS_BYTES = 128L << 20;
 
     private static final Logger LOG = LoggerFactory.getLogger(PeerNetwork.class);
-    private static final int MAX_TOLD = 48;
+    private static final int MAX_SHARED_ADDRESSES = 48;
     private static final int BACKLOG = 64;
     private static final int CONNECT_MILLIS = 5_000;
     private static final Duration DIALLING = Duration.ofMillis(500);
-    /** Somebody has to correct a file before another chain becomes this one. */
+    /** The retry delay for a peer on another chain, which only a corrected network file can fix. */
     private static final Duration OTHER_CHAIN = Duration.ofSeconds(30);
 
-    /** Hears of peers; {@link #received} may block, which slows down the peer that speaks. */
+    /**
+     * The listener for peer connections and messages. {@link #received} may block, which applies backpressure to that
+     * peer.
+     */
     public interface Hearer {
         void joined(long peer);
 
         void received(long peer, Message message) throws InterruptedException;
 
-        /** The same for whoever cares how many bytes it had. */
+        /** Receives a message together with its encoded size. */
         default void received(long peer, Message message, int bytes) throws InterruptedException {
             received(peer, message);
         }
@@ -67,7 +73,7 @@ public final class PeerNetwork implements Outbox, AutoCloseable {
     private final SSLContext tls;
     private final MessageCodec codec;
     private final Word genesis;
-    private final Hearer hearer;
+    private final Hearer listener;
     private final @Nullable PeerAddress own;
     private final AddressBook addresses;
     private final Map<String, Peer> byId = new ConcurrentHashMap<>();
@@ -90,16 +96,15 @@ public final class PeerNetwork implements Outbox, AutoCloseable {
             InetSocketAddress listen,
             @Nullable String advertised,
             List<PeerAddress> peers,
-            Hearer hearer)
+            Hearer listener)
             throws IOException {
-        this(key, events, transactions, genesis, listen, advertised, peers, hearer, null);
+        this(key, events, transactions, genesis, listen, advertised, peers, listener, null);
     }
 
     /**
-     * Listens and dials from now on.
+     * Starts to listen and dial.
      *
-     * @param listen where to listen
-     * @param advertised the host by which others reach this node; null for a node that only dials
+     * @param advertised the host at which others reach this node; null for a node that only dials
      * @param savedAddresses the file that keeps the addresses of peers across restarts; null for none
      */
     public PeerNetwork(
@@ -110,12 +115,12 @@ public final class PeerNetwork implements Outbox, AutoCloseable {
             InetSocketAddress listen,
             @Nullable String advertised,
             List<PeerAddress> peers,
-            Hearer hearer,
+            Hearer listener,
             @Nullable Path savedAddresses)
             throws IOException {
         this.key = key;
         this.genesis = genesis;
-        this.hearer = hearer;
+        this.listener = listener;
         tls = key.tls();
         codec = new MessageCodec(events, transactions);
         addresses = new AddressBook(peers);
@@ -142,7 +147,7 @@ public final class PeerNetwork implements Outbox, AutoCloseable {
                 handshakes.begin(caller).ifPresent(PeerNetwork::close);
                 Thread.ofVirtual()
                         .name("chain-peer")
-                        .start(() -> welcome(caller).ifPresent(this::live));
+                        .start(() -> acceptPeer(caller).ifPresent(this::serve));
             } catch (IOException e) {
                 if (!isClosed) {
                     LOG.warn("event=accept-failed", e);
@@ -151,7 +156,7 @@ public final class PeerNetwork implements Outbox, AutoCloseable {
         }
     }
 
-    private Optional<Peer> welcome(Socket caller) {
+    private Optional<Peer> acceptPeer(Socket caller) {
         try {
             SSLSocket socket = (SSLSocket) tls.getSocketFactory().createSocket(caller, null, true);
             socket.setNeedClientAuth(true);
@@ -202,13 +207,13 @@ public final class PeerNetwork implements Outbox, AutoCloseable {
 
     private void dial(PeerAddress address) {
         try (Socket plain = new Socket()) {
-            addresses.failed(address, millis()); // until it has answered
+            addresses.failed(address, millis()); // The attempt counts as failed until it succeeds.
             plain.connect(address.socket(), CONNECT_MILLIS);
             SSLSocket socket =
                     (SSLSocket) tls.getSocketFactory().createSocket(plain, address.host(), address.port(), true);
             greet(socket, false, address).ifPresent(peer -> {
                 addresses.answered(address);
-                live(peer);
+                serve(peer);
             });
         } catch (OtherChainException e) {
             LockSupport.parkNanos(OTHER_CHAIN.toNanos());
@@ -219,7 +224,7 @@ public final class PeerNetwork implements Outbox, AutoCloseable {
         }
     }
 
-    /** Empty when it is refused. */
+    /** Performs the handshake and the greeting. Returns empty if the peer is rejected. */
     private Optional<Peer> greet(SSLSocket socket, boolean isIncoming, @Nullable PeerAddress expected)
             throws OtherChainException {
         try {
@@ -231,7 +236,7 @@ public final class PeerNetwork implements Outbox, AutoCloseable {
             if (refusal != null) {
                 throw new IOException(refusal);
             }
-            List<PeerAddress> named = peer.greet(genesis, told());
+            List<PeerAddress> named = peer.greet(genesis, sharedAddresses());
             named.stream().filter(other -> other.id().equals(peer.id)).forEach(addresses::announced);
             named.stream()
                     .filter(other -> !other.id().equals(key.id()))
@@ -248,8 +253,8 @@ public final class PeerNetwork implements Outbox, AutoCloseable {
         }
     }
 
-    /** The life of a connection after its greeting. */
-    private void live(Peer peer) {
+    /** Serves a greeted connection until it closes. */
+    private void serve(Peer peer) {
         if (!register(peer)) {
             peer.close();
             return;
@@ -262,32 +267,32 @@ public final class PeerNetwork implements Outbox, AutoCloseable {
             }
         });
         LOG.info("event=peer-joined peer={} id={}", peer.remote(), peer.id);
-        hearer.joined(peer.number);
+        listener.joined(peer.number);
         try {
             peer.read(
                     codec,
                     this::limitStrangers,
                     reason -> penalize(peer, PeerScores.MALFORMED_MESSAGE, reason),
-                    (message, bytes) -> hearer.received(peer.number, message, bytes));
+                    (message, bytes) -> listener.received(peer.number, message, bytes));
         } catch (InterruptedException e) {
             LOG.trace("event=reader-ended", e);
         } finally {
             writer.interrupt();
             byNumber.remove(peer.number);
             byId.remove(peer.id, peer);
-            hearer.left(peer.number);
+            listener.left(peer.number);
         }
     }
 
     private static void close(Socket socket) {
         try (socket) {
-            socket.setSoTimeout(0); // as in Peer.close
+            socket.setSoTimeout(0); // See Peer.close.
         } catch (IOException e) {
             LOG.trace("event=socket-unclosable", e);
         }
     }
 
-    /** Of two connections between the same nodes, both keep the one that the node with the lower id has made. */
+    /** Adds a connection. If two nodes dial each other, both keep the connection that the lower ID opened. */
     private synchronized boolean register(Peer peer) {
         Peer before = byId.get(peer.id);
         if (peer.id.equals(key.id()) || isClosed || refusal(peer) != null) {
@@ -305,16 +310,16 @@ public final class PeerNetwork implements Outbox, AutoCloseable {
         return true;
     }
 
-    private List<PeerAddress> told() {
-        List<PeerAddress> told = new ArrayList<>();
+    private List<PeerAddress> sharedAddresses() {
+        List<PeerAddress> sharedAddresses = new ArrayList<>();
         if (own != null) {
-            told.add(own);
+            sharedAddresses.add(own);
         }
-        told.addAll(addresses.answering(MAX_TOLD));
-        return told;
+        sharedAddresses.addAll(addresses.answering(MAX_SHARED_ADDRESSES));
+        return sharedAddresses;
     }
 
-    /** One at a time, or two would drop the same peer. */
+    /** Enforces {@link #MAX_STRANGERS_BYTES}. It is synchronized so that two threads do not drop the same peer. */
     private synchronized void limitStrangers() {
         List<Peer> strangers = byNumber.values().stream()
                 .filter(peer -> !addresses.isConfigured(peer.id))
@@ -322,7 +327,7 @@ public final class PeerNetwork implements Outbox, AutoCloseable {
         if (strangers.stream().mapToLong(Peer::heldBytes).sum() > MAX_STRANGERS_BYTES) {
             Peer greediest = Collections.max(strangers, Comparator.comparingLong(Peer::heldBytes));
             LOG.warn(
-                    "event=peer-dropped peer={} reason=\"it has the most of {} bytes that may be on their way\"",
+                    "event=peer-dropped peer={} reason=\"it uses the most of the shared buffer limit of {} bytes\"",
                     greediest.remote(),
                     MAX_STRANGERS_BYTES);
             greediest.drop();
@@ -360,12 +365,11 @@ public final class PeerNetwork implements Outbox, AutoCloseable {
         }
     }
 
-    /** By which others know this node. */
     public String id() {
         return key.id();
     }
 
-    /** Where others reach this node, if it has told anybody. */
+    /** Returns this node's advertised address, or null. */
     public @Nullable PeerAddress own() {
         return own;
     }

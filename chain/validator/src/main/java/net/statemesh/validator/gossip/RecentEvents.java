@@ -11,14 +11,15 @@ import net.statemesh.validator.event.SignedEvent;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads an event once, also when several peers send it at the same time. A busy node asks for events that are on their way already, and would
- * check each signature in them twice just when it has no time for that. Events are known as long as the node holds them anyway. Any thread may call.
+ * Decodes an event only once, even if several peers send it concurrently. A busy node requests events that are already
+ * in flight, and would otherwise verify their signatures twice. Weak references keep an event cached only while the
+ * node uses it. It is thread-safe.
  */
 final class RecentEvents {
     private static final int SLOTS = 256;
 
-    /** An event begins with its creator, its place and its time. */
-    private static final int TELLING_BYTES = 32;
+    /** The prefix that selects a cache slot. It includes the creator, sequence number and time. */
+    private static final int HASHED_PREFIX_BYTES = 32;
 
     private static final class Slot {
         WeakReference<@Nullable SignedEvent> event = new WeakReference<>(null);
@@ -33,7 +34,7 @@ final class RecentEvents {
 
     SignedEvent read(Bytes encoded) throws MalformedEventException {
         int hash = 0;
-        for (int i = 0; i < Math.min(TELLING_BYTES, encoded.size()); i++) {
+        for (int i = 0; i < Math.min(HASHED_PREFIX_BYTES, encoded.size()); i++) {
             hash = 31 * hash + encoded.at(i);
         }
         Slot slot = slots.get(Math.floorMod(hash, SLOTS));

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** What nodes tell each other, over mutually authenticated TLS. */
+/** Peer connections and their messages, over mutually authenticated TLS. */
 @NullMarked
 package net.statemesh.validator.gossip;
 

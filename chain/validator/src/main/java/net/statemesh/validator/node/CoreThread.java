@@ -11,7 +11,10 @@ import net.statemesh.validator.core.ChainCore;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The one thread that runs the core. Whoever brings work faster than it is done has to wait. */
+/**
+ * The only thread that calls {@link ChainCore}. It runs queued work, and ticks the core after each item and every 5 ms
+ * when idle. The queue is bounded, so producers block when the core falls behind.
+ */
 final class CoreThread implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(CoreThread.class);
     private static final int MAX_WAITING = 256;
@@ -19,7 +22,6 @@ final class CoreThread implements AutoCloseable {
     private static final long WATCH_MILLIS = 100;
     private static final long CLOSING_MILLIS = 5_000;
 
-    /** Work for the core. */
     @FunctionalInterface
     interface Work {
         void run(ChainCore core, long nowMillis);
@@ -33,7 +35,7 @@ final class CoreThread implements AutoCloseable {
     private long watchedMillis;
     private volatile boolean isClosed;
 
-    /** The watcher looks at the core now and then, on its thread. */
+    /** The watcher is called on the core thread about every 100 ms. */
     CoreThread(ChainCore core, Consumer<ChainCore> watcher) {
         this.core = core;
         this.watcher = watcher;
@@ -58,7 +60,7 @@ final class CoreThread implements AutoCloseable {
         } catch (InterruptedException e) {
             LOG.trace("event=core-interrupted", e);
         } catch (Throwable e) {
-            // half of a decision in memory is worth nothing: the process starts again from what is on disk
+            // The state in memory may be inconsistent, so the process must restart from the store.
             LOG.error("event=core-failed", e);
             failure.completeExceptionally(e);
         }
@@ -84,7 +86,7 @@ final class CoreThread implements AutoCloseable {
         }
     }
 
-    /** Returns when the work is done, or the core has ended. */
+    /** Blocks until the work is done or the thread has exited. */
     void putAndWait(Work work) throws InterruptedException {
         CountDownLatch done = new CountDownLatch(1);
         put((chain, now) -> {
@@ -98,7 +100,7 @@ final class CoreThread implements AutoCloseable {
         }
     }
 
-    /** Ends with what the core has failed with. */
+    /** Completes exceptionally if the core throws. */
     CompletableFuture<Void> failure() {
         return failure;
     }

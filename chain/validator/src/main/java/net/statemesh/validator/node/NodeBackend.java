@@ -23,7 +23,7 @@ import net.statemesh.validator.pool.TransactionPool;
 import net.statemesh.validator.rpc.Backend;
 import org.jspecify.annotations.Nullable;
 
-/** A running node as the RPC sees it. */
+/** Adapts a running node to the RPC's {@link Backend}. */
 public final class NodeBackend implements Backend {
     private final ValidatorNode node;
     private final ThreadLocal<Engine> engines;

@@ -11,7 +11,7 @@ import net.statemesh.validator.core.BlockListener;
 import net.statemesh.validator.rpc.Dispatcher;
 import net.statemesh.validator.rpc.RpcServer;
 
-/** What a node tells Prometheus of itself. */
+/** The Prometheus metrics of a node. */
 public final class NodeFigures implements MeterBinder, BlockListener {
     private final ValidatorNode node;
     private final Dispatcher dispatcher;
@@ -38,7 +38,7 @@ public final class NodeFigures implements MeterBinder, BlockListener {
 
     @Override
     public void skipped(java.util.List<ExecutedBlock.Skipped> skipped) {
-        // the pool hears of them
+        // Skipped transactions have no metric.
     }
 
     @Override

@@ -11,15 +11,15 @@ import net.statemesh.validator.gossip.PeerAddress;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a node is told.
+ * The resolved settings of a node.
  *
- * @param folder for its keys and its store
- * @param signingKey null for a node that is no validator
- * @param gossip where it listens for other nodes
- * @param advertised the host by which other nodes reach it; null for one that they do not reach
- * @param statesKept how many blocks back the state can be read
- * @param epochsKept how many epochs back other nodes can follow the events
- * @param snapshotEpochs after how many epochs a copy of the store is made; 0 for never
+ * @param folder holds its keys and its store
+ * @param signingKey null if the node does not validate
+ * @param gossip the listen address for other nodes
+ * @param advertised the host at which other nodes reach it; null if it only dials
+ * @param statesKept how many recent blocks have a readable state
+ * @param epochsKept how many recent epochs other nodes can sync
+ * @param snapshotEpochs the epochs between snapshots of the store; 0 for none
  * @param blocksKept how many recent blocks are kept, with their transactions and receipts
  * @param recordBeside the path beside which a validator keeps its slashing-protection record
  * @param nextKey the key that takes over once it is elected; null unless the validator changes its signer

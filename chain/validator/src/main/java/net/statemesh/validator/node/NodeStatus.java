@@ -8,13 +8,13 @@ import net.statemesh.validator.core.Message;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a node is.
+ * An immutable snapshot of the core's status.
  *
- * @param highestBlock of all that peers say they have
- * @param isBehind whether peers have gone further
- * @param trouble what keeps it from its work; null as long as all is well
- * @param disagreement the latest event that it has refused, and why; null if there was none
- * @param refusedEvents how many there were since the start
+ * @param highestBlock the highest block that any peer reports
+ * @param isBehind whether peers are ahead
+ * @param trouble what keeps the node from working; null if it is healthy
+ * @param disagreement why the last rejected event was rejected; null if there was none
+ * @param refusedEvents the number of rejected events since the start
  */
 public record NodeStatus(
         EpochRecord epoch,

@@ -13,15 +13,18 @@ import net.statemesh.validator.store.RocksStore;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Copies of the store for new nodes to begin with, made now and then at the beginning of an epoch; the latest two stay. */
+/**
+ * Takes periodic snapshots of the store at the start of an epoch, from which new nodes can start. It keeps the latest
+ * two.
+ */
 public final class Snapshots {
-    /** Below the node's folder. */
+    /** Relative to the node's folder. */
     static final String FOLDER = "snapshots";
 
     private static final Logger LOG = LoggerFactory.getLogger(Snapshots.class);
     private static final int KEPT = 2;
     private static final Pattern NAME = Pattern.compile("epoch-\\d+");
-    /** What RocksDB leaves of a copy that the process did not live to finish; it keeps files of the store from being removed. */
+    /** Matches what RocksDB leaves of an interrupted snapshot, which keeps the store's old files on disk. */
     private static final Pattern UNFINISHED = Pattern.compile("epoch-\\d+\\.tmp");
 
     private final RocksStore store;
@@ -29,7 +32,7 @@ public final class Snapshots {
     private final int everyEpochs;
     private int lastEpoch;
 
-    /** Makes one every so many epochs; 0 for none. */
+    /** An {@code everyEpochs} of 0 disables snapshots. */
     Snapshots(RocksStore store, Path folder, int everyEpochs, int epoch) {
         this.store = store;
         this.folder = folder;
@@ -37,7 +40,7 @@ public final class Snapshots {
         lastEpoch = epoch;
     }
 
-    /** To be told of the running epoch often; does not wait for the copy. */
+    /** Starts a snapshot in the background if a due epoch has begun. */
     void look(int epoch) {
         if (epoch != lastEpoch && everyEpochs > 0 && epoch % everyEpochs == 0) {
             Thread.ofVirtual().name("chain-snapshot").start(() -> make(epoch));
@@ -60,8 +63,8 @@ public final class Snapshots {
     }
 
     /**
-     * After a node has gone back to the beginning of an epoch. Its later snapshots are of blocks that it has no more: they must not be handed to new
-     * nodes, nor keep those that it makes from now on from being the latest.
+     * Renames the snapshots from this epoch on after a rollback. They hold discarded blocks, so they must neither seed
+     * new nodes nor displace newer snapshots.
      */
     public static void setAsideFrom(Path nodeFolder, int epoch) throws IOException {
         Path folder = nodeFolder.resolve(FOLDER);

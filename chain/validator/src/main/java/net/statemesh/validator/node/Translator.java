@@ -8,7 +8,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import net.statemesh.evm.Training;
 import net.statemesh.evm.interpreter.CodeCache;
 
-/** Translates contracts that run often, on a thread at low priority. What does not fit its short queue comes again if it stays hot. */
+/**
+ * Compiles hot contracts to JVM bytecode on a background thread. If its short queue is full, a contract is dropped, and
+ * is submitted again if it stays hot.
+ */
 final class Translator implements AutoCloseable {
     private static final int MOST_WAITING = 16;
 
@@ -22,7 +25,7 @@ final class Translator implements AutoCloseable {
             Translator::thread,
             new ThreadPoolExecutor.DiscardPolicy());
 
-    @SuppressWarnings("ThreadPriorityCheck") // what it does must not take time from transactions
+    @SuppressWarnings("ThreadPriorityCheck") // Compilation must not take CPU time from transactions.
     private static Thread thread(Runnable work) {
         Thread thread = new Thread(work, "chain-translator");
         thread.setPriority(Thread.MIN_PRIORITY);

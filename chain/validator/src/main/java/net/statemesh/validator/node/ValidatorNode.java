@@ -47,11 +47,11 @@ import net.statemesh.validator.store.RocksStore;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A node of the chain, running: its store, its core, its connections. */
+/** A running chain node, which connects the store, the pool, the core thread and the peer network. */
 public final class ValidatorNode implements AutoCloseable {
     private static final Precompiles ETHEREUMS = EthereumPrecompiles.cancun();
     private static final Logger LOG = LoggerFactory.getLogger(ValidatorNode.class);
-    /** Where a node keeps the chain, below its folder. */
+    /** The store's directory in the node's folder. */
     public static final String STORE = "store";
 
     private static final long CODE_CACHE_BYTES = 64L << 20;
@@ -138,7 +138,7 @@ public final class ValidatorNode implements AutoCloseable {
                 Signer.of(key), parts.keep(SigningLogFile.open(SigningLogFile.beside(recordBeside, genesis))));
     }
 
-    /** Opens the chain in the folder, or begins it there, and takes part from now on. */
+    /** Opens or creates the chain in the folder and starts the node. */
     public static ValidatorNode start(NodeSettings settings) throws IOException, WrongChainException {
         Parts parts = new Parts();
         try {
@@ -149,12 +149,11 @@ public final class ValidatorNode implements AutoCloseable {
         }
     }
 
-    /** For one thread; blocks of this chain are executed with it. */
+    /** Returns a new engine, for use by one thread. */
     public Engine engine() {
         return engine(settings.network());
     }
 
-    /** The same for a network without a running node. */
     public static Engine engine(Network network) {
         return engine(network, new CodeCache(CODE_CACHE_BYTES));
     }
@@ -170,19 +169,19 @@ public final class ValidatorNode implements AutoCloseable {
                 codes);
     }
 
-    /** Most transactions come to a node more than once: their signatures are looked at the first time. */
+    /** Reuses a pooled transaction, because most arrive several times and sender recovery is expensive. */
     private SignedTransaction read(Bytes encoded) throws InvalidTransactionException {
         var known = pool.find(Keccak256.hash(encoded.shared()));
         return known.isPresent() ? known.get() : SignedTransaction.read(encoded, checks);
     }
 
-    /** Takes a client's transaction, which was read from these bytes. */
+    /** Adds a local client's transaction to the pool. */
     public void submit(Transaction transaction, Bytes encoded)
             throws InvalidTransactionException, RefusedTransactionException {
         pool.add(SignedTransaction.of(transaction, encoded, checks), System.currentTimeMillis(), true);
     }
 
-    /** From now on, on the core's thread: whoever listens hands on and returns. */
+    /** Adds a listener. It is called on the core thread and must not block. */
     public void listen(BlockListener listener) {
         listeners.add(listener);
     }
@@ -207,12 +206,12 @@ public final class ValidatorNode implements AutoCloseable {
         return settings;
     }
 
-    /** As of the last moment that the core had time. */
+    /** Returns the status that the core thread last published. */
     public NodeStatus status() {
         return status;
     }
 
-    /** Ends with what the core has failed with; the process has to start again then. */
+    /** Completes exceptionally if the core fails. The process must then restart. */
     public CompletableFuture<Void> failure() {
         return core.failure();
     }
@@ -250,7 +249,7 @@ public final class ValidatorNode implements AutoCloseable {
     private final class ToCore implements PeerNetwork.Hearer {
         @Override
         public void joined(long peer) {
-            hand((chain, now) -> chain.joined(peer));
+            enqueue((chain, now) -> chain.joined(peer));
         }
 
         @Override
@@ -258,7 +257,7 @@ public final class ValidatorNode implements AutoCloseable {
             core.put((chain, now) -> chain.receive(peer, message, now));
         }
 
-        /** Of what takes much memory or much of the core's time, a peer has one at a time in the queue that all share. */
+        /** Blocks on large or expensive messages, so that each peer has at most one of them in the shared queue. */
         @Override
         public void received(long peer, Message message, int bytes) throws InterruptedException {
             if (bytes > LARGE_MESSAGE_BYTES
@@ -273,10 +272,10 @@ public final class ValidatorNode implements AutoCloseable {
 
         @Override
         public void left(long peer) {
-            hand((chain, now) -> chain.left(peer));
+            enqueue((chain, now) -> chain.left(peer));
         }
 
-        private void hand(CoreThread.Work work) {
+        private void enqueue(CoreThread.Work work) {
             try {
                 core.put(work);
             } catch (InterruptedException e) {

@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-/** The running node: files, threads and the core in one process. Start at {@link net.statemesh.validator.node.ValidatorNode}. */
+/**
+ * The runtime around the core: its files, threads and connections. Start with
+ * {@link net.statemesh.validator.node.ValidatorNode}.
+ */
 @NullMarked
 package net.statemesh.validator.node;
 

@@ -8,10 +8,10 @@ import net.statemesh.ledger.block.Upgrades;
 import net.statemesh.ledger.state.StoredWorld;
 import net.statemesh.ledger.store.Reading;
 
-/** Accounts after the newest block. */
+/** The account state after the latest block. */
 @FunctionalInterface
 public interface Accounts {
-    /** {@link Account#EMPTY} where there is none. */
+    /** Returns {@link Account#EMPTY} for an unknown address. */
     Account account(Address address);
 
     /** Returns the rules of the newest block. */
@@ -19,7 +19,6 @@ public interface Accounts {
         return Fork.CANCUN;
     }
 
-    /** Those of a chain in this store. */
     static Accounts of(Reading store) {
         return new Accounts() {
             @Override

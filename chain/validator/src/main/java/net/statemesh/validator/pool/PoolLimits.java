@@ -2,15 +2,15 @@
 package net.statemesh.validator.pool;
 
 /**
- * How much waits at most.
+ * The capacity of the transaction pool.
  *
- * @param transactions of everybody
- * @param bytes of all transactions, as they were sent
- * @param perSender of one account
- * @param gapPerSender how far a nonce may lie ahead of the last one that can run
+ * @param transactions the total number
+ * @param bytes their total encoded size
+ * @param perSender the number per account
+ * @param gapPerSender how far a nonce may be ahead of the last executable one
  */
 public record PoolLimits(int transactions, long bytes, int perSender, int gapPerSender) {
-    /** Most bytes of one transaction, as geth has it: a larger one would slow down everybody. */
+    /** The same limit as geth's, because larger transactions would slow down all nodes. */
     public static final int MAX_TRANSACTION_BYTES = 128 << 10;
 
     public static final PoolLimits DEFAULT = new PoolLimits(100_000, 256L << 20, 20_000, 1_024);

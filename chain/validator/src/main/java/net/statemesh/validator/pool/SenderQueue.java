@@ -14,21 +14,24 @@ import net.statemesh.evm.type.Address;
 import net.statemesh.evm.type.Word;
 import org.jspecify.annotations.Nullable;
 
-/** One account's transactions by nonce. Where they end, and where the taken ones end, is kept and not searched for. */
+/**
+ * One account's pooled transactions, by nonce. It maintains {@code nextNonce <= untakenNonce <= freeNonce}
+ * incrementally, and is guarded by the pool's lock.
+ */
 final class SenderQueue {
     final Address sender;
-    private final Map<Long, Waiting> byNonce = new HashMap<>();
-    /** The account's nonce after the newest block. */
+    private final Map<Long, PooledTransaction> byNonce = new HashMap<>();
+    /** The account's nonce after the latest block. */
     private long nextNonce;
-    /** All from the next nonce up to this one are here. */
+    /** The first missing nonce at or after {@code nextNonce}. */
     private long freeNonce;
-    /** All from the next nonce up to this one are here and taken. */
+    /** The first nonce at or after {@code nextNonce} that is missing or not in an event. */
     private long untakenNonce;
-    /** The most that all transactions here can take from the sender. */
+    /** The maximum total cost of these transactions. */
     private BigInteger mostWei = BigInteger.ZERO;
-    /** What the next event may take, if anything; kept for the order of queues. */
+    /** The transaction by which the pool currently sorts this queue, if any. */
     @Nullable
-    Waiting ready;
+    PooledTransaction ready;
 
     SenderQueue(Address sender, long nextNonce) {
         this.sender = sender;
@@ -41,7 +44,6 @@ final class SenderQueue {
         return nextNonce;
     }
 
-    /** The first nonce that no transaction here has, counted from the next one that can run. */
     long freeNonce() {
         return freeNonce;
     }
@@ -54,28 +56,28 @@ final class SenderQueue {
         return byNonce.size();
     }
 
-    Collection<Waiting> all() {
+    Collection<PooledTransaction> all() {
         return byNonce.values();
     }
 
     @Nullable
-    Waiting at(long nonce) {
+    PooledTransaction at(long nonce) {
         return byNonce.get(nonce);
     }
 
-    /** The first transaction that no event has, if all before it are there. */
+    /** Returns the first transaction that is not in an event, unless a gap precedes it. */
     @Nullable
-    Waiting firstUntaken() {
+    PooledTransaction firstUntaken() {
         return byNonce.get(untakenNonce);
     }
 
-    /** What could run and no event has, by nonce. */
-    Stream<Waiting> runnable() {
+    /** Returns the executable transactions that are not in an event, by nonce. */
+    Stream<PooledTransaction> runnable() {
         return LongStream.range(untakenNonce, freeNonce).mapToObj(byNonce::get).filter(each -> !each.isTaken);
     }
 
-    /** What no event can take at this price, because it pays less or waits for one that is missing or does; the highest nonce first. */
-    List<Waiting> stuck(Word baseFee) {
+    /** Returns the untaken transactions from the first nonce gap or underpriced transaction on, highest nonce first. */
+    List<PooledTransaction> stuck(Word baseFee) {
         long firstStuck = runnable()
                 .filter(each -> !each.pays(baseFee))
                 .mapToLong(each -> each.transaction.nonce())
@@ -83,39 +85,39 @@ final class SenderQueue {
                 .orElse(freeNonce);
         return byNonce.values().stream()
                 .filter(each -> !each.isTaken && each.transaction.nonce() >= firstStuck)
-                .sorted(Comparator.comparingLong((Waiting each) -> each.transaction.nonce())
+                .sorted(Comparator.comparingLong((PooledTransaction each) -> each.transaction.nonce())
                         .reversed())
                 .toList();
     }
 
-    void put(Waiting waiting) {
+    void put(PooledTransaction waiting) {
         deduct(byNonce.put(waiting.transaction.nonce(), waiting));
         mostWei = mostWei.add(waiting.mostWei);
         settle();
     }
 
-    void take(Waiting waiting) {
+    void take(PooledTransaction waiting) {
         waiting.isTaken = true;
         settle();
     }
 
-    void release(Waiting waiting) {
+    void release(PooledTransaction waiting) {
         waiting.isTaken = false;
         untakenNonce = Math.min(untakenNonce, waiting.transaction.nonce());
     }
 
-    void remove(Waiting waiting) {
+    void remove(PooledTransaction waiting) {
         long nonce = waiting.transaction.nonce();
         deduct(byNonce.remove(nonce));
         freeNonce = Math.min(freeNonce, nonce);
         untakenNonce = Math.min(untakenNonce, nonce);
     }
 
-    /** A block has moved the account's nonce; answers what is of no use any more. */
-    List<Waiting> advanceTo(long nonce) {
-        List<Waiting> old = new ArrayList<>();
+    /** Advances the account's nonce, and removes and returns the transactions below it. */
+    List<PooledTransaction> advanceTo(long nonce) {
+        List<PooledTransaction> old = new ArrayList<>();
         for (long each = nextNonce; each < nonce && !byNonce.isEmpty(); each++) {
-            Waiting waiting = byNonce.remove(each);
+            PooledTransaction waiting = byNonce.remove(each);
             if (waiting != null) {
                 deduct(waiting);
                 old.add(waiting);
@@ -126,7 +128,7 @@ final class SenderQueue {
         return old;
     }
 
-    private void deduct(@Nullable Waiting removed) {
+    private void deduct(@Nullable PooledTransaction removed) {
         if (removed != null) {
             mostWei = mostWei.subtract(removed.mostWei);
         }
@@ -138,7 +140,7 @@ final class SenderQueue {
             freeNonce++;
         }
         untakenNonce = Math.max(untakenNonce, nextNonce);
-        for (Waiting next = byNonce.get(untakenNonce); next != null && next.isTaken; next = byNonce.get(untakenNonce)) {
+        for (PooledTransaction next = byNonce.get(untakenNonce); next != null && next.isTaken; next = byNonce.get(untakenNonce)) {
             untakenNonce++;
         }
     }

@@ -22,33 +22,44 @@ import net.statemesh.ledger.block.SignedTransaction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Transactions that wait for a block, by sender and nonce. What an event has taken stays here until a block has it, so that the next nonce of
- * an account is known; it comes back when it was in vain. Any thread may call.
+ * Holds pending transactions in memory, in one {@link SenderQueue} per account.
+ *
+ * <p>A transaction is executable if no nonce gap precedes it. {@link #take} fills an event by repeatedly choosing the
+ * sender whose next executable transaction has the highest tip, so each sender's transactions leave in nonce order. A
+ * replacement must raise both fee fields by 10%. A full pool rejects new transactions, and {@link #tidy} evicts only
+ * those that cannot run.
+ *
+ * <p>A transaction in any validator's event is <em>taken</em>. It cannot be taken again or replaced, but stays until a
+ * block includes it, so that the account's next nonce is known. It is released if the epoch ends first, or if a block
+ * skips it for a temporary reason.
+ *
+ * <p>All public methods synchronize on the pool, because RPC threads, peer threads and the core thread share it. The
+ * listener runs under that lock.
  */
 public final class TransactionPool {
-    /** Whose next transaction pays the highest tip, and of equal ones, which came first. */
+    /** Orders senders by their next transaction: highest tip first, then earliest arrival. */
     private static final Comparator<SenderQueue> ORDER = Comparator.comparing(
                     (SenderQueue queue) -> ready(queue).tip(), Comparator.reverseOrder())
             .thenComparingLong(queue -> ready(queue).arrivedMillis)
             .thenComparing(queue -> queue.sender);
 
-    /** How long a transaction stays that cannot run. */
+    /** How long a transaction that cannot run is kept. */
     static final long STUCK_MILLIS = Duration.ofHours(3).toMillis();
 
-    /** Most transactions that others are told of at once, and their bytes: well below what a message may have. */
+    /** Limits one forwarded batch, in count and in bytes, to well below the message limits. */
     static final int MAX_TOLD = 5_000;
 
-    private static final int MAX_TOLD_BYTES = 4 << 20;
+    private static final int MAX_FORWARDED_BYTES = 4 << 20;
 
-    /** Between two looks at all that waits. */
+    /** The interval between scans of the whole pool. */
     private static final long TIDY_MILLIS = 10_000;
 
     private final PoolLimits limits;
     private final Accounts accounts;
     private final Map<Address, SenderQueue> queues = new HashMap<>();
-    private final Map<Word, Waiting> byHash = new HashMap<>();
+    private final Map<Word, PooledTransaction> byHash = new HashMap<>();
     private final TreeSet<SenderQueue> ready = new TreeSet<>(ORDER);
-    /** How many of the ready queues offer each maximum fee next. */
+    /** Counts the ready queues by the maximum fee of their next transaction. */
     private final TreeMap<Word, Integer> offers = new TreeMap<>();
 
     private Word lastBaseFee = Word.ZERO;
@@ -61,8 +72,8 @@ public final class TransactionPool {
         this.accounts = accounts;
     }
 
-    private static Waiting ready(SenderQueue queue) {
-        Waiting waiting = queue.ready;
+    private static PooledTransaction ready(SenderQueue queue) {
+        PooledTransaction waiting = queue.ready;
         if (waiting == null) {
             throw new IllegalStateException("a queue without anything to take is in the order");
         }
@@ -72,7 +83,7 @@ public final class TransactionPool {
     /**
      * Adds a transaction.
      *
-     * @param isOwn whether a client gave it to this node itself
+     * @param isOwn whether a client submitted it to this node
      */
     public synchronized void add(SignedTransaction transaction, long nowMillis, boolean isOwn)
             throws RefusedTransactionException {
@@ -83,24 +94,24 @@ public final class TransactionPool {
         Account account = accounts.account(transaction.sender());
         advance(transaction.sender(), account.nonce());
         SenderQueue queue = queue(transaction.sender());
-        Waiting added = new Waiting(transaction, nowMillis, isOwn);
+        PooledTransaction added = new PooledTransaction(transaction, nowMillis, isOwn);
         Admission.checkNonce(transaction.nonce(), queue, limits);
         Admission.checkFunds(added, queue, account.balance().toBigInteger());
-        Waiting before = queue.at(transaction.nonce());
+        PooledTransaction before = queue.at(transaction.nonce());
         if (before != null && !before.yieldsTo(transaction)) {
             throw new RefusedTransactionException("replacement transaction underpriced: "
                     + (before.isTaken
                             ? "the transaction with this nonce is already being included in a block"
                             : "raise both maxPriorityFeePerGas and maxFeePerGas by at least 10%"));
         }
-        requireRoom(queue, transaction, before);
+        requireCapacity(queue, transaction, before);
         if (before != null) {
             forget(before);
         }
         put(queue, added);
     }
 
-    private void requireRoom(SenderQueue queue, SignedTransaction transaction, @Nullable Waiting before)
+    private void requireCapacity(SenderQueue queue, SignedTransaction transaction, @Nullable PooledTransaction before)
             throws RefusedTransactionException {
         if (before == null && queue.size() >= limits.perSender()) {
             throw new RefusedTransactionException("txpool is full: " + queue.sender + " has " + limits.perSender()
@@ -117,33 +128,35 @@ public final class TransactionPool {
         }
     }
 
-    private static int bytes(Waiting waiting) {
+    private static int bytes(PooledTransaction waiting) {
         return waiting.transaction.encoded().size();
     }
 
-    private void forget(Waiting waiting) {
+    private void forget(PooledTransaction waiting) {
         if (byHash.remove(waiting.transaction.hash()) != null) {
             bytes -= bytes(waiting);
         }
     }
 
-    /** A new one is kept with its first transaction: who is refused leaves nothing here. */
+    /**
+     * Returns the sender's queue. A new one is stored only with its first transaction, so a rejection leaves nothing
+     * behind.
+     */
     private SenderQueue queue(Address sender) {
         SenderQueue known = queues.get(sender);
         return known == null ? new SenderQueue(sender, accounts.account(sender).nonce()) : known;
     }
 
-    /** How many accounts have transactions here. */
     synchronized int senders() {
         return queues.size();
     }
 
-    /** From now on: hears of what comes in, and hands it on without delay. */
-    public synchronized void listen(Consumer<SignedTransaction> hearer) {
-        listener = hearer;
+    /** Sets the listener for added transactions, which must not block. */
+    public synchronized void listen(Consumer<SignedTransaction> onAdded) {
+        listener = onAdded;
     }
 
-    private void put(SenderQueue queue, Waiting waiting) {
+    private void put(SenderQueue queue, PooledTransaction waiting) {
         listener.accept(waiting.transaction);
         byHash.put(waiting.transaction.hash(), waiting);
         bytes += bytes(waiting);
@@ -152,9 +165,9 @@ public final class TransactionPool {
         reorder(queue);
     }
 
-    /** After whatever has changed a queue. */
+    /** Updates the indexes. It must follow every change of a queue. */
     private void reorder(SenderQueue queue) {
-        Waiting first = queue.firstUntaken();
+        PooledTransaction first = queue.firstUntaken();
         if (first != queue.ready) {
             if (queue.ready != null) {
                 offers.computeIfPresent(queue.ready.maxFee(), (_, count) -> count == 1 ? null : count - 1);
@@ -171,10 +184,13 @@ public final class TransactionPool {
         }
     }
 
-    /** What a new event may hold. */
+    /** The capacity of a new event, and the base fee that its transactions must pay. */
     public record Room(long gas, int bytes, Word baseFee) {}
 
-    /** Takes transactions for an event, the best first; {@code mayTake} says whose turn it is with those that came from other nodes. */
+    /**
+     * Takes transactions for an event, highest tip first. {@code mayTake} decides whether it is this validator's turn
+     * for a relayed one.
+     */
     public synchronized List<SignedTransaction> take(Room room, Predicate<Turn> mayTake) {
         lastBaseFee = room.baseFee();
         List<SignedTransaction> taken = new ArrayList<>();
@@ -183,14 +199,14 @@ public final class TransactionPool {
         int bytesLeft = room.bytes();
         while (!ready.isEmpty()) {
             SenderQueue queue = ready.first();
-            Waiting next = ready(queue);
+            PooledTransaction next = ready(queue);
             Transaction transaction = next.transaction.transaction();
             int bytes = Integer.BYTES + next.transaction.encoded().size();
             if (Long.compareUnsigned(transaction.gasLimit(), gasLeft) > 0 || bytes > bytesLeft) {
                 if (!taken.isEmpty()) {
                     break;
                 }
-                drop(queue, next); // it fits no event, and would keep all others waiting
+                drop(queue, next); // It fits no event, and would block all others.
                 continue;
             }
             if (!next.pays(room.baseFee())
@@ -209,7 +225,7 @@ public final class TransactionPool {
         return taken;
     }
 
-    /** A transaction that other nodes know as well. */
+    /** The sender and arrival time of a relayed transaction, which other validators may also have. */
     public record Turn(Address sender, long arrivedMillis) {}
 
     /** Whether an event could take something at the base fee that {@link #take} or {@link #tidy} was last given. */
@@ -217,11 +233,11 @@ public final class TransactionPool {
         return offers.ceilingKey(lastBaseFee) != null;
     }
 
-    /** An event of whatever validator has these. */
+    /** Marks the transactions of any validator's event as taken, and adds unknown ones. */
     public synchronized void taken(List<SignedTransaction> transactions, long nowMillis) {
         for (SignedTransaction transaction : transactions) {
             SenderQueue queue = queue(transaction.sender());
-            Waiting known = queue.at(transaction.nonce());
+            PooledTransaction known = queue.at(transaction.nonce());
             if (known != null && known.transaction.hash().equals(transaction.hash())) {
                 queue.take(known);
                 reorder(queue);
@@ -229,7 +245,7 @@ public final class TransactionPool {
                 if (known != null) {
                     forget(known);
                 }
-                Waiting waiting = new Waiting(transaction, nowMillis, false);
+                PooledTransaction waiting = new PooledTransaction(transaction, nowMillis, false);
                 waiting.isTaken = true;
                 put(queue, waiting);
             } else {
@@ -238,7 +254,7 @@ public final class TransactionPool {
         }
     }
 
-    /** A block has these. */
+    /** Removes a block's transactions, and all others whose nonces it has used. */
     public synchronized void included(List<SignedTransaction> transactions) {
         for (SignedTransaction transaction : transactions) {
             advance(transaction.sender(), transaction.nonce() + 1);
@@ -261,9 +277,12 @@ public final class TransactionPool {
         }
     }
 
-    /** A block could not have this one: it waits again, unless it can never be part of one. */
+    /**
+     * Handles a transaction that a block skipped. It is released if its nonce was too high or its fee too low, and
+     * dropped otherwise.
+     */
     public synchronized void skipped(SignedTransaction transaction, Rejection why) {
-        Waiting waiting = byHash.get(transaction.hash());
+        PooledTransaction waiting = byHash.get(transaction.hash());
         SenderQueue queue = queues.get(transaction.sender());
         if (waiting == null || queue == null) {
             return;
@@ -277,21 +296,21 @@ public final class TransactionPool {
         }
     }
 
-    private void drop(SenderQueue queue, Waiting waiting) {
+    private void drop(SenderQueue queue, PooledTransaction waiting) {
         forget(waiting);
         queue.remove(waiting);
         reorder(queue);
     }
 
     /**
-     * To be called often. What cannot run costs its sender nothing, so it must not keep others out: it goes when it is old, and when the pool is
-     * three quarters full.
+     * Evicts transactions that cannot run, because they cost their senders nothing and must not crowd out others. They
+     * are evicted when they are old, or when the pool is three quarters full. The caller must call this often.
      */
     public synchronized void tidy(long nowMillis, Word baseFee) {
         lastBaseFee = baseFee;
         boolean isDue = nowMillis - tidiedMillis >= TIDY_MILLIS || nowMillis < tidiedMillis;
         if (isFullerThan(3, 4)) {
-            makeRoom(baseFee);
+            evictStuck(baseFee);
         }
         if (!isDue) {
             return;
@@ -304,13 +323,16 @@ public final class TransactionPool {
             queue.stuck(baseFee).stream()
                     .takeWhile(each -> nowMillis - each.arrivedMillis >= STUCK_MILLIS)
                     .forEach(each -> drop(queue, each));
-            // a message can be lost with its connection
+            // Forward them again, because a message can be lost with its connection.
             queue.runnable().forEach(each -> each.isTold = false);
         }
     }
 
-    /** From those with the most that is stuck, and from their ends: one that is missing in the middle would hold up more. */
-    private void makeRoom(Word baseFee) {
+    /**
+     * Evicts stuck transactions until the pool is half full, starting with the senders that have the most. Highest
+     * nonces go first, to avoid new gaps.
+     */
+    private void evictStuck(Word baseFee) {
         queues.values().stream()
                 .map(queue -> Map.entry(queue, queue.stuck(baseFee)))
                 .sorted(Comparator.comparingInt(stuck -> -stuck.getValue().size()))
@@ -324,7 +346,7 @@ public final class TransactionPool {
         return byHash.size() * of > limits.transactions() * parts || bytes * of > limits.bytes() * parts;
     }
 
-    /** The events that had taken transactions are void: an epoch is over. */
+    /** Releases all taken transactions, because sealing an epoch discards its unconfirmed events. */
     public synchronized void releaseAll() {
         for (SenderQueue queue : List.copyOf(queues.values())) {
             queue.all().forEach(queue::release);
@@ -333,15 +355,15 @@ public final class TransactionPool {
     }
 
     /**
-     * The next transactions that could run, that no event has, and that nobody was told of lately. Those of a sender
-     * come by nonce, as others refuse what is far ahead.
+     * Returns the next executable, untaken transactions that were not forwarded recently, and marks them as forwarded.
+     * Each sender's are in nonce order, because peers reject large gaps.
      */
     public synchronized List<SignedTransaction> untold() {
         List<SignedTransaction> untold = new ArrayList<>();
         long untoldBytes = 0;
         for (SenderQueue queue : ready) {
-            for (Waiting waiting : queue.runnable().filter(each -> !each.isTold).toList()) {
-                if (untold.size() >= MAX_TOLD || untoldBytes >= MAX_TOLD_BYTES) {
+            for (PooledTransaction waiting : queue.runnable().filter(each -> !each.isTold).toList()) {
+                if (untold.size() >= MAX_TOLD || untoldBytes >= MAX_FORWARDED_BYTES) {
                     return untold;
                 }
                 waiting.isTold = true;
@@ -352,7 +374,7 @@ public final class TransactionPool {
         return untold;
     }
 
-    /** The nonce of the account's next transaction when all that can run have run. */
+    /** Returns the account's nonce after all its executable transactions. */
     public synchronized long nextNonce(Address sender) {
         refresh(sender);
         SenderQueue queue = queues.get(sender);
@@ -360,14 +382,13 @@ public final class TransactionPool {
     }
 
     public synchronized Optional<SignedTransaction> find(Word hash) {
-        @Nullable Waiting waiting = byHash.get(hash);
+        @Nullable PooledTransaction waiting = byHash.get(hash);
         return Optional.ofNullable(waiting).map(found -> found.transaction);
     }
 
-    /** Those that can run, and those that wait for one before them. */
+    /** The executable transactions, and those that are queued behind a nonce gap. */
     public record Content(List<SignedTransaction> pending, List<SignedTransaction> queued) {}
 
-    /** Everything, by sender and nonce. */
     public synchronized Content content() {
         List<SignedTransaction> pending = new ArrayList<>();
         List<SignedTransaction> queued = new ArrayList<>();

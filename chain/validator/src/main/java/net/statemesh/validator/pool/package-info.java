@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Transactions that wait for a block. */
+/** The pool of pending transactions. */
 @NullMarked
 package net.statemesh.validator.pool;
 

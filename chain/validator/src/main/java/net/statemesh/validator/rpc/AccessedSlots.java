@@ -16,13 +16,13 @@ import net.statemesh.evm.type.Bytes;
 import net.statemesh.evm.type.Word;
 import org.jspecify.annotations.Nullable;
 
-/** Which accounts and slots a transaction touches, for its access list. */
+/** Records the accounts and slots that a transaction touches, for its access list. */
 final class AccessedSlots implements Tracer {
     private static final Set<String> BY_TOP =
             Set.of("EXTCODECOPY", "EXTCODEHASH", "EXTCODESIZE", "BALANCE", "SELFDESTRUCT");
     private static final Set<String> BY_SECOND = Set.of("DELEGATECALL", "CALL", "STATICCALL", "CALLCODE");
 
-    /** They are warm without any list, and worth naming for their slots only. */
+    /** Accounts that are warm anyway, and are listed only for their slots. */
     private final Set<Address> warm;
 
     private final Map<Address, TreeSet<Word>> slots = new TreeMap<>();
@@ -62,11 +62,11 @@ final class AccessedSlots implements Tracer {
 
     @Override
     public void enter(Call call, long callerGas) {
-        // what is called has been named by the instruction
+        // step() has already recorded the callee.
     }
 
     @Override
     public void exit(Bytes output, long gasUsed, @Nullable HaltReason halt) {
-        // of no interest
+        // The result does not affect the list.
     }
 }

@@ -13,22 +13,24 @@ import net.statemesh.validator.core.BlockListener;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Tells subscribers what is new, on a thread of its own: the node never waits for them. */
+/** Notifies subscribers on its own thread, so that the node never waits for them. */
 final class Announcer implements BlockListener, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Announcer.class);
-    /** Beyond it there is no news of transactions, so that a burst of them costs no block; beyond twice as much the oldest news is dropped. */
+    /**
+     * Above this backlog, transaction notifications are dropped so that a burst cannot displace blocks. Above twice as
+     * many, the oldest entry is dropped.
+     */
     static final int MAX_WAITING = 10_000;
 
-    /** A block or a transaction. */
-    private sealed interface News {
-        record NewBlock(ExecutedBlock block) implements News {}
+    private sealed interface Notification {
+        record NewBlock(ExecutedBlock block) implements Notification {}
 
-        record NewTransaction(SignedTransaction transaction) implements News {}
+        record NewTransaction(SignedTransaction transaction) implements Notification {}
     }
 
-    private final LinkedBlockingQueue<News> waiting = new LinkedBlockingQueue<>();
+    private final LinkedBlockingQueue<Notification> waiting = new LinkedBlockingQueue<>();
     private final Set<Subscriptions> subscribers = Collections.newSetFromMap(new ConcurrentHashMap<>());
-    /** What all connections may subscribe to. */
+    /** The subscription budget that all connections share. */
     final Budget interests = new Budget(Subscriptions.MAX_INTERESTS);
 
     private final Thread thread = Thread.ofVirtual().name("rpc-announcer").unstarted(this::run);
@@ -48,23 +50,23 @@ final class Announcer implements BlockListener, AutoCloseable {
 
     @Override
     public void appended(ExecutedBlock block) {
-        put(new News.NewBlock(block));
+        put(new Notification.NewBlock(block));
     }
 
     @Override
     public void skipped(List<ExecutedBlock.Skipped> transactions) {
-        // nobody subscribes to that
+        // There is no subscription for skipped transactions.
     }
 
     void pending(SignedTransaction transaction) {
         if (waiting.size() < MAX_WAITING) {
-            put(new News.NewTransaction(transaction));
+            put(new Notification.NewTransaction(transaction));
         }
     }
 
-    private void put(News news) {
+    private void put(Notification notification) {
         if (!subscribers.isEmpty()) {
-            waiting.add(news);
+            waiting.add(notification);
             if (waiting.size() > 2 * MAX_WAITING) {
                 waiting.poll();
             }
@@ -74,11 +76,11 @@ final class Announcer implements BlockListener, AutoCloseable {
     private void run() {
         try {
             while (true) {
-                List<News> all = new ArrayList<>(List.of(waiting.take()));
+                List<Notification> all = new ArrayList<>(List.of(waiting.take()));
                 waiting.drainTo(all);
-                for (News news : all) {
+                for (Notification notification : all) {
                     try {
-                        tell(news);
+                        deliver(notification);
                     } catch (RuntimeException e) {
                         LOG.error("event=announcement-failed", e);
                     }
@@ -89,10 +91,10 @@ final class Announcer implements BlockListener, AutoCloseable {
         }
     }
 
-    private void tell(News news) {
-        switch (news) {
-            case News.NewBlock(ExecutedBlock block) -> subscribers.forEach(each -> each.appended(block));
-            case News.NewTransaction(SignedTransaction transaction) ->
+    private void deliver(Notification notification) {
+        switch (notification) {
+            case Notification.NewBlock(ExecutedBlock block) -> subscribers.forEach(each -> each.appended(block));
+            case Notification.NewTransaction(SignedTransaction transaction) ->
                 subscribers.forEach(each -> each.pending(List.of(transaction)));
         }
     }

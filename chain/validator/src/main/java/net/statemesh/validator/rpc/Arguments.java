@@ -8,11 +8,11 @@ import net.statemesh.evm.type.Address;
 import net.statemesh.evm.type.Bytes;
 import net.statemesh.evm.type.Word;
 
-/** What a call was given; absent, null and empty are the same. */
+/** The positional parameters of a request. A null parameter counts as absent. */
 final class Arguments {
     private final JsonNode list;
 
-    /** An array, or nothing at all. */
+    /** Wraps an array, or a missing node for no parameters. */
     Arguments(JsonNode list) {
         this.list = list;
     }
@@ -33,7 +33,6 @@ final class Arguments {
         return node;
     }
 
-    /** An object with named fields. */
     JsonNode object(int index) throws RpcException {
         JsonNode node = node(index);
         if (!node.isObject()) {
@@ -71,7 +70,7 @@ final class Arguments {
         return parsed(index, Hex::toBytes);
     }
 
-    /** A number in hexadecimal, or, as some clients send it, as JSON has numbers. */
+    /** Parses a hexadecimal quantity, or a JSON number, which some clients send. */
     long number(int index) throws RpcException {
         JsonNode node = node(index);
         if (node.isIntegralNumber() && node.canConvertToLong() && node.longValue() >= 0) {

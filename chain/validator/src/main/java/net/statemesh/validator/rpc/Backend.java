@@ -14,25 +14,24 @@ import net.statemesh.validator.pool.RefusedTransactionException;
 import net.statemesh.validator.pool.TransactionPool;
 import org.jspecify.annotations.Nullable;
 
-/** What the RPC needs of a node. Any thread may call. */
+/** The node as the RPC server uses it. Implementations must be thread-safe. */
 public interface Backend {
     KeyValueStore store();
 
-    /** A new one, for one thread. */
+    /** Returns an engine for the calling thread only. */
     Engine engine();
 
     TransactionPool pool();
 
-    /** Takes a signed transaction, which was read from these bytes. */
+    /** Submits a signed transaction that was decoded from {@code encoded}. */
     void submit(Transaction transaction, Bytes encoded) throws InvalidTransactionException, RefusedTransactionException;
 
-    /** What a gas costs at least in the next block, in wei. */
+    /** Returns the next block's base fee, in wei per gas. */
     Word nextBaseFee();
 
-    /** What it never falls below. */
+    /** Returns the minimum base fee. */
     Word leastBaseFee();
 
-    /** The most gas of a block. */
     default long blockGasLimit() {
         return Ledger.headOf(store()).gasLimit();
     }
@@ -44,14 +43,14 @@ public interface Backend {
 
     boolean isBehind();
 
-    /** The highest block that a peer says it has; the own one when there is none. */
+    /** Returns the highest block that a peer reports. */
     long highestBlock();
 
     int peerCount();
 
     void listen(BlockListener listener);
 
-    /** What {@code statemesh_status} answers, in the order in which it is shown. */
+    /** Returns the result of {@code statemesh_status}, in display order. */
     Map<String, Object> status();
 
     /** Returns the quorum certificate of a block as {@code statemesh_getCertificate} shows it, or null if the node has none. */

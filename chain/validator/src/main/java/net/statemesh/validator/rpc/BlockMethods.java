@@ -13,7 +13,7 @@ import net.statemesh.ledger.block.Receipt;
 import net.statemesh.ledger.block.SignedTransaction;
 import org.jspecify.annotations.Nullable;
 
-/** What stands in blocks. */
+/** The RPC methods that read blocks, transactions, receipts and logs. */
 final class BlockMethods {
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
 
@@ -145,7 +145,7 @@ final class BlockMethods {
                     "invalid block range params: fromBlock is " + first + ", toBlock is " + last);
         }
         if (last > chain.head().number()) {
-            // a part of the answer would look like all of it, where several nodes answer in turn (execution-apis#875)
+            // A partial result would look complete to a client that is balanced across nodes (execution-apis#875).
             throw new RpcException(
                     RpcException.INVALID_ARGUMENT,
                     "block range extends beyond current head block: toBlock is " + last + ", the head is "
@@ -154,7 +154,7 @@ final class BlockMethods {
         return query.search(chain, first, last);
     }
 
-    /** The one block that a filter is for. */
+    /** Returns the number of the block that the filter's blockHash names. */
     static long blockOf(ChainView chain, JsonNode filter) throws RpcException {
         if (filter.hasNonNull("fromBlock") || filter.hasNonNull("toBlock")) {
             throw new RpcException(
@@ -170,6 +170,6 @@ final class BlockMethods {
 
     private static long number(ChainView chain, Arguments range, int index) throws RpcException {
         Header header = chain.header(range, index);
-        return header != null ? header.number() : range.number(index); // a later one than there is
+        return header != null ? header.number() : range.number(index); // The block may be in the future.
     }
 }

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import net.statemesh.evm.interpreter.BlockContext;
 
-/** The block that a call is part of, as a caller wants it to be: number, time, gasLimit, feeRecipient, prevRandao, baseFeePerGas, blobBaseFee. */
+/** Applies a request's overrides to the block context of a call. */
 final class BlockOverrides {
     private static final List<String> FIELDS = List.of(
             "number",
@@ -37,7 +37,7 @@ final class BlockOverrides {
         return context;
     }
 
-    /** Some names are geth's older ones. */
+    /** Also accepts geth's older field names. */
     private static BlockContext apply(String name, String value, BlockContext c) {
         return new BlockContext(
                 name.equals("number") ? Hex.toLong(value) : c.number(),

@@ -20,9 +20,9 @@ import net.statemesh.ledger.execution.CallOutcome;
 import net.statemesh.ledger.execution.Engine;
 import org.jspecify.annotations.Nullable;
 
-/** Runs a block again, on the state before it, with somebody watching. */
+/** Re-executes a stored block on its parent's state, for tracing. */
 final class BlockReplay {
-    /** Looks at a transaction; it has to run it once. */
+    /** Visits a transaction, and must run its execution exactly once. */
     @FunctionalInterface
     interface Visitor {
         void visit(SignedTransaction transaction, Execution execution);
@@ -47,7 +47,7 @@ final class BlockReplay {
         calls = BlockStore.systemCalls(chain.reading(), header.number());
     }
 
-    /** The state before a transaction, and the means to run it. */
+    /** A transaction that is ready to run, with the state before it. */
     final class Execution {
         final Journal journal;
         private final BlockContext context;
@@ -87,7 +87,7 @@ final class BlockReplay {
         }
     }
 
-    /** Shows all transactions, or the one at this place. */
+    /** Visits all transactions, or only the one at index {@code only}. */
     void run(@Nullable Integer only, Visitor visitor) throws RpcException {
         Journal journal = new Journal(chain.state(parent));
         BlockContext context = chain.context(engine, header);
@@ -98,7 +98,7 @@ final class BlockReplay {
         List<SignedTransaction> transactions = BlockStore.transactions(chain.reading(), header.number());
         for (int i = 0; i < transactions.size() && (only == null || i <= only); i++) {
             SignedTransaction transaction = transactions.get(i);
-            // system calls without logs have no transaction, and run in between
+            // System calls without logs have no transaction, and run in between.
             int callsBefore = transaction.isSystem() ? SystemCall.indexOf(transaction) : calls.size();
             calls.subList(nextCall, callsBefore).forEach(untraced::call);
             nextCall = Math.min(callsBefore + 1, calls.size());

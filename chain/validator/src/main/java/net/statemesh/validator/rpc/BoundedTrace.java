@@ -7,7 +7,7 @@ import net.statemesh.evm.interpreter.Tracer;
 import net.statemesh.evm.type.Bytes;
 import org.jspecify.annotations.Nullable;
 
-/** Ends a run whose trace would not fit into an answer: a contract can make a trace as large as it likes. */
+/** Aborts a trace that would exceed the response limit, because a contract can make its trace arbitrarily large. */
 final class BoundedTrace implements Tracer {
     static final long MAX_BYTES = 64L << 20;
 
@@ -15,7 +15,7 @@ final class BoundedTrace implements Tracer {
     private static final int CALL_BYTES = 512;
     private static final int STACK_ITEM_BYTES = 32;
 
-    /** Thrown through the machine, whose work is worth nothing then. */
+    /** Thrown through the EVM to abort the execution. */
     static final class TooLargeException extends RuntimeException {
         TooLargeException() {
             super("the trace has more than " + MAX_BYTES
@@ -23,7 +23,7 @@ final class BoundedTrace implements Tracer {
         }
     }
 
-    /** What the traces of one answer have taken so far. */
+    /** The estimated size of all traces in one response. */
     static final class Size {
         private long bytes;
 
@@ -40,14 +40,14 @@ final class BoundedTrace implements Tracer {
     private final Kept kept;
     private final BooleanSupplier isFull;
 
-    /** What a tracer keeps of each instruction. */
+    /** What a tracer records for each instruction. */
     enum Kept {
         NOTHING,
         STACK,
         STACK_AND_MEMORY
     }
 
-    /** @param isFull whether the tracer keeps no more instructions */
+    /** {@code isFull} reports whether the tracer has stopped recording instructions. */
     BoundedTrace(Tracer tracer, Size size, Kept kept, BooleanSupplier isFull) {
         this.tracer = tracer;
         this.size = size;

@@ -3,7 +3,7 @@ package net.statemesh.validator.rpc;
 
 import java.util.concurrent.atomic.AtomicLong;
 
-/** An amount that all connections share, so that many small ones are not more than one large one may be. */
+/** A thread-safe quota that all connections share, so that their total use is bounded. */
 final class Budget {
     final long most;
     private final AtomicLong taken = new AtomicLong();
@@ -12,7 +12,7 @@ final class Budget {
         this.most = most;
     }
 
-    /** Whether there was enough left. */
+    /** Reserves the amount, or returns false if too little is left. */
     boolean take(long amount) {
         if (taken.addAndGet(amount) <= most) {
             return true;

@@ -16,9 +16,9 @@ import net.statemesh.evm.type.Bytes;
 import net.statemesh.evm.type.Word;
 import org.jspecify.annotations.Nullable;
 
-/** What each call of a transaction logs, by the number of the call; hands all else on to another tracer. */
+/** A tracer that records the logs of each call frame, and forwards calls to another tracer. */
 final class CallLogs implements Tracer {
-    /** A log, and how many inner calls its call had made before it. */
+    /** A log, and the number of inner calls that its frame made before it. */
     record Placed(Log log, int position) {}
 
     private static final class Open {
@@ -39,7 +39,7 @@ final class CallLogs implements Tracer {
         this.calls = calls;
     }
 
-    /** Of the call that began as the n-th, counted from 0. */
+    /** Returns the logs of a call. Calls are numbered from 0 in order of entry. */
     List<Placed> of(int call) {
         return logs.getOrDefault(call, List.of());
     }
@@ -59,7 +59,7 @@ final class CallLogs implements Tracer {
         if (step.stackSize() < 2 + topicCount
                 || !step.stackItem(0).fitsLong()
                 || !step.stackItem(1).fitsLong()) {
-            return; // it fails
+            return; // The instruction will fail.
         }
         List<Word> topics = new ArrayList<>();
         for (int i = 0; i < topicCount; i++) {
@@ -78,10 +78,10 @@ final class CallLogs implements Tracer {
                         call.innerCalls));
     }
 
-    /** Memory that was not written yet is zero. */
+    /** Memory beyond the current size reads as zero. */
     private static Bytes data(Bytes memory, long offset, long length) {
         if (length > Integer.MAX_VALUE) {
-            return Bytes.EMPTY; // nobody can pay for it
+            return Bytes.EMPTY; // The instruction will run out of gas.
         }
         byte[] data = new byte[(int) length];
         if (offset < memory.size()) {

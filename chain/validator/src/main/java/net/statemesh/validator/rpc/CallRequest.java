@@ -19,10 +19,10 @@ import net.statemesh.evm.type.Word;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A transaction that nobody has signed, as calls and estimates name it.
+ * The unsigned transaction object of calls and estimates.
  *
- * @param gas empty for as much as there may be
- * @param price what is paid at most, in wei a gas; empty when the question is not about money
+ * @param gas empty for the maximum
+ * @param price the maximum fee, in wei per gas; empty if the call pays no fees
  * @param type the type that the request names, or else the one that its fields imply
  */
 record CallRequest(
@@ -192,7 +192,7 @@ record CallRequest(
         return new CallRequest(from, to, value, data, gas, price, tip, nonce, list, authorizations, type);
     }
 
-    /** With this much gas, sent by an account with this nonce; it costs nothing where no price was named. */
+    /** Builds the transaction. Without a price, it pays no fees. */
     Transaction transaction(long chainId, long gasLimit, long accountNonce) {
         Word most = price.orElse(Word.ZERO);
         return new Transaction(

@@ -16,7 +16,7 @@ import net.statemesh.ledger.store.Keys;
 
 /** {@code eth_config} (EIP-7910): the current rules. Validators vote on upgrades, so the time of the next one is never known. */
 final class ChainConfiguration {
-    /** By address, as the EIP names them. */
+    /** The EIP's names of the precompiles, indexed by address. */
     private static final String[] NAMES = {
         "",
         "ECREC",

@@ -16,7 +16,7 @@ import net.statemesh.ledger.store.KeyValueStore;
 import net.statemesh.ledger.store.Pinned;
 import org.jspecify.annotations.Nullable;
 
-/** The chain as it was when a request first looked at it: whatever the request asks for belongs together. One thread at a time. */
+/** One request's consistent view of the chain. The first read pins a snapshot of the store. It is not thread-safe. */
 final class ChainView implements AutoCloseable {
     private final KeyValueStore store;
     private @Nullable Pinned pinned;
@@ -40,7 +40,10 @@ final class ChainView implements AutoCloseable {
         return newest;
     }
 
-    /** The header that an argument names; the newest one without any argument, and null for one that does not exist. */
+    /**
+     * Returns the header that an argument names, or null if it does not exist. A missing argument means the latest
+     * block.
+     */
     @Nullable
     Header header(Arguments arguments, int index) throws RpcException {
         if (!arguments.has(index)) {
@@ -72,7 +75,7 @@ final class ChainView implements AutoCloseable {
         }
     }
 
-    /** The same, where a block that does not exist is an error. */
+    /** Like {@link #header}, but a missing block is an error. */
     Header existing(Arguments arguments, int index) throws RpcException {
         Header header = header(arguments, index);
         if (header == null) {
@@ -83,7 +86,7 @@ final class ChainView implements AutoCloseable {
 
     private @Nullable Header byTag(String tag) throws RpcException {
         return switch (tag) {
-            // what is executed is final
+            // Every block is final.
             case "latest", "safe", "finalized", "pending" -> head();
             case "earliest" -> byNumber(oldestBlock());
             default -> tag.length() == 2 + 2 * Word.BYTES ? byHash(Hex.toHash(tag)) : kept(Hex.toLong(tag));
@@ -129,7 +132,7 @@ final class ChainView implements AutoCloseable {
         return number.isPresent() ? byNumber(number.getAsLong()) : null;
     }
 
-    /** The state after a block, if it is still kept. */
+    /** Returns the state after a block, or throws if it is pruned. */
     StoredWorld state(Header block) throws RpcException {
         if (block.number() == head().number()) {
             return new StoredWorld(reading(), StoredWorld.HEAD);
@@ -144,7 +147,9 @@ final class ChainView implements AutoCloseable {
         return new StoredWorld(reading(), block.number());
     }
 
-    /** The hash of a block as contracts ask for it. It is zero for a missing block, which an override of the block number can name. */
+    /**
+     * Returns the hash for BLOCKHASH. It is zero for a missing block, which an override of the block number can name.
+     */
     Word hash(long number) {
         Header header = byNumber(number);
         return header == null ? Word.ZERO : header.hash();

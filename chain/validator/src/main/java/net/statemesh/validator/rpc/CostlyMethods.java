@@ -13,14 +13,15 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Methods that keep a processor busy, or a disk. They have a few threads of their own and are answered in their order: cheap questions never wait
- * for them, nor does the chain, nor queries for calls. As a connection asks one thing after the other, who asks much waits for himself.
+ * Runs expensive methods on two small FIFO thread pools, one for EVM calls and one for queries. They therefore delay
+ * neither each other, cheap requests nor the core. A connection has one request running at a time, so a heavy client
+ * mostly delays itself.
  */
 final class CostlyMethods {
-    /** Most that wait for a thread. */
+    /** The queue length of each pool. */
     static final int MAX_WAITING = 1_000;
 
-    /** Each keeps programs that it has run in memory, so they are few on a large machine as well. */
+    /** Each thread has its own code cache, so the count stays low even on a large machine. */
     private static final int THREADS = Math.clamp(Runtime.getRuntime().availableProcessors(), 2, 8);
 
     private static final int IDLE_SECONDS = 30;
@@ -49,16 +50,16 @@ final class CostlyMethods {
         return threads;
     }
 
-    /** Answers where such a method belongs, and all others at once. */
-    JsonNode answer(String method, Callable<JsonNode> question) throws RpcException {
+    /** Runs an expensive method on its pool and waits, or any other method on the calling thread. */
+    JsonNode answer(String method, Callable<JsonNode> task) throws RpcException {
         if (CALLS.contains(method) || method.startsWith("debug_trace")) {
-            return answer(calls, question);
+            return answer(calls, task);
         }
-        return answer(QUERIES.contains(method) ? queries : Runnable::run, question);
+        return answer(QUERIES.contains(method) ? queries : Runnable::run, task);
     }
 
-    private static JsonNode answer(Executor threads, Callable<JsonNode> question) throws RpcException {
-        FutureTask<JsonNode> answer = new FutureTask<>(question);
+    private static JsonNode answer(Executor threads, Callable<JsonNode> task) throws RpcException {
+        FutureTask<JsonNode> answer = new FutureTask<>(task);
         try {
             threads.execute(answer);
             return answer.get();
@@ -67,7 +68,7 @@ final class CostlyMethods {
                     RpcException.TOO_MUCH,
                     "too busy: " + MAX_WAITING + " such requests are queued, which is the limit; retry in a moment");
         } catch (InterruptedException e) {
-            // who has asked is gone
+            // The client has disconnected.
             answer.cancel(true);
             if (threads instanceof ThreadPoolExecutor pool) {
                 pool.remove(answer);

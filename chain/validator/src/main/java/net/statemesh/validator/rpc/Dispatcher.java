@@ -21,14 +21,14 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** From the text of a request, or of many, to that of the answer. */
+/** Parses a JSON-RPC request or batch, calls its methods, and serializes the response. It is thread-safe. */
 public final class Dispatcher {
     /**
-     * How much one request may ask for.
+     * The limits of a batch.
      *
-     * @param batch requests in it
-     * @param batchMillis after which the rest of a batch is refused
-     * @param answerBytes after which it is refused as well
+     * @param batch the number of requests
+     * @param batchMillis the time after which the remaining requests are rejected
+     * @param answerBytes the response size after which they are rejected
      */
     record Limits(int batch, long batchMillis, int answerBytes) {
         static final Limits DEFAULT = new Limits(1_000, 30_000, 64 << 20);
@@ -54,9 +54,9 @@ public final class Dispatcher {
     private final LongAdder failed = new LongAdder();
 
     /**
-     * Answers all methods that {@code isAllowed}.
+     * Serves the methods that {@code isAllowed} accepts.
      *
-     * @param version what {@code web3_clientVersion} says
+     * @param version the result of {@code web3_clientVersion}
      */
     public Dispatcher(Backend backend, long chainId, String version, Predicate<String> isAllowed) {
         this(backend, chainId, version, isAllowed, Limits.DEFAULT);
@@ -89,7 +89,7 @@ public final class Dispatcher {
         });
     }
 
-    /** Answers methods that a connection has for itself; null for all others. */
+    /** Serves the methods that are specific to a connection, and returns null for all others. */
     interface OwnMethods {
         @Nullable
         JsonNode answer(String method, Arguments arguments) throws RpcException;
@@ -101,7 +101,7 @@ public final class Dispatcher {
         return newTransactions;
     }
 
-    /** Null where nothing is to be answered. */
+    /** Returns the response, or null if there is none, as for notifications. */
     public byte @Nullable [] answer(byte[] request) {
         return answer(request, NONE);
     }
@@ -122,7 +122,7 @@ public final class Dispatcher {
         return batch(parsed, own);
     }
 
-    /** In the order of the requests, which some clients rely on. */
+    /** Responds in request order, which some clients rely on. */
     private byte @Nullable [] batch(JsonNode requests, OwnMethods own) {
         if (requests.isEmpty() || requests.size() > limits.batch) {
             return refusal(new RpcException(
@@ -135,7 +135,7 @@ public final class Dispatcher {
         ByteArrayOutputStream answers = new ByteArrayOutputStream();
         for (JsonNode each : requests) {
             if (Thread.currentThread().isInterrupted()) {
-                return null; // who has asked is gone
+                return null; // The client has disconnected.
             }
             RpcException refusal = answers.size() == 0 ? null : refusal(startNanos, answers.size());
             ObjectNode answer = refusal == null ? answer(each, own) : error(id(each), refusal);
@@ -165,12 +165,12 @@ public final class Dispatcher {
                                 + " bytes, which is the limit; resend this request");
     }
 
-    /** The answer to what is no request. */
+    /** Returns an error response without a request ID. */
     static byte[] refusal(RpcException why) {
         return bytes(error(JSON.nullNode(), why));
     }
 
-    /** The answer in place of one that there is no memory for. */
+    /** Returns the error that replaces a response that exceeds the memory budget. */
     static byte[] unread(Budget budget) {
         return refusal(new RpcException(
                 RpcException.TOO_MUCH,
@@ -206,7 +206,7 @@ public final class Dispatcher {
             failed.increment();
             answer = error(id, e);
         } catch (RuntimeException | OutOfMemoryError | StackOverflowError e) {
-            // also these two concern one question alone: its memory is free again
+            // These errors affect only this request, whose memory is free again.
             failed.increment();
             LOG.error("event=rpc-failed method={}", request.path("method"), e);
             answer = error(id, new RpcException(RpcException.INTERNAL, "internal error: " + e.getMessage()));
@@ -274,18 +274,18 @@ public final class Dispatcher {
         }
     }
 
-    /** So many requests had an answer. */
+    /** Returns the number of successful requests. */
     public long answered() {
         return answered.sum();
     }
 
-    /** So many had an error. */
     public long failed() {
         return failed.sum();
     }
 
     /**
-     * Reads a list such as {@code eth,net,debug_traceTransaction}: modules and single methods, those with a minus taken out.
+     * Parses a list of modules and methods, such as {@code eth,net,debug_traceTransaction}. A leading minus excludes an
+     * item, and the last match wins.
      */
     public static Predicate<String> allowed(String list) {
         String[] items = list.strip().split("[\\s,]+", -1);

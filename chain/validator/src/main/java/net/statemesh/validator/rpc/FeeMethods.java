@@ -16,7 +16,7 @@ import net.statemesh.ledger.block.Header;
 import net.statemesh.ledger.block.Receipt;
 import net.statemesh.ledger.block.SignedTransaction;
 
-/** What gas costs, and has cost. */
+/** The RPC methods for gas prices and fee history. */
 final class FeeMethods {
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
     private static final int MAX_HISTORY = 1_024;
@@ -29,7 +29,7 @@ final class FeeMethods {
     }
 
     void addTo(Map<String, Method> methods) {
-        // no tip is needed: blocks take all that there is
+        // No tip is needed while blocks include all pending transactions.
         methods.put("eth_maxPriorityFeePerGas", (chain, arguments) -> JSON.textNode(Hex.number(0)));
         methods.put(
                 "eth_gasPrice", (chain, arguments) -> JSON.textNode(Hex.number(suggestedPrice(backend.nextBaseFee()))));
@@ -75,7 +75,7 @@ final class FeeMethods {
                 rewards.add(rewards(chain, header, percentiles));
             }
         }
-        // one more than blocks: what the next one takes
+        // The last entry is the base fee of the following block.
         Header next = chain.byNumber(newest.number() + 1);
         baseFees.add(Hex.number(next == null ? backend.nextBaseFee() : next.baseFee()));
         blobFees.add(Hex.number(BlobBaseFee.of(BlobBaseFee.excessAfter(newest.excessBlobGas(), newest.blobGasUsed()))));
@@ -105,7 +105,7 @@ final class FeeMethods {
 
     private record Paid(Word tip, long gas) {}
 
-    /** The tips of a block's transactions, weighed by the gas that they used. */
+    /** Returns percentiles of a block's tips, weighted by gas used. */
     private static ArrayNode rewards(ChainView chain, Header header, List<Double> percentiles) {
         List<SignedTransaction> transactions = BlockStore.transactions(chain.reading(), header.number());
         List<Receipt> receipts = BlockStore.receipts(chain.reading(), header.number());

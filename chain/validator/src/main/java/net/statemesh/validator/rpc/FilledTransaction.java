@@ -9,7 +9,7 @@ import net.statemesh.evm.transaction.TransactionType;
 import net.statemesh.evm.type.Address;
 import net.statemesh.evm.type.Word;
 
-/** {@code eth_fillTransaction}: everything that a wallet needs before it signs, in one answer. */
+/** Implements {@code eth_fillTransaction}, which completes a transaction for a wallet to sign. */
 final class FilledTransaction {
     private final Backend backend;
     private final long chainId;

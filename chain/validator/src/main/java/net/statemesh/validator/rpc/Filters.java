@@ -10,11 +10,14 @@ import java.util.concurrent.TimeUnit;
 import net.statemesh.ledger.block.Header;
 import org.jspecify.annotations.Nullable;
 
-/** Questions that clients repeat: what is new since the last time. Those that nobody asks for five minutes are forgotten. */
+/**
+ * The polling filters of {@code eth_newFilter} and related methods. Adding a filter removes those that were not polled
+ * for five minutes.
+ */
 final class Filters {
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
     private static final int MAX_FILTERS = 10_000;
-    /** Addresses and topics of all filters together. */
+    /** The limit on the addresses and topics of all filters together. */
     private static final int MAX_TERMS = 1_000_000;
 
     private static final long MAX_HASHES = 100_000;
@@ -32,7 +35,7 @@ final class Filters {
         final long first;
         final long last;
         long next;
-        long askedNanos = System.nanoTime();
+        long polledNanos = System.nanoTime();
 
         Filter(Kind kind, @Nullable LogQuery query, long first, long last, long next) {
             this.kind = kind;
@@ -114,9 +117,9 @@ final class Filters {
         synchronized (filters) {
             long now = System.nanoTime();
             filters.values().removeIf(each -> {
-                boolean isForgotten = now - each.askedNanos > LIFE_NANOS;
-                terms -= isForgotten ? each.terms() : 0;
-                return isForgotten;
+                boolean isExpired = now - each.polledNanos > LIFE_NANOS;
+                terms -= isExpired ? each.terms() : 0;
+                return isExpired;
             });
             if (filters.size() >= MAX_FILTERS || terms + filter.terms() > MAX_TERMS) {
                 throw new RpcException(
@@ -136,7 +139,7 @@ final class Filters {
             if (filter == null) {
                 throw new RpcException(RpcException.REFUSED, "filter not found");
             }
-            filter.askedNanos = System.nanoTime();
+            filter.polledNanos = System.nanoTime();
             return filter;
         }
     }
@@ -156,7 +159,7 @@ final class Filters {
                 if (first > last) {
                     return JSON.arrayNode();
                 }
-                // as many as fit into an answer; the next one goes on after them
+                // Return as many logs as fit. The next poll continues after them.
                 LogQuery.Found found = filter.query.find(chain, first, last);
                 filter.next = found.last() + 1;
                 return found.logs();

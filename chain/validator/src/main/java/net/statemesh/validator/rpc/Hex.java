@@ -7,11 +7,13 @@ import net.statemesh.evm.type.Address;
 import net.statemesh.evm.type.Bytes;
 import net.statemesh.evm.type.Word;
 
-/** Numbers and bytes as JSON-RPC has them. Parsing throws IllegalArgumentException with words for the caller. */
+/**
+ * Converts quantities and bytes to and from JSON-RPC hex strings. Parsers throw IllegalArgumentException with a message
+ * for the client.
+ */
 final class Hex {
     private Hex() {}
 
-    /** Without leading zeros. */
     static String number(long value) {
         return "0x" + Long.toUnsignedString(value, 16);
     }
@@ -20,12 +22,11 @@ final class Hex {
         return "0x" + value.toBigInteger().toString(16);
     }
 
-    /** 8 bytes. */
     static String eightBytes(long value) {
         return "0x%016x".formatted(value);
     }
 
-    /** Names something new, so that nobody guesses what others have. */
+    /** Returns a random filter or subscription ID, so that clients do not guess each other's. */
     static String newId() {
         return number(ThreadLocalRandom.current().nextLong(1L << 60, Long.MAX_VALUE));
     }

@@ -18,8 +18,11 @@ import java.nio.charset.StandardCharsets;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** POST with JSON. The next request is looked at when the answer has gone out, so that who does not read answers gets no more of them. */
-@SuppressWarnings("FutureReturnValueIgnored") // what fails to be written has nobody to read it
+/**
+ * Serves JSON-RPC over HTTP POST. The next request starts only after the response is written, which applies
+ * backpressure to a client that does not read.
+ */
+@SuppressWarnings("FutureReturnValueIgnored") // A failed write means that the client is gone.
 final class HttpRequests extends SimpleChannelInboundHandler<FullHttpRequest> {
     private static final Logger LOG = LoggerFactory.getLogger(HttpRequests.class);
     private static final byte[] NOTHING = {};
@@ -28,37 +31,37 @@ final class HttpRequests extends SimpleChannelInboundHandler<FullHttpRequest> {
                     .getBytes(StandardCharsets.UTF_8);
 
     private final Dispatcher dispatcher;
-    private final Turns turns;
+    private final RequestQueue requestQueue;
     private final Budget unread;
     private volatile boolean isWriting;
 
-    /** @param unread bytes of answers that are on their way, of all connections */
-    HttpRequests(Dispatcher dispatcher, Turns turns, Budget unread) {
+    /** {@code unread} is the shared budget for response bytes that are not yet written. */
+    HttpRequests(Dispatcher dispatcher, RequestQueue requestQueue, Budget unread) {
         this.dispatcher = dispatcher;
-        this.turns = turns;
+        this.requestQueue = requestQueue;
         this.unread = unread;
     }
 
     @Override
     protected void channelRead0(ChannelHandlerContext connection, FullHttpRequest request) {
-        boolean isKept = HttpUtil.isKeepAlive(request);
+        boolean keepAlive = HttpUtil.isKeepAlive(request);
         if (request.decoderResult().isFailure()) {
             String reason =
                     "invalid HTTP request: " + request.decoderResult().cause().getMessage() + "\n";
             byte[] words = reason.getBytes(StandardCharsets.UTF_8);
-            turns.add(() ->
+            requestQueue.add(() ->
                     answer(connection, false, HttpResponseStatus.BAD_REQUEST, "text/plain; charset=utf-8", words));
         } else if (request.method().equals(HttpMethod.OPTIONS)) {
-            turns.add(() -> answer(connection, isKept, HttpResponseStatus.NO_CONTENT, "text/plain", NOTHING));
+            requestQueue.add(() -> answer(connection, keepAlive, HttpResponseStatus.NO_CONTENT, "text/plain", NOTHING));
         } else if (!request.method().equals(HttpMethod.POST)) {
-            turns.add(() -> answer(connection, isKept, HttpResponseStatus.OK, "text/plain; charset=utf-8", GREETING));
+            requestQueue.add(() -> answer(connection, keepAlive, HttpResponseStatus.OK, "text/plain; charset=utf-8", GREETING));
         } else {
             byte[] body = ByteBufUtil.getBytes(request.content());
-            turns.add(() -> {
+            requestQueue.add(() -> {
                 byte[] answer = dispatcher.answer(body);
                 answer(
                         connection,
-                        isKept,
+                        keepAlive,
                         HttpResponseStatus.OK,
                         "application/json",
                         answer == null ? NOTHING : answer);
@@ -67,7 +70,7 @@ final class HttpRequests extends SimpleChannelInboundHandler<FullHttpRequest> {
     }
 
     private void answer(
-            ChannelHandlerContext connection, boolean isKept, HttpResponseStatus status, String type, byte[] whole) {
+            ChannelHandlerContext connection, boolean keepAlive, HttpResponseStatus status, String type, byte[] whole) {
         boolean isTaken = unread.take(whole.length);
         byte[] body = isTaken ? whole : Dispatcher.unread(unread);
         FullHttpResponse response =
@@ -75,19 +78,19 @@ final class HttpRequests extends SimpleChannelInboundHandler<FullHttpRequest> {
         response.headers()
                 .set(HttpHeaderNames.CONTENT_TYPE, type)
                 .set(HttpHeaderNames.CONTENT_LENGTH, body.length)
-                // pages of whatever origin talk to wallets' networks; there is nothing here that a key would not guard
+                // Pages of any origin may call, because only signed transactions change anything.
                 .set(HttpHeaderNames.ACCESS_CONTROL_ALLOW_ORIGIN, "*")
                 .set(HttpHeaderNames.ACCESS_CONTROL_ALLOW_HEADERS, "content-type")
                 .set(HttpHeaderNames.ACCESS_CONTROL_ALLOW_METHODS, "POST, GET, OPTIONS");
-        HttpUtil.setKeepAlive(response, isKept);
+        HttpUtil.setKeepAlive(response, keepAlive);
         isWriting = true;
         connection.writeAndFlush(response).addListener(written -> {
             isWriting = false;
             if (isTaken) {
                 unread.give(body.length);
             }
-            if (isKept) {
-                turns.next();
+            if (keepAlive) {
+                requestQueue.next();
             } else {
                 connection.close();
             }
@@ -96,14 +99,14 @@ final class HttpRequests extends SimpleChannelInboundHandler<FullHttpRequest> {
 
     @Override
     public void channelInactive(ChannelHandlerContext connection) throws Exception {
-        turns.close();
+        requestQueue.close();
         super.channelInactive(connection);
     }
 
     @Override
     public void userEventTriggered(ChannelHandlerContext connection, Object event) throws Exception {
-        if (event instanceof IdleStateEvent && (isWriting || !turns.isBusy())) {
-            connection.close(); // it asks nothing, or does not read its answer
+        if (event instanceof IdleStateEvent && (isWriting || !requestQueue.isBusy())) {
+            connection.close(); // The client is idle or does not read its response.
         } else {
             super.userEventTriggered(connection, event);
         }

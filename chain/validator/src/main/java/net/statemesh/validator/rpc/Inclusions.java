@@ -12,7 +12,7 @@ import net.statemesh.ledger.block.SignedTransaction;
 import net.statemesh.ledger.execution.ExecutedBlock;
 import net.statemesh.validator.core.BlockListener;
 
-/** {@code eth_sendRawTransactionSync} (EIP-7966): sends a transaction and answers with its receipt, which here takes no longer than a look at it. */
+/** Implements {@code eth_sendRawTransactionSync} (EIP-7966), which sends a transaction and waits for its receipt. */
 final class Inclusions implements BlockListener {
     private static final long USUAL_MILLIS = 5_000;
     private static final long MOST_MILLIS = 30_000;
@@ -25,7 +25,7 @@ final class Inclusions implements BlockListener {
         this.backend = backend;
     }
 
-    /** The methods that send, and show receipts, have to be there already. */
+    /** The send and receipt methods must already be registered. */
     void addTo(Map<String, Method> methods) {
         Method send = methods.get("eth_sendRawTransaction");
         Method receipt = methods.get("eth_getTransactionReceipt");
@@ -77,6 +77,6 @@ final class Inclusions implements BlockListener {
 
     @Override
     public void skipped(List<ExecutedBlock.Skipped> transactions) {
-        // they may wait for another block
+        // They may still be included in a later block.
     }
 }

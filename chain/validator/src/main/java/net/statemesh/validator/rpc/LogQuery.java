@@ -25,22 +25,21 @@ import net.statemesh.ledger.block.Receipt;
 import net.statemesh.ledger.block.SignedTransaction;
 
 /**
- * Which logs somebody wants.
+ * A log filter, and the search for its matches.
  *
- * @param addresses any of them; empty for all
- * @param topics for each place any of these; an empty set for whatever stands there
+ * @param addresses the accepted addresses; empty for all
+ * @param topics the accepted values for each position; an empty set is a wildcard
  */
 record LogQuery(Set<Address> addresses, List<Set<Word>> topics) {
-    /** Most logs of an answer. */
     static final int MAX_LOGS = 10_000;
 
-    /** Most blocks that are looked through for an answer; those without any log of the addresses do not count. */
+    /** The most blocks scanned for one response. Blocks without a log of the addresses do not count. */
     static final long MAX_BLOCKS = 100_000;
 
-    /** After so many bytes of data an answer is large enough. */
+    /** The limit on the log data in one response. */
     private static final long MAX_DATA_BYTES = 32 << 20;
 
-    /** Blocks whose numbers are in memory at a time. */
+    /** How many candidate block numbers are loaded at a time. */
     private static final long STEP = 100_000;
 
     private static final int MAX_ALTERNATIVES = 1_000;
@@ -52,8 +51,8 @@ record LogQuery(Set<Address> addresses, List<Set<Word>> topics) {
             KnownFields.require(filter, FIELDS);
             Set<Address> addresses = alternatives(filter.path("address"), Hex::toAddress);
             List<Set<Word>> topics = new ArrayList<>();
-            for (JsonNode place : filter.path("topics")) {
-                topics.add(alternatives(place, Hex::toHash));
+            for (JsonNode position : filter.path("topics")) {
+                topics.add(alternatives(position, Hex::toHash));
             }
             if (topics.size() > MAX_TOPICS) {
                 throw new IllegalArgumentException("exceed max topics: a log has " + MAX_TOPICS + " at most");
@@ -71,7 +70,7 @@ record LogQuery(Set<Address> addresses, List<Set<Word>> topics) {
         }
         for (JsonNode each : node) {
             if (each.isNull()) {
-                return Set.of(); // whatever stands there
+                return Set.of(); // Null is a wildcard.
             }
             all.add(parser.apply(each.asText()));
         }
@@ -95,7 +94,7 @@ record LogQuery(Set<Address> addresses, List<Set<Word>> topics) {
         return true;
     }
 
-    /** How many addresses and topics it names. */
+    /** Returns the number of addresses and topics. */
     int terms() {
         return addresses.size() + topics.stream().mapToInt(Set::size).sum();
     }
@@ -103,11 +102,11 @@ record LogQuery(Set<Address> addresses, List<Set<Word>> topics) {
     private boolean mayMatch(Bytes bloom) {
         return (addresses.isEmpty() || addresses.stream().anyMatch(each -> Bloom.mayContain(bloom, each)))
                 && topics.stream()
-                        .allMatch(place -> place.isEmpty()
-                                || place.stream().anyMatch(topic -> Bloom.mayContainTopic(bloom, topic)));
+                        .allMatch(position -> position.isEmpty()
+                                || position.stream().anyMatch(topic -> Bloom.mayContainTopic(bloom, topic)));
     }
 
-    /** All logs of these blocks that match; an error when they are too many names a range that works. */
+    /** Returns all matching logs in the range. If they exceed a limit, the error suggests a smaller range. */
     ArrayNode search(ChainView chain, long first, long last) throws RpcException {
         if (addresses.isEmpty() && last - first >= MAX_BLOCKS) {
             throw tooWide(first, first + MAX_BLOCKS - 1);
@@ -136,13 +135,13 @@ record LogQuery(Set<Address> addresses, List<Set<Word>> topics) {
     }
 
     /**
-     * What an answer has room for.
+     * The logs that fit into one response.
      *
-     * @param last the block up to which all matching logs are there
+     * @param last the block up to which they are complete
      */
     record Found(ArrayNode logs, long last) {}
 
-    /** Logs from the first block on, up to the last one or as many as may be; those of one block are never divided. */
+    /** Returns matching logs from the first block on, until a limit is reached. It never splits a block's logs. */
     Found find(ChainView chain, long first, long last) throws RpcException {
         chain.requireKept(first, last);
         ArrayNode all = JsonNodeFactory.instance.arrayNode();
@@ -186,15 +185,14 @@ record LogQuery(Set<Address> addresses, List<Set<Word>> topics) {
         return candidates;
     }
 
-    /** The matching logs of one block. */
     void visit(
-            Header header, List<SignedTransaction> transactions, List<Receipt> receipts, Consumer<ObjectNode> hearer) {
+            Header header, List<SignedTransaction> transactions, List<Receipt> receipts, Consumer<ObjectNode> onMatch) {
         Word hash = header.hash();
         for (int i = 0; i < receipts.size(); i++) {
             Receipt receipt = receipts.get(i);
-            for (int place = 0; place < receipt.logs().size(); place++) {
-                if (matches(receipt.logs().get(place))) {
-                    hearer.accept(Rendering.log(receipt, place, transactions.get(i), header, hash, i));
+            for (int position = 0; position < receipt.logs().size(); position++) {
+                if (matches(receipt.logs().get(position))) {
+                    onMatch.accept(Rendering.log(receipt, position, transactions.get(i), header, hash, i));
                 }
             }
         }

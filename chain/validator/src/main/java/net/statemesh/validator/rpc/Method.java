@@ -3,7 +3,7 @@ package net.statemesh.validator.rpc;
 
 import com.fasterxml.jackson.databind.JsonNode;
 
-/** Answers one method. Any number of threads may call. */
+/** The handler of one RPC method. It must be thread-safe. */
 @FunctionalInterface
 interface Method {
     JsonNode answer(ChainView chain, Arguments arguments) throws RpcException;

@@ -8,18 +8,18 @@ import net.statemesh.evm.type.Word;
 import net.statemesh.ledger.block.SignedTransaction;
 import org.jspecify.annotations.Nullable;
 
-/** The latest transactions that began to wait for a block, once for all who ask what is new. */
+/** A ring buffer of the hashes of newly pooled transactions, shared by all pending-transaction filters. */
 final class NewTransactions {
-    /** Who asks so seldom that there were more misses the older ones. */
+    /** A filter that falls further behind misses the older hashes. */
     static final int KEPT = 1 << 15;
 
     private final @Nullable Word[] hashes = new Word[KEPT];
     private long count;
     private Consumer<SignedTransaction> listener = transaction -> {};
 
-    /** From now on; whoever listens returns at once. */
-    synchronized void listen(Consumer<SignedTransaction> hearer) {
-        listener = hearer;
+    /** Sets the listener, which must not block. */
+    synchronized void listen(Consumer<SignedTransaction> onAdded) {
+        listener = onAdded;
     }
 
     synchronized void add(SignedTransaction transaction) {
@@ -27,12 +27,12 @@ final class NewTransactions {
         listener.accept(transaction);
     }
 
-    /** So many there were since the node has started. */
+    /** Returns the number added since the node started. */
     synchronized long count() {
         return count;
     }
 
-    /** Hashes of those from the given one up to another, in their order. */
+    /** Returns the retained hashes from position {@code first} to {@code end}, exclusive. */
     synchronized List<Word> between(long first, long end) {
         List<Word> found = new ArrayList<>();
         for (long place = Math.max(first, count - KEPT); place < end; place++) {

@@ -22,10 +22,10 @@ import net.statemesh.validator.pool.PoolLimits;
 import net.statemesh.validator.pool.RefusedTransactionException;
 import net.statemesh.validator.pool.TransactionPool;
 
-/** The node itself, and transactions on their way. */
+/** The RPC methods for node information, the pool and sending transactions. */
 final class NodeMethods {
 
-    /** Most transactions of the pool in one answer. */
+    /** The limit on transactions in {@code txpool_content}. */
     private static final int MAX_CONTENT = 10_000;
 
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;

@@ -24,15 +24,15 @@ import net.statemesh.evm.type.Word;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The {@code prestateTracer}: what a transaction found of the accounts and slots that it touched, and with {@code diffMode} what it left. As only
- * a run tells what is touched, the block runs twice.
+ * Implements the {@code prestateTracer}: the state that a transaction touches, before it and, with {@code diffMode},
+ * after it. The block runs twice, because only a run reveals what is touched.
  */
 final class Prestates {
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
 
     private Prestates() {}
 
-    /** Accounts and slots that a transaction has to do with. */
+    /** Records the accounts and slots that a transaction touches. */
     private static final class Touched implements Tracer {
         final Map<Address, Set<Word>> slots = new TreeMap<>();
 
@@ -70,11 +70,11 @@ final class Prestates {
 
         @Override
         public void exit(Bytes output, long gasUsed, @Nullable HaltReason halt) {
-            // of no interest
+            // The result is not needed.
         }
     }
 
-    /** As {@code debug_traceBlock…} answers them. */
+    /** Returns the traces in the format of {@code debug_traceBlock…}. */
     static ArrayNode of(BlockReplay replay, Address coinbase, JsonNode config, @Nullable Integer only)
             throws RpcException {
         boolean isDiff = config.path("tracerConfig").path("diffMode").asBoolean();
@@ -134,7 +134,10 @@ final class Prestates {
         return Word.load(words, 0);
     }
 
-    /** Accounts that have changed: before whole, after only what is new. Slots that are zero are left out. */
+    /**
+     * Lists the changed accounts: "pre" has all their fields, and "post" only the changed ones. Zero and unchanged
+     * slots are omitted.
+     */
     private static ObjectNode difference(ObjectNode before, ObjectNode after) {
         ObjectNode pre = JSON.objectNode();
         ObjectNode post = JSON.objectNode();

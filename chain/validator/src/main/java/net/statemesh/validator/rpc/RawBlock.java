@@ -8,7 +8,7 @@ import net.statemesh.ledger.block.Header;
 import net.statemesh.ledger.block.SignedTransaction;
 import net.statemesh.ledger.block.Withdrawal;
 
-/** A block as Ethereum's nodes hand it on: header, transactions, uncles, withdrawals. */
+/** Encodes a block in Ethereum's RLP format: header, transactions, uncles and withdrawals. */
 final class RawBlock {
     private RawBlock() {}
 

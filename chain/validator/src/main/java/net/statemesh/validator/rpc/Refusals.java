@@ -3,7 +3,7 @@ package net.statemesh.validator.rpc;
 
 import net.statemesh.evm.transaction.InvalidTransactionException;
 
-/** Why a transaction cannot be taken, in the words by which wallets and libraries know it, followed by our own. */
+/** Turns an invalid transaction into an RPC error that begins with the phrase that wallets and libraries recognize. */
 final class Refusals {
     private Refusals() {}
 

@@ -19,7 +19,7 @@ import net.statemesh.ledger.block.SignedTransaction;
 import net.statemesh.ledger.block.Withdrawal;
 import org.jspecify.annotations.Nullable;
 
-/** How blocks, transactions, receipts and logs look, whoever asks for them in whatever way. */
+/** Renders blocks, transactions, receipts and logs as JSON for all methods and subscriptions. */
 final class Rendering {
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
     private static final long LEGACY_V = 27;
@@ -27,7 +27,6 @@ final class Rendering {
 
     private Rendering() {}
 
-    /** A header as newHeads has it. */
     static ObjectNode header(Header header, Word hash) {
         ObjectNode out = JSON.objectNode();
         out.put("number", Hex.number(header.number()));
@@ -58,7 +57,7 @@ final class Rendering {
             Header header, List<SignedTransaction> transactions, List<Withdrawal> withdrawals, boolean isWhole) {
         Word hash = header.hash();
         ObjectNode out = header(header, hash);
-        // some libraries still want it
+        // Some libraries still require this field.
         out.put("totalDifficulty", Hex.number(0));
         out.put("size", Hex.number(RawBlock.encode(header, transactions, withdrawals).length));
         ArrayNode list = out.putArray("transactions");
@@ -82,7 +81,7 @@ final class Rendering {
         return out;
     }
 
-    /** A transaction in a block; without one it waits for that. */
+    /** Renders a transaction. A null block means that it is pending. */
     static ObjectNode transaction(SignedTransaction signed, @Nullable Header block, @Nullable Word hash, int index) {
         Transaction t = signed.transaction();
         ObjectNode out = JSON.objectNode();
@@ -151,14 +150,14 @@ final class Rendering {
                 t.chainId().isPresent() ? CHAIN_V + 2 * t.chainId().getAsLong() + t.yParity() : LEGACY_V + t.yParity());
     }
 
-    /** What a gas has cost, in wei. */
+    /** Returns the effective gas price, in wei. */
     static Word price(Transaction t, Header block) {
         if (t.maxFeePerGas().isZero()) {
-            return Word.ZERO; // a system transaction pays no base fee
+            return Word.ZERO; // A system transaction pays no base fee.
         }
-        Word room = t.maxFeePerGas().minus(block.baseFee());
+        Word maxTip = t.maxFeePerGas().minus(block.baseFee());
         Word tip = t.maxPriorityFeePerGas();
-        return block.baseFee().plus(tip.compareTo(room) < 0 ? tip : room);
+        return block.baseFee().plus(tip.compareTo(maxTip) < 0 ? tip : maxTip);
     }
 
     static ObjectNode receipt(SignedTransaction signed, Receipt receipt, Header block, Word hash, int index) {
@@ -192,9 +191,8 @@ final class Rendering {
         return out;
     }
 
-    /** The log at this place of a receipt. */
-    static ObjectNode log(Receipt receipt, int place, SignedTransaction signed, Header block, Word hash, int index) {
-        Log log = receipt.logs().get(place);
+    static ObjectNode log(Receipt receipt, int logIndex, SignedTransaction signed, Header block, Word hash, int index) {
+        Log log = receipt.logs().get(logIndex);
         ObjectNode out = JSON.objectNode();
         out.put("address", log.address().toString());
         ArrayNode topics = out.putArray("topics");
@@ -205,7 +203,7 @@ final class Rendering {
         out.put("blockTimestamp", Hex.number(block.timestampSeconds()));
         out.put("transactionHash", signed.hash().toString());
         out.put("transactionIndex", Hex.number(index));
-        out.put("logIndex", Hex.number(receipt.firstLogIndex() + (long) place));
+        out.put("logIndex", Hex.number(receipt.firstLogIndex() + (long) logIndex));
         out.put("removed", false);
         return out;
     }

@@ -8,7 +8,7 @@ import net.statemesh.evm.interpreter.HaltReason;
 import net.statemesh.evm.type.Bytes;
 import net.statemesh.evm.type.Word;
 
-/** Says why a call has failed, so that wallets can show it. */
+/** Turns a failed call into an RPC error with its revert reason. */
 final class Reverts {
     private static final int ERROR = 0x08c379a0;
     private static final int PANIC = 0x4e487b71;
@@ -41,7 +41,9 @@ final class Reverts {
                 result.output().toString());
     }
 
-    /** Empty where a contract has given no words: its own errors are for whoever knows it. */
+    /**
+     * Decodes Error(string) or Panic(uint256). Returns an empty string for any other output, such as a custom error.
+     */
     static String reason(Bytes output) {
         byte[] bytes = output.shared();
         if (bytes.length < SELECTOR_BYTES + Word.BYTES) {

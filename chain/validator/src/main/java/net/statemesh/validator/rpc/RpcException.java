@@ -3,7 +3,7 @@ package net.statemesh.validator.rpc;
 
 import org.jspecify.annotations.Nullable;
 
-/** An error that the caller gets, with the codes and words that Ethereum's libraries know. */
+/** A JSON-RPC error response, with the codes and messages that Ethereum libraries recognize. */
 public final class RpcException extends Exception {
     static final int PARSE = -32700;
     static final int INVALID_REQUEST = -32600;
@@ -23,7 +23,7 @@ public final class RpcException extends Exception {
         this(code, message, null);
     }
 
-    /** An error with data: the bytes that a contract reverted with. */
+    /** Creates an error with data, such as a contract's revert output. */
     RpcException(int code, String message, @Nullable String data) {
         super(message);
         this.code = code;

@@ -21,19 +21,22 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** JSON-RPC over HTTP and WebSocket on one port. */
-@SuppressWarnings("FutureReturnValueIgnored") // what fails to be written has nobody to read it
+/**
+ * Serves JSON-RPC over HTTP and WebSocket on the same port. Netty's event loops do the I/O, and each request runs on a
+ * virtual thread.
+ */
+@SuppressWarnings("FutureReturnValueIgnored") // A failed write means that the client is gone.
 public final class RpcServer implements AutoCloseable {
-    /** Most bytes of a request, which may be a batch. */
+    /** The size limit of a request or batch. */
     public static final int MAX_REQUEST_BYTES = 16 << 20;
 
-    /** Most connections, unless the system allows the process fewer files; further ones are told so and closed. */
+    /** The connection limit, unless the file descriptor limit is lower. Further connections get a 503 response. */
     public static final int MAX_CONNECTIONS = 12_000;
 
-    /** Of the files that the process may have open; the rest is for the chain itself. */
+    /** The share of file descriptors for RPC connections. */
     private static final double SHARE_OF_FILES = 0.75;
 
-    /** Of the memory that the process may have: for requests that come in, and for answers that go out. */
+    /** Buffered requests and buffered responses may each use an eighth of the heap. */
     private static final int SHARE_OF_MEMORY = 8;
 
     private static final int THREADS = 2;
@@ -50,12 +53,12 @@ public final class RpcServer implements AutoCloseable {
     private final Dispatcher dispatcher;
     private final List<Channel> listeners = new ArrayList<>();
 
-    /** Listens from now on; IOException when the address cannot be used. */
+    /** Starts to listen, or throws IOException if the address cannot be bound. */
     public RpcServer(Dispatcher dispatcher, Backend backend, InetSocketAddress address) throws IOException {
         this(dispatcher, backend, List.of(address));
     }
 
-    /** The same at several addresses, which share all limits. */
+    /** Listens at several addresses, which share all limits. */
     public RpcServer(Dispatcher dispatcher, Backend backend, List<InetSocketAddress> addresses) throws IOException {
         this.dispatcher = dispatcher;
         backend.listen(announcer);
@@ -71,7 +74,7 @@ public final class RpcServer implements AutoCloseable {
                     protected void initChannel(SocketChannel channel) {
                         channel.closeFuture().addListener(closed -> connections.decrementAndGet());
                         if (connections.incrementAndGet() > mostConnections) {
-                            channel.writeAndFlush(UnansweredBytes.plain(
+                            channel.writeAndFlush(PendingRequestBytes.plain(
                                             "503 Service Unavailable",
                                             "too many connections: at most " + mostConnections))
                                     .addListener(ChannelFutureListener.CLOSE);
@@ -93,22 +96,22 @@ public final class RpcServer implements AutoCloseable {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted while binding " + address, e);
         } catch (Exception e) {
-            close(); // netty throws what bind has thrown, declared or not
+            close(); // Netty rethrows bind's checked exceptions undeclared.
             throw new IOException("the RPC cannot listen at " + address + ": " + e.getMessage(), e);
         }
     }
 
-    /** What a connection goes through. */
+    /** Sets up a connection's pipeline. */
     void prepare(Channel channel) {
-        UnansweredBytes bytes = new UnansweredBytes(unanswered);
-        Turns turns = new Turns(channel, bytes);
+        PendingRequestBytes bytes = new PendingRequestBytes(unanswered);
+        RequestQueue requestQueue = new RequestQueue(channel, bytes);
         channel.pipeline()
                 .addLast(bytes)
                 .addLast(new IdleStateHandler(true, 0, 0, IDLE_SECONDS, TimeUnit.SECONDS))
                 .addLast(new HttpServerCodec())
-                .addLast(new WholeRequests(bytes))
-                .addLast(new WebSocketUpgrade(dispatcher, announcer, bytes, turns, unread))
-                .addLast(new HttpRequests(dispatcher, turns, unread));
+                .addLast(new RequestAggregator(bytes))
+                .addLast(new WebSocketUpgrade(dispatcher, announcer, bytes, requestQueue, unread))
+                .addLast(new HttpRequests(dispatcher, requestQueue, unread));
     }
 
     private static int mostConnections() {
@@ -121,12 +124,11 @@ public final class RpcServer implements AutoCloseable {
         return (InetSocketAddress) listeners.getFirst().localAddress();
     }
 
-    /** Open connections. */
     public int connections() {
         return connections.get();
     }
 
-    /** Bytes of requests that have no answer yet, whole or not. */
+    /** Returns the bytes of complete and partial requests that have no response yet. */
     long unansweredBytes() {
         return unanswered.taken();
     }

@@ -30,10 +30,13 @@ import net.statemesh.ledger.execution.Engine;
 import net.statemesh.ledger.state.StoredWorld;
 import org.jspecify.annotations.Nullable;
 
-/** {@code eth_simulateV1}: blocks on top of one that exists, with calls that see what those before them did. Their state roots are zero. */
+/**
+ * Implements {@code eth_simulateV1}: simulated blocks on top of a stored one, in which each call sees the effects of
+ * earlier calls. Their state roots are zero.
+ */
 final class SimulatedBlocks {
     static final int MAX_BLOCKS = 256;
-    /** Of all blocks together. */
+    /** The gas limit of all blocks together. */
     private static final long MAX_GAS = 100_000_000;
 
     private static final int VM_ERROR = -32015;
@@ -66,8 +69,7 @@ final class SimulatedBlocks {
         });
     }
 
-    /** A call as it went. */
-    private record Done(SignedTransaction transaction, Receipt receipt, TransactionResult result) {}
+    private record ExecutedCall(SignedTransaction transaction, Receipt receipt, TransactionResult result) {}
 
     private final class Run {
         private final Engine engine = backend.engine();
@@ -104,12 +106,12 @@ final class SimulatedBlocks {
             StateOverrides.apply(wanted.path("stateOverrides"), 0, world);
             Journal journal = new Journal(world);
             BlockHashHistory.record(journal, context);
-            List<Done> calls = new ArrayList<>();
+            List<ExecutedCall> calls = new ArrayList<>();
             long used = 0;
             int logs = 0;
             for (JsonNode call : wanted.path("calls")) {
                 CallRequest request = CallRequest.of(new Arguments(NodeMethods.listOf(call)), 0, engine.chainId());
-                Done done = call(request, journal, context, used, logs);
+                ExecutedCall done = call(request, journal, context, used, logs);
                 used = done.receipt.cumulativeGasUsed();
                 logs += done.receipt.logs().size();
                 gasLeft -= done.result.gasUsed();
@@ -145,7 +147,7 @@ final class SimulatedBlocks {
             return context;
         }
 
-        private Done call(CallRequest request, Journal journal, BlockContext context, long used, int logs)
+        private ExecutedCall call(CallRequest request, Journal journal, BlockContext context, long used, int logs)
                 throws RpcException {
             long nonce = request.nonce()
                     .orElseGet(() -> journal.account(request.from()).nonce());
@@ -179,7 +181,7 @@ final class SimulatedBlocks {
                         ? executor.execute(transaction.transaction(), request.from())
                         : executor.simulate(transaction.transaction(), request.from());
                 long total = used + result.gasUsed();
-                return new Done(
+                return new ExecutedCall(
                         transaction,
                         new Receipt(
                                 result.isSuccess(),
@@ -194,11 +196,11 @@ final class SimulatedBlocks {
             }
         }
 
-        private ObjectNode render(BlockContext context, List<Done> calls, long used) {
+        private ObjectNode render(BlockContext context, List<ExecutedCall> calls, long used) {
             List<SignedTransaction> transactions =
-                    calls.stream().map(Done::transaction).toList();
+                    calls.stream().map(ExecutedCall::transaction).toList();
             BlockRoots roots = BlockRoots.of(
-                    transactions, calls.stream().map(Done::receipt).toList());
+                    transactions, calls.stream().map(ExecutedCall::receipt).toList());
             Header header = new Header(
                     parent.hash(),
                     context.coinbase(),
@@ -228,7 +230,7 @@ final class SimulatedBlocks {
         }
     }
 
-    private static ObjectNode result(Done call, Header header, int index) {
+    private static ObjectNode result(ExecutedCall call, Header header, int index) {
         ObjectNode out = JSON.objectNode();
         out.put("returnData", call.result.output().toString());
         ArrayNode logs = out.putArray("logs");
@@ -253,7 +255,7 @@ final class SimulatedBlocks {
         return out;
     }
 
-    /** As the specification has them. */
+    /** Returns the error code that the specification assigns. */
     private static int code(Rejection why) {
         return switch (why) {
             case NONCE_TOO_LOW -> -38010;

@@ -28,14 +28,14 @@ import net.statemesh.ledger.execution.Engine;
 import net.statemesh.ledger.state.StoredWorld;
 import org.jspecify.annotations.Nullable;
 
-/** What a transaction would do on top of a block. Nothing is written. */
+/** Runs a transaction on the state after a block, without storing anything. */
 final class Simulation {
-    /** Most gas of a call, unless a block has more: it bounds what one question can cost this node. */
+    /** Bounds the cost of one call, unless the block gas limit is higher. */
     private static final long MAX_GAS = 50_000_000;
 
     private static final long TRANSFER_GAS = 21_000;
 
-    /** An estimate that has used so much is precise enough. */
+    /** An estimate stops refining after it has executed this much gas. */
     private static final long MAX_SEARCH_GAS = 1_000_000_000;
 
     private final Engine engine;
@@ -51,11 +51,14 @@ final class Simulation {
         context = chain.context(engine, block);
     }
 
-    /** Runs where a transaction that is sent now will run. The time is always later than that of the head, because many contracts do extra work once per timestamp. */
+    /**
+     * Simulates the next block, in which a transaction that is sent now would run. Its time is always later than the
+     * head's, because many contracts do extra work once per timestamp.
+     */
     static Simulation ofNextBlock(Backend backend, ChainView chain) throws RpcException {
         Simulation next = new Simulation(backend.engine(), chain, chain.head());
         BlockContext head = next.context;
-        // a client may have taken its price from either block
+        // A client may have taken its price from either block.
         Word baseFee = Collections.min(List.of(head.baseFee(), backend.nextBaseFee()));
         next.context = new BlockContext(
                 head.number() + 1,
@@ -93,7 +96,7 @@ final class Simulation {
         }
     }
 
-    /** Applies what the caller wants to be different: accounts, then the block. */
+    /** Applies the state overrides at {@code index} and the block overrides that follow them. */
     Simulation with(Arguments arguments, int index) throws RpcException {
         Optional<JsonNode> accounts = arguments.optional(index);
         if (accounts.isPresent()) {
@@ -106,7 +109,7 @@ final class Simulation {
         return this;
     }
 
-    /** A question without a price costs nothing, and sees gas as free. */
+    /** A request without a price sees a base fee of zero. */
     private BlockContext contextFor(CallRequest request, long gas) {
         Word baseFee = request.price().isPresent() ? context.baseFee() : Word.ZERO;
         return new BlockContext(
@@ -153,7 +156,7 @@ final class Simulation {
         }
     }
 
-    /** Most gas that makes sense for a request: what was named, what a block has, what the sender can pay. */
+    /** Returns the requested gas, capped by the call limit and by what the sender can pay. */
     long gasFor(CallRequest request) throws RpcException {
         long blockGas = Math.max(block.gasLimit(), TRANSFER_GAS);
         long gas = Math.min(request.gas().orElse(blockGas), Math.max(MAX_GAS, blockGas));
@@ -172,7 +175,7 @@ final class Simulation {
         return payable.bitLength() < Long.SIZE ? Math.min(gas, payable.longValue()) : gas;
     }
 
-    /** The least gas with which the transaction succeeds, to the unit where that is not too much work. */
+    /** Finds the least gas with which the transaction succeeds, by a binary search of bounded cost. */
     long estimate(CallRequest request) throws RpcException {
         long high = gasFor(request);
         TransactionResult first = run(request, high, null);
@@ -182,7 +185,7 @@ final class Simulation {
             }
             throw Reverts.of(first);
         }
-        long low = first.gasUsed() - 1; // refunds come last: less than what is paid is never enough
+        long low = first.gasUsed() - 1; // Refunds come last, so less than the gas used never suffices.
         long guess = Math.min(high, (first.gasUsed() + 2_300) * 64 / 63);
         long used = first.gasUsed();
         while (low + 1 < high

@@ -20,14 +20,14 @@ import net.statemesh.ledger.block.Header;
 import net.statemesh.ledger.state.StateProof;
 import net.statemesh.ledger.state.StoredWorld;
 
-/** Accounts, their storage, and what a call would do to them. */
+/** The RPC methods that read the state or simulate calls on it. */
 final class StateMethods {
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
-    /** Older states are proven by taking back the changes since then, each time. */
+    /** Each proof of an older state undoes all later changes, so its depth is limited. */
     private static final long MAX_PROOF_DEPTH = 1_024;
 
     private static final int MAX_KEYS = 1_024;
-    /** Running with an access list changes what is paid, and so perhaps what is done. */
+    /** An access list changes gas costs and can thus change the execution, so the search repeats. */
     private static final int MAX_ACCESS_ROUNDS = 8;
 
     private final Backend backend;
@@ -80,7 +80,7 @@ final class StateMethods {
         return JSON.textNode(Hex.number(nonce));
     }
 
-    /** Whole words, or numbers in fewer digits. */
+    /** Parses a slot from up to 64 hexadecimal digits. */
     private static Word storageKey(String text) throws RpcException {
         String digits = text.startsWith("0x") || text.startsWith("0X") ? text.substring(2) : text;
         if (digits.length() > 2 * Word.BYTES) {
@@ -107,7 +107,7 @@ final class StateMethods {
             for (JsonNode slot : entry.getValue()) {
                 if (++count > MAX_KEYS) {
                     throw new RpcException(
-                            RpcException.INVALID_ARGUMENT, "too many slots: at most " + MAX_KEYS + " are answered");
+                            RpcException.INVALID_ARGUMENT, "too many slots: at most " + MAX_KEYS + " are accepted");
                 }
                 values.add(world.storage(address, storageKey(slot.asText())).toString());
             }
@@ -122,7 +122,7 @@ final class StateMethods {
         for (JsonNode key : arguments.optional(1).orElseGet(JSON::arrayNode)) {
             Word slot = storageKey(key.asText());
             slots.add(slot);
-            // whole words come back as such, others as numbers
+            // Echo 32-byte keys unchanged, and shorter ones as quantities.
             names.add(key.asText().length() == 2 + 2 * Word.BYTES ? slot.toString() : Hex.number(slot));
         }
         if (slots.size() > MAX_KEYS) {
@@ -142,7 +142,7 @@ final class StateMethods {
         out.put("address", address.toString());
         out.set("accountProof", nodes(proof.accountProof()));
         out.put("balance", Hex.number(proof.account().balance()));
-        // an account that is not there has no hashes, as geth has it: the proof says so as well
+        // As in geth, a missing account has zero hashes.
         boolean isThere = !proof.account().isEmpty();
         out.put("codeHash", (isThere ? proof.account().codeHash() : Word.ZERO).toString());
         out.put("nonce", Hex.number(proof.account().nonce()));
@@ -181,7 +181,7 @@ final class StateMethods {
         return simulation.with(arguments, 2);
     }
 
-    /** A client that prepares a transaction means the next block, also when it says {@code latest}. */
+    /** Uses the next block even for {@code latest}, because the client is preparing a transaction. */
     private Simulation forSending(ChainView chain, Arguments arguments) throws RpcException {
         return !arguments.has(1) || hasTag(arguments, "latest")
                 ? Simulation.ofNextBlock(backend, chain).with(arguments, 2)

@@ -11,7 +11,7 @@ import net.statemesh.evm.type.Bytes;
 import net.statemesh.evm.type.Word;
 import net.statemesh.ledger.state.StoredWorld;
 
-/** Accounts as a caller wants them to be for one call: balance, nonce, code, state, stateDiff. */
+/** Applies a request's account overrides to the state of a call. */
 final class StateOverrides {
     private static final List<String> FIELDS = List.of("balance", "nonce", "code", "state", "stateDiff");
 

@@ -13,20 +13,20 @@ import net.statemesh.ledger.block.SignedTransaction;
 import net.statemesh.ledger.execution.ExecutedBlock;
 import org.jspecify.annotations.Nullable;
 
-/** What one WebSocket connection wants to hear of. */
+/** The {@code eth_subscribe} subscriptions of one WebSocket connection. */
 final class Subscriptions implements Dispatcher.OwnMethods {
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
     private static final int MAX_SUBSCRIPTIONS = 1_000;
-    /** Of all connections, with the addresses and topics that they name. */
+    /** The limit on subscriptions plus their addresses and topics, across all connections. */
     static final long MAX_INTERESTS = 1_000_000;
 
     private static final int MAX_HELD = 10_000;
 
     /**
-     * One of them.
+     * A subscription.
      *
-     * @param query for logs only
-     * @param isWhole for pending transactions: they themselves, not their hashes
+     * @param query set only for logs
+     * @param isWhole whether pending transactions are sent in full instead of as hashes
      */
     private record Subscription(String kind, @Nullable LogQuery query, boolean isWhole) {
         int interests() {
@@ -37,10 +37,12 @@ final class Subscriptions implements Dispatcher.OwnMethods {
     private final Map<String, Subscription> all = new ConcurrentHashMap<>();
     private final Consumer<byte[]> connection;
     private final Budget interests;
-    /** News since a subscription whose answer has not gone out: clients know no id that they were not given. */
+    /**
+     * Notifications held back until the subscribe response is sent, because the client does not know the ID before
+     * that.
+     */
     private @Nullable List<byte[]> held;
 
-    /** @param interests what all connections may subscribe to */
     Subscriptions(Consumer<byte[]> connection, Budget interests) {
         this.connection = connection;
         this.interests = interests;
@@ -94,29 +96,28 @@ final class Subscriptions implements Dispatcher.OwnMethods {
         return subscription != null;
     }
 
-    /** The answer to a request has gone out, and the ids in it are known. */
+    /** Sends the held notifications after a response has been sent. */
     synchronized void answered() {
-        List<byte[]> news = held;
+        List<byte[]> notifications = held;
         held = null;
-        if (news != null) {
-            news.forEach(connection);
+        if (notifications != null) {
+            notifications.forEach(connection);
         }
     }
 
-    /** The connection is gone. */
     void close() {
         List.copyOf(all.keySet()).forEach(this::forget);
     }
 
-    /** A block is there, and everything about it can be asked for. */
+    /** Sends the notifications for a stored block. */
     void appended(ExecutedBlock block) {
         all.forEach((id, subscription) -> {
             if (subscription.kind.equals("newHeads")) {
-                tell(id, Rendering.header(block.header(), block.hash()));
+                sendNotification(id, Rendering.header(block.header(), block.hash()));
             }
             LogQuery query = subscription.query;
             if (query != null) {
-                query.visit(block.header(), block.transactions(), block.receipts(), log -> tell(id, log));
+                query.visit(block.header(), block.transactions(), block.receipts(), log -> sendNotification(id, log));
             }
         });
     }
@@ -125,7 +126,7 @@ final class Subscriptions implements Dispatcher.OwnMethods {
         all.forEach((id, subscription) -> {
             if (subscription.kind.equals("newPendingTransactions")) {
                 for (SignedTransaction each : transactions) {
-                    tell(
+                    sendNotification(
                             id,
                             subscription.isWhole
                                     ? Rendering.transaction(each, null, null, 0)
@@ -135,7 +136,7 @@ final class Subscriptions implements Dispatcher.OwnMethods {
         });
     }
 
-    private void tell(String id, JsonNode result) {
+    private void sendNotification(String id, JsonNode result) {
         ObjectNode message = JSON.objectNode().put("jsonrpc", "2.0").put("method", "eth_subscription");
         message.putObject("params").put("subscription", id).set("result", result);
         byte[] bytes = Dispatcher.bytes(message);

@@ -12,7 +12,7 @@ import net.statemesh.ledger.block.BlockStore;
 import net.statemesh.ledger.block.Header;
 import org.jspecify.annotations.Nullable;
 
-/** {@code debug_…}: raw blocks, and transactions run once more with somebody watching. */
+/** The {@code debug_} methods, which return raw blocks and trace transactions by re-executing them. */
 final class TraceMethods {
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
 

@@ -18,19 +18,18 @@ import net.statemesh.evm.type.Bytes;
 import net.statemesh.evm.type.Word;
 import org.jspecify.annotations.Nullable;
 
-/** How a caller of {@code debug_trace…} wants to see a transaction: its calls, or every instruction. */
+/** Produces the traces of one {@code debug_trace…} request, as call trees or instruction logs. */
 final class Tracing {
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
-    /** Instructions in an answer; {@code limit} asks for fewer. */
+    /** The most instructions in a trace. The {@code limit} option can lower it. */
     private static final int MAX_STEPS = 200_000;
 
-    /** What a transaction came to, besides its trace. */
     record Outcome(long gasUsed, boolean isSuccess, Bytes output) {}
 
     private final JsonNode config;
     private final BoundedTrace.Size size = new BoundedTrace.Size();
 
-    /** @throws RpcException when the tracer is not known */
+    /** Rejects an unknown tracer. */
     Tracing(JsonNode config) throws RpcException {
         this.config = config;
         String name = config.path("tracer").asText("");
@@ -46,7 +45,7 @@ final class Tracing {
         return config.hasNonNull("tracer");
     }
 
-    /** A run of one transaction; answers its trace afterwards. */
+    /** Traces one transaction and renders the result. */
     final class Run {
         private final CallTracer calls = new CallTracer();
         private final @Nullable CallLogs logs =

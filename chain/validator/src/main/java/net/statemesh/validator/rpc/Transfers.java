@@ -12,11 +12,11 @@ import net.statemesh.evm.type.Address;
 import net.statemesh.evm.type.Bytes;
 import net.statemesh.evm.type.Word;
 
-/** A transaction's logs with one more for each payment, in the order in which they came, as if coins were a token. */
+/** Collects a transaction's logs and, in execution order, a synthetic ERC-20 Transfer log for each native payment. */
 final class Transfers {
-    /** Where tools expect what is no contract's log. */
+    /** The address at which tools expect the synthetic logs. */
     private static final Address COINS = Address.ofHex("0xeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeee");
-    /** Transfer(address,address,uint256) */
+    /** The topic of Transfer(address,address,uint256). */
     private static final Word TRANSFER = Word.ofHex("ddf252ad1be2c89b69c2b068fc378daa952ba7f163c4a11628f55a4df523b3ef");
 
     private final CallTracer calls = new CallTracer();

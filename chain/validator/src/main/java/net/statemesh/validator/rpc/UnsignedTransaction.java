@@ -10,17 +10,17 @@ import net.statemesh.evm.type.Bytes;
 import net.statemesh.evm.type.Word;
 
 /**
- * A transaction that only lacks a signature.
+ * A transaction that lacks only its signature.
  *
- * @param tip at most, in wei a gas
- * @param most that is paid for a gas, in wei
+ * @param tip the maximum priority fee, in wei per gas
+ * @param most the maximum fee, in wei per gas
  */
 record UnsignedTransaction(
         long chainId, TransactionType type, long nonce, Word tip, Word most, long gas, CallRequest request) {
 
     private static final byte[] NOTHING = {};
 
-    /** The bytes with a signature of nothing but zeros, as geth has them. */
+    /** Encodes it with an all-zero signature, as geth does. */
     Bytes encoded() {
         RlpWriter fields = new RlpWriter();
         if (type != TransactionType.LEGACY) {

@@ -15,23 +15,23 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Requests and news over one WebSocket. Who does not read what it has subscribed to is disconnected. */
-@SuppressWarnings("FutureReturnValueIgnored") // what fails to be written has nobody to read it
+/** Serves requests and notifications over one WebSocket. A client that does not read them is disconnected. */
+@SuppressWarnings("FutureReturnValueIgnored") // A failed write means that the client is gone.
 final class WebSocketFrames extends SimpleChannelInboundHandler<WebSocketFrame> {
     private static final Logger LOG = LoggerFactory.getLogger(WebSocketFrames.class);
     private static final int MAX_UNSENT_BYTES = 32 << 20;
 
     private final Dispatcher dispatcher;
     private final Announcer announcer;
-    private final Turns turns;
+    private final RequestQueue requestQueue;
     private final Budget unread;
     private @Nullable Subscriptions subscriptions;
 
-    /** @param unread bytes of answers and news that are on their way, of all connections */
-    WebSocketFrames(Dispatcher dispatcher, Announcer announcer, Turns turns, Budget unread) {
+    /** {@code unread} is the shared budget for bytes that are not yet written. */
+    WebSocketFrames(Dispatcher dispatcher, Announcer announcer, RequestQueue requestQueue, Budget unread) {
         this.dispatcher = dispatcher;
         this.announcer = announcer;
-        this.turns = turns;
+        this.requestQueue = requestQueue;
         this.unread = unread;
     }
 
@@ -74,19 +74,19 @@ final class WebSocketFrames extends SimpleChannelInboundHandler<WebSocketFrame> 
             return;
         }
         byte[] request = ByteBufUtil.getBytes(frame.content());
-        turns.add(() -> {
+        requestQueue.add(() -> {
             byte[] answer = dispatcher.answer(request, own);
             if (answer != null) {
                 send(connection, answer);
             }
             own.answered();
-            connection.executor().execute(turns::next);
+            connection.executor().execute(requestQueue::next);
         });
     }
 
     @Override
     public void channelInactive(ChannelHandlerContext connection) throws Exception {
-        turns.close();
+        requestQueue.close();
         Subscriptions own = subscriptions;
         if (own != null) {
             announcer.remove(own);

@@ -14,21 +14,21 @@ import io.netty.handler.codec.http.websocketx.WebSocketFrameAggregator;
 import io.netty.handler.codec.http.websocketx.WebSocketServerProtocolConfig;
 import io.netty.handler.codec.http.websocketx.WebSocketServerProtocolHandler;
 
-/** Makes a WebSocket of a connection that asks for it, whatever the path; others pass. */
+/** Upgrades a connection to WebSocket on request, at any path. Other messages pass through. */
 final class WebSocketUpgrade extends ChannelInboundHandlerAdapter {
     private final Dispatcher dispatcher;
     private final Announcer announcer;
-    private final UnansweredBytes unanswered;
-    private final Turns turns;
+    private final PendingRequestBytes unanswered;
+    private final RequestQueue requestQueue;
     private final Budget unread;
     private boolean isInRequest;
 
     WebSocketUpgrade(
-            Dispatcher dispatcher, Announcer announcer, UnansweredBytes unanswered, Turns turns, Budget unread) {
+            Dispatcher dispatcher, Announcer announcer, PendingRequestBytes unanswered, RequestQueue requestQueue, Budget unread) {
         this.dispatcher = dispatcher;
         this.announcer = announcer;
         this.unanswered = unanswered;
-        this.turns = turns;
+        this.requestQueue = requestQueue;
         this.unread = unread;
     }
 
@@ -41,7 +41,7 @@ final class WebSocketUpgrade extends ChannelInboundHandlerAdapter {
             unanswered.upgraded();
             connection
                     .pipeline()
-                    .addAfter(connection.name(), "frames", new WebSocketFrames(dispatcher, announcer, turns, unread))
+                    .addAfter(connection.name(), "frames", new WebSocketFrames(dispatcher, announcer, requestQueue, unread))
                     .addAfter(connection.name(), "whole", new WebSocketFrameAggregator(RpcServer.MAX_REQUEST_BYTES))
                     .addAfter(
                             connection.name(),
@@ -59,14 +59,14 @@ final class WebSocketUpgrade extends ChannelInboundHandlerAdapter {
         super.channelRead(connection, message);
     }
 
-    /** Frames that keep a connection alive are no requests that wait for their other half. */
+    /** Keeps control frames from counting as partial requests. */
     private void count(WebSocketFrame frame) {
         boolean isPartOfRequest = frame instanceof TextWebSocketFrame
                 || frame instanceof BinaryWebSocketFrame
                 || frame instanceof ContinuationWebSocketFrame;
         if (isPartOfRequest) {
             isInRequest = !frame.isFinalFragment();
-        } else if (!isInRequest && !turns.isBusy()) {
+        } else if (!isInRequest && !requestQueue.isBusy()) {
             unanswered.answered();
         }
     }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.validator.store;
 
-/** The disk is full, has failed, or holds something else than was written. The node cannot go on. */
+/** Thrown when the disk is full, fails or returns corrupt data. The node cannot continue. */
 public final class BrokenStoreException extends IllegalStateException {
     BrokenStoreException(String attempt, Throwable cause) {
         super("the chain's store failed while " + attempt + ": " + cause.getMessage(), cause);

@@ -11,19 +11,20 @@ import net.statemesh.ledger.store.Writes;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state that the latest blocks wrote, which the next ones mostly read: a look into RocksDB costs far more. Only the store's one
- * writer adds to it, so no reader can put back a value that was replaced meanwhile. Any thread may read.
+ * A write-through cache of recently written state, which the next blocks mostly read and which is far slower to get
+ * from RocksDB. Only the store's single writer adds entries, so a reader cannot reinsert a stale value. Any thread may
+ * read.
  */
 final class RecentWrites {
     private static final Set<Table> STATE =
             EnumSet.of(Table.ACCOUNTS, Table.STORAGE, Table.ACCOUNT_TRIE, Table.STORAGE_TRIE);
 
-    /** What an entry takes beside its key and value. */
+    /** The overhead of an entry. */
     private static final int ENTRY_BYTES = 128;
 
     @SuppressWarnings("ArrayRecordComponent") // compared by content
     private record Key(Table table, byte[] bytes) implements Comparable<Key> {
-        /** Senders choose keys: those that they make collide are found in a tree. */
+        /** Senders choose keys, so hash collisions must fall back to a tree. */
         @Override
         public int compareTo(Key other) {
             return table == other.table ? Arrays.compare(bytes, other.bytes) : table.compareTo(other.table);
@@ -40,21 +41,21 @@ final class RecentWrites {
         }
     }
 
-    /** When the younger one is full, the older one goes as a whole. */
+    /** When the younger generation is full, the older one is discarded. */
     private record Generations(Map<Key, Writes.Write> younger, Map<Key, Writes.Write> older) {}
 
     private final long generationBytes;
     private volatile Generations generations = new Generations(new ConcurrentHashMap<>(), Map.of());
-    private volatile boolean isBehind;
+    private volatile boolean isBypassed;
     private long youngerBytes;
 
     RecentWrites(long mostBytes) {
         generationBytes = mostBytes / 2;
     }
 
-    /** The last write to a key; null where the store has to be asked. */
+    /** Returns the last write to a key, or null on a cache miss. */
     Writes.@Nullable Write last(Table table, byte[] bytes) {
-        if (isBehind || !STATE.contains(table)) {
+        if (isBypassed || !STATE.contains(table)) {
             return null;
         }
         Generations now = generations;
@@ -63,16 +64,19 @@ final class RecentWrites {
         return write == null ? now.older.get(key) : write;
     }
 
-    /** Runs the store's write. Meanwhile the store answers: who has seen a block there must not get the state before it here. */
+    /**
+     * Runs the store's write and then updates the cache. Reads bypass the cache meanwhile, so a reader that has seen
+     * the new block never gets older state.
+     */
     void during(Writes writes, Runnable writing) {
-        isBehind = true;
+        isBypassed = true;
         writing.run();
         for (Writes.Write write : writes.all()) {
             if (STATE.contains(write.table())) {
                 add(write);
             }
         }
-        isBehind = false;
+        isBypassed = false;
     }
 
     private void add(Writes.Write write) {

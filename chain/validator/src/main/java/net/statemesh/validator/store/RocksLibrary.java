@@ -8,7 +8,10 @@ import java.nio.file.Path;
 import org.rocksdb.NativeLibraryLoader;
 import org.rocksdb.RocksDB;
 
-/** Loads RocksDB's native code. Left to itself, it unpacks 15 MB for each process, which stay when that is killed. */
+/**
+ * Loads RocksDB's native library and deletes the unpacked file. By default, every killed process would leave 15 MB
+ * behind.
+ */
 final class RocksLibrary {
     private static boolean isLoaded;
 

@@ -42,7 +42,7 @@ import org.rocksdb.Snapshot;
 import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
 
-/** Tables as column families of one RocksDB, which writes them together. */
+/** A {@link KeyValueStore} on RocksDB, with one column family per table. */
 public final class RocksStore implements KeyValueStore {
     private static final long CACHE_BYTES = 64L << 20;
     private static final long WRITE_BUFFERS_BYTES = 96L << 20;
@@ -57,14 +57,16 @@ public final class RocksStore implements KeyValueStore {
     private static final int MAX_OPEN_FILES = 512;
     private static final int KEPT_LOGS = 2;
 
-    /** What {@link Table} says, and what stands in them: docs/formats.md. */
+    /** The version of the {@link Table} layouts; see docs/formats.md. */
     private static final long FORMAT = 1;
 
     private static final byte[] FORMAT_KEY = Keys.of("format");
 
     private final RocksDB database;
-    /** RocksDB insists on a family of its own. It holds the format: whatever tables another version has, this family is there. */
-    private final ColumnFamilyHandle own;
+    /**
+     * RocksDB's default column family. It holds the format version, because it exists whatever the other tables are.
+     */
+    private final ColumnFamilyHandle defaultFamily;
 
     private final Map<Table, ColumnFamilyHandle> families = new EnumMap<>(Table.class);
     private final List<AutoCloseable> natives;
@@ -72,7 +74,10 @@ public final class RocksStore implements KeyValueStore {
     private final WriteOptions forPower = new WriteOptions().setSync(true);
     private final ReadOptions now = new ReadOptions();
     private final RecentWrites recent = new RecentWrites(RECENT_WRITES_BYTES);
-    /** Uses share it, closing takes it alone: a call into a closed RocksDB crashes the process. */
+    /**
+     * Operations take the read lock and closing takes the write lock, because a call into a closed RocksDB crashes the
+     * process.
+     */
     private final ReadWriteLock lifetime = new ReentrantReadWriteLock();
 
     private boolean isClosed;
@@ -81,17 +86,17 @@ public final class RocksStore implements KeyValueStore {
         this.database = database;
         this.natives = natives;
         Iterator<ColumnFamilyHandle> inOrder = handles.iterator();
-        own = inOrder.next();
+        defaultFamily = inOrder.next();
         for (Table table : Table.values()) {
             families.put(table, inOrder.next());
         }
     }
 
     /**
-     * Opens the folder, which is made when it is missing.
+     * Opens the store, and creates it if it is missing.
      *
-     * @throws IOException when another process has it, or it is damaged
-     * @throws StateMeshException {@link ValidatorErrors#OTHER_FORMAT}; the store is left as it is then
+     * @throws IOException if another process has it open, or it is damaged
+     * @throws StateMeshException {@link ValidatorErrors#OTHER_FORMAT}, without changing the store
      */
     public static RocksStore open(Path folder) throws IOException {
         Files.createDirectories(folder);
@@ -134,7 +139,7 @@ public final class RocksStore implements KeyValueStore {
         }
     }
 
-    /** Looks without changing anything. A store without a format is one whose first start was cut short. */
+    /** Checks the format read-only. A store has none if its first start was interrupted. */
     private static void requireFormat(Path folder) throws IOException {
         if (!Files.exists(folder.resolve("CURRENT"))) {
             return;
@@ -262,7 +267,7 @@ public final class RocksStore implements KeyValueStore {
         }
     }
 
-    /** Makes a copy in a folder that does not exist yet, as of now; on the same disk it costs next to nothing. */
+    /** Creates a RocksDB checkpoint in a new folder, which is almost free on the same file system. */
     public void copyTo(Path folder) throws IOException {
         enter();
         try (Checkpoint checkpoint = Checkpoint.create(database)) {
@@ -279,14 +284,13 @@ public final class RocksStore implements KeyValueStore {
     public Pinned pin() {
         enter();
         try {
-            return new Moment();
+            return new PinnedSnapshot();
         } finally {
             leave();
         }
     }
 
-    /** The store at one moment. */
-    private final class Moment implements Pinned {
+    private final class PinnedSnapshot implements Pinned {
         private final Snapshot snapshot = database.getSnapshot();
         private final ReadOptions options = new ReadOptions().setSnapshot(snapshot);
 
@@ -297,8 +301,8 @@ public final class RocksStore implements KeyValueStore {
 
         @Override
         public void scan(Table table, byte[] from, byte @Nullable [] to, Visitor visitor) {
-            try (ReadOptions own = new ReadOptions().setSnapshot(snapshot)) {
-                RocksStore.this.scan(own, table, from, to, visitor);
+            try (ReadOptions scanOptions = new ReadOptions().setSnapshot(snapshot)) {
+                RocksStore.this.scan(scanOptions, table, from, to, visitor);
             }
         }
 
@@ -316,7 +320,7 @@ public final class RocksStore implements KeyValueStore {
         }
     }
 
-    /** Waits for what is being read or written; whoever comes later is refused. */
+    /** Waits for running operations. Later ones fail. */
     @Override
     public void close() {
         lifetime.writeLock().lock();
@@ -337,7 +341,7 @@ public final class RocksStore implements KeyValueStore {
             throw new BrokenStoreException("writing", e);
         } finally {
             families.values().forEach(ColumnFamilyHandle::close);
-            own.close();
+            defaultFamily.close();
             now.close();
             forProcess.close();
             forPower.close();

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Keys and values on disk. */
+/** The chain's store on RocksDB. */
 @NullMarked
 package net.statemesh.validator.store;
 

@@ -46,7 +46,7 @@ class BoastingPeerTest {
 
     @Test
     void validatorBelievesItForSecondsAndThenGoesOn() {
-        assertThat(run(Belief.CREDIT_MILLIS - 100, _ -> true)).isZero();
+        assertThat(run(SyncClaimTrust.CREDIT_MILLIS - 100, _ -> true)).isZero();
         assertThat(core.isBehind()).isTrue();
         assertThat(run(40_000, _ -> true)).isGreaterThanOrEqualTo(9);
         assertThat(core.isBehind()).isFalse();
@@ -55,7 +55,7 @@ class BoastingPeerTest {
 
     @Test
     void takingItBackNowAndThenGainsNothing() {
-        run(Belief.CREDIT_MILLIS, _ -> true);
+        run(SyncClaimTrust.CREDIT_MILLIS, _ -> true);
         assertThat(run(40_000, at -> at % 5_000 != 0)).isGreaterThanOrEqualTo(9);
     }
 
@@ -80,7 +80,7 @@ class BoastingPeerTest {
         }
         long boastMillis = START + 5_000;
         int payments = 0;
-        for (; now < boastMillis + Belief.CREDIT_MILLIS + 5_000; now += STEP_MILLIS) {
+        for (; now < boastMillis + SyncClaimTrust.CREDIT_MILLIS + 5_000; now += STEP_MILLIS) {
             if (now == boastMillis) {
                 cores.forEach(each -> each.receive(STRANGER, BOAST, now));
             }
@@ -101,8 +101,8 @@ class BoastingPeerTest {
 
     @Test
     void oldBlocksBearItOutHoweverLongTheyTake() {
-        Belief belief = new Belief(0, START);
-        for (long at = START; at < START + 10 * Belief.CREDIT_MILLIS; at += STEP_MILLIS) {
+        SyncClaimTrust belief = new SyncClaimTrust(0, START);
+        for (long at = START; at < START + 10 * SyncClaimTrust.CREDIT_MILLIS; at += STEP_MILLIS) {
             belief.look(true, (at - START) / 5_000, at);
             assertThat(belief.holds()).isTrue();
         }
@@ -110,8 +110,8 @@ class BoastingPeerTest {
 
     @Test
     void nodeWhoseNewestBlockIsOldStaysBehind() {
-        Belief belief = new Belief(0, START);
-        for (long at = START; at <= START + Belief.CREDIT_MILLIS; at += STEP_MILLIS) {
+        SyncClaimTrust belief = new SyncClaimTrust(0, START);
+        for (long at = START; at <= START + SyncClaimTrust.CREDIT_MILLIS; at += STEP_MILLIS) {
             belief.look(true, 0, at);
         }
         assertThat(belief.holds()).isFalse();

@@ -162,7 +162,7 @@ class ChainCoreTest {
                     .forEach(message -> core.receive(1, message, START + 6_000));
             // one of four may be wrong, and the others go on
             assertThat(core.refusedEvents()).isEqualTo(peer);
-            assertThat(core.disagreement()).contains("says that epoch 1 began behind block");
+            assertThat(core.disagreement()).contains("says that epoch 1 began after block");
         }
         assertThat(core.trouble()).matches("validators with weight \\d+ of \\d+ have other blocks before epoch 1 .*");
     }

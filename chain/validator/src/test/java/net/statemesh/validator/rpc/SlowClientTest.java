@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 /** Connections in a time of their own. */
 class SlowClientTest {
-    private static final int LATE_SECONDS = UnansweredBytes.REQUEST_SECONDS + 1;
+    private static final int LATE_SECONDS = PendingRequestBytes.REQUEST_SECONDS + 1;
     private static final int HOURS = 3;
     private static final byte[] MASKED_PING = {(byte) 0x89, (byte) 0x80, 1, 2, 3, 4};
     private static final byte[] HALF_A_MESSAGE = {(byte) 0x81, (byte) 0x85, 1, 2, 3, 4, 5};

@@ -15,19 +15,22 @@ import java.util.TreeSet;
 import net.statemesh.lachesis.EventId;
 import net.statemesh.validator.event.SignedEvent;
 
-/** Events whose parents are missing, and who could have them. */
-final class Exchange {
-    /** Most events that wait for parents; the oldest go first, and are asked for again when somebody names them. */
+/** Buffers events whose parents are missing, and schedules requests for missing events. All its buffers are bounded. */
+final class EventFetcher {
+    /**
+     * The most events that wait for parents. The oldest are evicted, and are requested again when a peer refers to
+     * them.
+     */
     private static final int MAX_WAITING = 20_000;
 
-    /** The same in bytes, as they were sent. */
+    /** The limit on their encoded size. */
     static final long MAX_WAITING_BYTES = 64L << 20;
 
     private static final int MAX_WANTED = 20_000;
     private static final int MANY = 8;
     private static final long ASK_AGAIN_MILLIS = 700;
 
-    /** Somebody who may have an event, and when to ask next. */
+    /** The peer to ask for a missing event, and when. */
     private static final class Want {
         long holder;
         long nextAskMillis;
@@ -43,7 +46,7 @@ final class Exchange {
     private final Map<EventId, Want> wanted = new LinkedHashMap<>();
     private long waitingBytes;
 
-    /** Keeps an event until its parents are there. */
+    /** Buffers an event until its parents arrive. */
     void await(SignedEvent event, List<EventId> missing, long holder, long nowMillis) {
         forget(event.id());
         waitingBytes += event.encoded().size();
@@ -83,7 +86,7 @@ final class Exchange {
         return waiting.containsKey(id);
     }
 
-    /** An event is part of the DAG: those that waited for it may be, too. */
+    /** Removes and returns the events that waited for this parent. They may still lack others. */
     List<SignedEvent> release(EventId parent) {
         wanted.remove(parent);
         Set<EventId> children = childrenOf.remove(parent);
@@ -100,7 +103,7 @@ final class Exchange {
         return released;
     }
 
-    /** What to ask whom for now; each time the next one, since the last one has not answered. */
+    /** Returns the IDs to request now, by peer. Each retry goes to the next peer. */
     Map<Long, List<EventId>> questions(Collection<Long> peers, long nowMillis) {
         Map<Long, List<EventId>> questions = new HashMap<>();
         if (peers.isEmpty()) {
@@ -120,7 +123,6 @@ final class Exchange {
         return questions;
     }
 
-    /** Nothing of an epoch counts in the next one. */
     void clear() {
         waiting.clear();
         waitingBytes = 0;
@@ -128,7 +130,7 @@ final class Exchange {
         wanted.clear();
     }
 
-    /** Who knows more of what is missing, when that is so much that asking for each event would take long. */
+    /** Returns a peer to stream from if so many events are waiting that requests by ID would be slow. */
     OptionalLong holderOfMany() {
         return waiting.size() < MANY || wanted.isEmpty()
                 ? OptionalLong.empty()

@@ -6,23 +6,23 @@ import net.statemesh.evm.transaction.SenderChecks;
 import net.statemesh.evm.type.Word;
 import net.statemesh.ledger.block.SignedTransaction;
 
-/** A transaction in the pool. */
-final class Waiting {
+/** A transaction in the pool, with its pool state. */
+final class PooledTransaction {
     private static final int REPLACEMENT_PERCENT = 110;
 
     final SignedTransaction transaction;
     final long arrivedMillis;
-    /** The most that it can take from its sender. */
+    /** Its maximum cost to the sender. */
     final BigInteger mostWei;
-    /** Whether a client gave it to this node itself. */
+    /** Whether a client submitted it to this node. */
     final boolean isOwn;
 
-    /** Whether an event has it, so that it must not go into another one. */
+    /** Whether it is in an event, and so must not go into another. */
     boolean isTaken;
-    /** Whether other nodes were told of it. */
+    /** Whether it was recently forwarded to peers. */
     boolean isTold;
 
-    Waiting(SignedTransaction transaction, long arrivedMillis, boolean isOwn) {
+    PooledTransaction(SignedTransaction transaction, long arrivedMillis, boolean isOwn) {
         this.transaction = transaction;
         this.arrivedMillis = arrivedMillis;
         this.isOwn = isOwn;
@@ -41,7 +41,10 @@ final class Waiting {
         return maxFee().compareTo(baseFee) >= 0;
     }
 
-    /** Whether the other one pays a tenth more, both as a tip and at most. */
+    /**
+     * Returns whether the other may replace it: this one is not taken, and the other raises both fee fields by at least
+     * 10%.
+     */
     boolean yieldsTo(SignedTransaction other) {
         return !isTaken
                 && isTenthMore(other.transaction().maxPriorityFeePerGas(), tip())

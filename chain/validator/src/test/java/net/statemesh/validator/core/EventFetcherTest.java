@@ -13,7 +13,7 @@ import net.statemesh.lachesis.EventId;
 import net.statemesh.validator.event.SignedEvent;
 import org.junit.jupiter.api.Test;
 
-class ExchangeTest {
+class EventFetcherTest {
     private static final EventId MISSING = new EventId(1, 2, 3, 4);
 
     /** One whose parent is {@link #MISSING}. */
@@ -24,8 +24,8 @@ class ExchangeTest {
 
     @Test
     void eventsWithoutParentsTakeBoundedMemoryAndTheOldestGo() {
-        Exchange exchange = new Exchange();
-        int bytes = (int) (Exchange.MAX_WAITING_BYTES / 16);
+        EventFetcher exchange = new EventFetcher();
+        int bytes = (int) (EventFetcher.MAX_WAITING_BYTES / 16);
         for (int round = 0; round < 2; round++) {
             for (int number = 1; number <= 20; number++) {
                 exchange.await(event(number, bytes), List.of(MISSING), 1, 0);
@@ -40,7 +40,7 @@ class ExchangeTest {
     /** Two halves of a network that were cut off from each other stayed so: each asked its own half only. */
     @Test
     void everyPeerIsAskedForWhatIsMissing() {
-        Exchange exchange = new Exchange();
+        EventFetcher exchange = new EventFetcher();
         exchange.want(MISSING, 2, 0);
         List<Long> asked = new ArrayList<>();
         for (long now = 0; now < 7_000; now += 700) {

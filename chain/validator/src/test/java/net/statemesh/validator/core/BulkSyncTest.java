@@ -11,12 +11,12 @@ import java.util.OptionalLong;
 import net.statemesh.evm.type.Word;
 import org.junit.jupiter.api.Test;
 
-class CatchingUpTest {
+class BulkSyncTest {
     private static final EpochRecord EPOCH =
             new EpochRecord(1, 0, Word.ZERO, 0, new Progress(0, 0, 0, 0, 0, false), List.of());
     private static final Message.Standing AHEAD = new Message.Standing(2, 1, 10, Word.ZERO);
 
-    private final CatchingUp catchingUp = new CatchingUp();
+    private final BulkSync catchingUp = new BulkSync();
 
     @Test
     void peerIsGivenUpForSilenceAndNotForWorkOfThisNode() {
@@ -54,7 +54,7 @@ class CatchingUpTest {
     /** As FuelLabs/fuel-core#1969. */
     @Test
     void peerThatAnswersForEverWithoutEndingTheEpochLosesItsTurn() {
-        Message.StreamPart drop = new Message.StreamPart(1, List.of(ExchangeTest.event(1, 100)), false);
+        Message.StreamPart drop = new Message.StreamPart(1, List.of(EventFetcherTest.event(1, 100)), false);
         assertThat(askedAt(0)).contains(1L);
         long now = 0;
         Optional<Long> asked = Optional.empty();

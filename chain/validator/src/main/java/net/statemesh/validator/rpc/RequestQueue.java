@@ -7,23 +7,24 @@ import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The requests of one connection, answered one after the other, each on a virtual thread. While one is at work the connection is still read, as
- * that alone tells when a client has gone: nobody works for it any longer then. For the connection's own thread.
+ * Runs the requests of one connection in order, each on a virtual thread. The connection is still read meanwhile,
+ * because only that detects a disconnect, which interrupts the request. All methods must be called on the connection's
+ * event loop.
  */
-final class Turns {
+final class RequestQueue {
     private static final int MAX_WAITING = 16;
 
     private final Channel connection;
-    private final UnansweredBytes unanswered;
+    private final PendingRequestBytes unanswered;
     private final Deque<Runnable> waiting = new ArrayDeque<>();
     private @Nullable Thread running;
 
-    Turns(Channel connection, UnansweredBytes unanswered) {
+    RequestQueue(Channel connection, PendingRequestBytes unanswered) {
         this.connection = connection;
         this.unanswered = unanswered;
     }
 
-    /** Runs as soon as those before it have called {@link #next}. */
+    /** Queues a request, which starts once all earlier ones have called {@link #next}. */
     void add(Runnable request) {
         unanswered.whole();
         waiting.add(request);
@@ -39,7 +40,7 @@ final class Turns {
         running = request == null ? null : Thread.ofVirtual().name("rpc").start(request);
     }
 
-    /** The answer has gone out. */
+    /** Starts the next request after a response has been sent. */
     void next() {
         if (waiting.isEmpty()) {
             unanswered.answered();
@@ -52,7 +53,6 @@ final class Turns {
         return running != null;
     }
 
-    /** The connection is gone. */
     void close() {
         waiting.clear();
         if (running != null) {

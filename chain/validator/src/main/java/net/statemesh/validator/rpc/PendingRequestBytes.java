@@ -12,12 +12,13 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts what a connection has sent and has no answer to, whatever it is: half of a request takes memory like a whole one. First in line; its
- * methods are for the connection's own thread.
+ * Charges a connection's received bytes to a shared budget until their response is sent, and times out partial
+ * requests. It is first in the pipeline, because a partial request also uses memory. All methods must be called on the
+ * connection's event loop.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // what fails to be written has nobody to read it
-final class UnansweredBytes extends ChannelInboundHandlerAdapter {
-    /** Who sends half a request has this long for the other half. */
+@SuppressWarnings("FutureReturnValueIgnored") // A failed write means that the client is gone.
+final class PendingRequestBytes extends ChannelInboundHandlerAdapter {
+    /** The time limit for completing a partial request. */
     static final int REQUEST_SECONDS = 60;
 
     private final Budget budget;
@@ -27,7 +28,7 @@ final class UnansweredBytes extends ChannelInboundHandlerAdapter {
     private boolean isWebSocket;
     private @Nullable Future<?> deadline;
 
-    UnansweredBytes(Budget budget) {
+    PendingRequestBytes(Budget budget) {
         this.budget = budget;
     }
 
@@ -67,14 +68,14 @@ final class UnansweredBytes extends ChannelInboundHandlerAdapter {
         super.channelReadComplete(connection);
     }
 
-    /** The request is too large: what still comes of it takes no memory, but has to end as well. */
+    /** Marks the request as too large. Its remaining bytes are not charged, but the deadline still applies. */
     void dropped() {
         isDropped = true;
         budget.give(taken);
         taken = 0;
     }
 
-    /** The request is there: the time that the answer takes is ours. */
+    /** Marks the request as complete, which cancels the deadline. */
     void whole() {
         isWhole = true;
         isDropped = false;
@@ -84,7 +85,7 @@ final class UnansweredBytes extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** The request has its answer. */
+    /** Releases the charged bytes. */
     void answered() {
         whole();
         isWhole = false;
@@ -102,7 +103,10 @@ final class UnansweredBytes extends ChannelInboundHandlerAdapter {
         super.channelInactive(connection);
     }
 
-    /** Says why and closes; past the codecs, as the request may be none. */
+    /**
+     * Closes the connection. Over HTTP it first sends an error, bypassing the codecs because the input may not be a
+     * request.
+     */
     static void refuse(ChannelHandlerContext connection, boolean isWebSocket, String status, String reason) {
         if (isWebSocket) {
             connection.close();
@@ -111,7 +115,7 @@ final class UnansweredBytes extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** An answer in HTTP after which nothing comes. */
+    /** Builds a plain-text HTTP response with {@code connection: close}. */
     static ByteBuf plain(String status, String reason) {
         byte[] body = (reason + "\n").getBytes(StandardCharsets.UTF_8);
         String head = "HTTP/1.1 " + status + "\r\ncontent-type: text/plain; charset=utf-8\r\ncontent-length: "

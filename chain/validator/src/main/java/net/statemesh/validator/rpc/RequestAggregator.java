@@ -11,12 +11,15 @@ import io.netty.handler.codec.http.HttpObjectAggregator;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpVersion;
 
-/** Puts the parts of a request together. One that is too large gets an error that names the limit; what still comes of it is dropped. */
-@SuppressWarnings("FutureReturnValueIgnored") // what fails to be written has nobody to read it
-final class WholeRequests extends HttpObjectAggregator {
-    private final UnansweredBytes unanswered;
+/**
+ * Aggregates the parts of an HTTP request. An oversized one gets an error that states the limit, and its remainder is
+ * discarded.
+ */
+@SuppressWarnings("FutureReturnValueIgnored") // A failed write means that the client is gone.
+final class RequestAggregator extends HttpObjectAggregator {
+    private final PendingRequestBytes unanswered;
 
-    WholeRequests(UnansweredBytes unanswered) {
+    RequestAggregator(PendingRequestBytes unanswered) {
         super(RpcServer.MAX_REQUEST_BYTES);
         this.unanswered = unanswered;
     }
@@ -33,7 +36,8 @@ final class WholeRequests extends HttpObjectAggregator {
                 .set(HttpHeaderNames.CONTENT_TYPE, "application/json")
                 .set(HttpHeaderNames.CONTENT_LENGTH, body.length)
                 .set(HttpHeaderNames.CONNECTION, "close");
-        // closed by the deadline for requests: closing now would take the answer away from who is still sending
+        // The request deadline closes the connection. Closing it now could lose the response while the client is still
+        // sending.
         connection.writeAndFlush(response).addListener(ChannelFutureListener.CLOSE_ON_FAILURE);
     }
 }

@@ -11,18 +11,24 @@ import net.statemesh.lachesis.EventId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gets many events at once from one peer, where asking for each by name would take a round trip for each: whole epochs after a long absence, and
- * after a partition what the other side did meanwhile. When nothing of use comes, it takes another peer.
+ * Streams events in bulk from one peer at a time, which avoids a round trip per event. It fetches whole epochs after an
+ * outage, and the other side's events after a partition. If a peer makes no progress, it moves on to the next.
  */
-final class CatchingUp {
-    /** How far behind in Lamport time a node says nothing itself. */
+final class BulkSync {
+    /** A peer counts as ahead if it leads by more than this Lamport time. */
     private static final int LAMPORTS_BEHIND = 64;
 
-    private static final long PATIENCE_MILLIS = 2_000;
-    /** The most that counts as waiting between two looks: in a longer time this node was busy, and the answer may be among what it has not read yet. */
+    private static final long RESPONSE_TIMEOUT_MILLIS = 2_000;
+    /**
+     * The most waiting time counted between two calls. A longer gap means that this node was busy, and the response may
+     * still be queued.
+     */
     static final long LOOK_MILLIS = 50;
 
-    /** How long the first peer may keep this node waiting for the rest of an epoch, however it answers; each next one twice as long. */
+    /**
+     * How long the first peer has to deliver the rest of an epoch, even if it keeps responding. Each timeout doubles
+     * the limit.
+     */
     private static final long FIRST_TURN_MILLIS = 10_000;
 
     static final EventId BEGINNING = new EventId(0, 0, 0, 0);
@@ -30,28 +36,28 @@ final class CatchingUp {
     private record Stream(long peer, Message.StreamRequest request) {}
 
     private @Nullable Stream stream;
-    /** Who is asked first. Who has not helped goes to the end, and so does who is new: connecting again gains nothing. */
-    private final Set<Long> line = new LinkedHashSet<>();
-    /** The peer that did not help last. */
+    /** The order in which peers are tried. Unhelpful and new peers go last, so reconnecting gains nothing. */
+    private final Set<Long> peerOrder = new LinkedHashSet<>();
+    /** The last peer that did not help. */
     private long unhelpful = -1;
 
-    private long lookedMillis;
+    private long polledMillis;
     private long waitedMillis;
     private long turnMillis = FIRST_TURN_MILLIS;
     private long turnWaitedMillis;
     /**
-     * The epoch that goes on here although a peer that is through with it has sent what was missing by number. Whoever signs twice has two events of
-     * a number, and this node has the other one: it needs them all.
+     * The epoch that is still open here, although a peer that has sealed it sent all missing sequence numbers. This
+     * node may have the wrong branch of a fork, so it requests all events.
      */
     private int incomplete = -1;
 
-    private boolean isForgotten;
+    private boolean isPrunedByPeers;
 
     /**
-     * What to ask whom for now, if anything.
+     * Returns the peer and the request to send now, if any.
      *
      * @param known how many events of each validator this node has
-     * @param holder a peer that has named events whose past is missing here
+     * @param holder a peer that may have the missing ancestors of many waiting events
      */
     Optional<Map.Entry<Long, Message>> next(
             Map<Long, Message.Standing> standings,
@@ -60,26 +66,26 @@ final class CatchingUp {
             Map<Long, Integer> known,
             OptionalLong holder,
             long nowMillis) {
-        long passedMillis = Math.clamp(nowMillis - lookedMillis, 0, LOOK_MILLIS);
+        long passedMillis = Math.clamp(nowMillis - polledMillis, 0, LOOK_MILLIS);
         waitedMillis += passedMillis;
         turnWaitedMillis += passedMillis;
-        lookedMillis = nowMillis;
+        polledMillis = nowMillis;
         Stream running = stream;
         if (running != null) {
             if (turnWaitedMillis >= turnMillis) {
                 turnMillis *= 2;
-            } else if (waitedMillis < PATIENCE_MILLIS) {
+            } else if (waitedMillis < RESPONSE_TIMEOUT_MILLIS) {
                 return Optional.empty();
             }
             unhelpful = running.peer;
-            toEndOfLine(running.peer);
+            moveToBack(running.peer);
         }
         stream = null;
         turnWaitedMillis = 0;
-        if (!line.containsAll(standings.keySet())) {
-            line.addAll(new TreeSet<>(standings.keySet()));
+        if (!peerOrder.containsAll(standings.keySet())) {
+            peerOrder.addAll(new TreeSet<>(standings.keySet()));
         }
-        Optional<Long> ahead = line.stream()
+        Optional<Long> ahead = peerOrder.stream()
                 .filter(peer -> standings.containsKey(peer) && isAhead(standings.get(peer), epoch, lamport))
                 .findFirst();
         if (ahead.isEmpty()) {
@@ -92,9 +98,9 @@ final class CatchingUp {
         return ahead.map(peer -> ask(peer, request(epoch, BEGINNING, known)));
     }
 
-    private void toEndOfLine(long peer) {
-        if (line.remove(peer)) {
-            line.add(peer);
+    private void moveToBack(long peer) {
+        if (peerOrder.remove(peer)) {
+            peerOrder.add(peer);
         }
     }
 
@@ -113,7 +119,10 @@ final class CatchingUp {
         return Map.entry(peer, request);
     }
 
-    /** Goes on behind a part that has been processed; {@code standing} is where the peer was last, {@code epoch} and {@code known} where this node is by now. */
+    /**
+     * Returns the next request after a part has been processed. {@code standing} is the peer's last status;
+     * {@code epoch} and {@code known} describe this node now.
+     */
     Optional<Map.Entry<Long, Message>> goOn(
             long peer,
             Message.StreamPart part,
@@ -131,11 +140,11 @@ final class CatchingUp {
         }
         if (part.isEnd() || part.events().isEmpty()) {
             if (standing != null && standing.epoch() > epoch.number()) {
-                isForgotten = incomplete == epoch.number();
+                isPrunedByPeers = incomplete == epoch.number();
                 incomplete = epoch.number();
                 unhelpful = peer;
             }
-            toEndOfLine(peer);
+            moveToBack(peer);
             stream = null;
             return Optional.empty();
         }
@@ -143,17 +152,17 @@ final class CatchingUp {
         return Optional.of(ask(peer, request(epoch, last, known)));
     }
 
-    /** Why this node gets no further, if a peer that is has sent all it has. */
+    /** Describes the problem if a peer that is ahead has sent all its events and they do not complete the epoch. */
     @Nullable
     String trouble(EpochRecord epoch) {
-        return isForgotten && incomplete == epoch.number()
+        return isPrunedByPeers && incomplete == epoch.number()
                 ? "the peers that are ahead do not have all events of epoch " + incomplete
                         + " any more; if no node has them, start from a snapshot (docs/chain/chain.md)"
                 : null;
     }
 
     void left(long peer) {
-        line.remove(peer);
+        peerOrder.remove(peer);
         if (stream != null && stream.peer == peer) {
             stream = null;
         }
